@@ -73,7 +73,23 @@ public final class ApiServer {
     return Optional.ofNullable(call("read " + what, object::get));
   }
 
-  /** The same; empty if another client changed, created or deleted the object at the same time. */
+  /** Reads an object by its name; empty if it does not exist. */
+  public <T extends HasMetadata> Optional<T> find(Class<T> kind, String namespace, String name) {
+    String what = "%s %s/%s".formatted(HasMetadata.getKind(kind), namespace, name);
+    return find(what, client.resources(kind).inNamespace(namespace).withName(name));
+  }
+
+  /** Creates the object; false if it exists already, or its namespace does not. */
+  public boolean create(String what, HasMetadata object) {
+    return unlessOvertaken(what, () -> client.resource(object).create()).isPresent();
+  }
+
+  /** Patches the object; false if it was changed or deleted since it was read. */
+  public boolean patch(String what, HasMetadata live, JsonPatch patch) {
+    return unlessOvertaken(what, () -> patch.applyTo(client, live)).isPresent();
+  }
+
+  /** Sends a write; empty if another client changed, created or deleted the object meanwhile. */
   public <T> Optional<T> unlessOvertaken(String what, Supplier<T> request) {
     try {
       return Optional.of(request.get());
@@ -106,6 +122,12 @@ public final class ApiServer {
       next = Strings.nullToEmpty(read.getMetadata().getContinue());
     } while (!next.isEmpty());
     return all;
+  }
+
+  public boolean delete(HasMetadata live, boolean atOnce) {
+    var data = live.getMetadata();
+    return delete(live.getClass(), data.getNamespace(), data.getName(), data.getUid(), atOnce)
+        != Deletion.ANOTHER_OBJECT;
   }
 
   /** What became of a deletion. */

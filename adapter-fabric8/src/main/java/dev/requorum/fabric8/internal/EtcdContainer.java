@@ -5,6 +5,8 @@ import com.google.common.collect.Streams;
 import dev.requorum.ports.kubernetes.Serving;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -47,6 +49,19 @@ public record EtcdContainer(int index, Container container) {
     return new EtcdContainer(index, containers.get(index));
   }
 
+  public static EtcdContainer of(Pod pod) {
+    return of(pod.getSpec().getContainers());
+  }
+
+  public static EtcdContainer of(StatefulSet set) {
+    return of(set.getSpec().getTemplate().getSpec().getContainers());
+  }
+
+  /** Whether etcd is started with {@link #FORCE}, in any spelling. */
+  public boolean isForced() {
+    return args().stream().anyMatch(EtcdContainer::isForce);
+  }
+
   /** Whether etcd is started with the flag, in whatever spelling. */
   public static boolean forced(List<Container> containers) {
     return of(containers).args().stream().anyMatch(EtcdContainer::isForce);
@@ -69,7 +84,7 @@ public record EtcdContainer(int index, Container container) {
    * The value of an option in the command line, which may be a shell script, or else in the
    * environment. Empty text if it is in neither.
    */
-  private String option(String name) {
+  public String option(String name) {
     String line = String.join(" ", Iterables.concat(container.getCommand(), args()));
     String variable = "ETCD_" + name.toUpperCase(Locale.ROOT).replace('-', '_');
     return Streams.findLast(

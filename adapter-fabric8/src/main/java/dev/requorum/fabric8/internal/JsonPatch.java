@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 
@@ -50,6 +51,11 @@ public final class JsonPatch {
 
   public String lockedTo(HasMetadata object) {
     return lockedTo(object.getMetadata().getResourceVersion());
+  }
+
+  /** Sends the patch, locked to the version of this object. Returns the patched object. */
+  public <T extends HasMetadata> T applyTo(KubernetesClient client, T live) {
+    return client.resource(live).patch(CONTEXT, lockedTo(live));
   }
 
   /** A key as a part of a path. */
