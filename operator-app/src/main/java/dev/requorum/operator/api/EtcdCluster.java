@@ -2,13 +2,16 @@ package dev.requorum.operator.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.requorum.ports.ClusterGoal;
+import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.RecoveryWish;
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
 import io.fabric8.generator.annotation.ValidationRule;
+import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Namespaced;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.model.annotation.Group;
 import io.fabric8.kubernetes.model.annotation.Version;
+import java.util.Optional;
 
 /** An etcd cluster. Manifests written for etcd-operator apply unchanged. */
 @Group(EtcdCluster.GROUP)
@@ -69,4 +72,40 @@ public class EtcdCluster extends CustomResource<EtcdClusterSpec, EtcdClusterStat
 
   /** The annotation that has the effect of {@code spec.paused}, if its value is {@code true}. */
   public static final String PAUSED = "operator.etcd.io/paused";
+
+  public String namespace() {
+    return getMetadata().getNamespace();
+  }
+
+  public String name() {
+    return getMetadata().getName();
+  }
+
+  public String uid() {
+    return getMetadata().getUid();
+  }
+
+  public ClusterRef ref() {
+    return new ClusterRef(namespace(), name());
+  }
+
+  /** The value of an annotation without spaces around it; empty if it is blank. */
+  public Optional<String> annotation(String key) {
+    return Optional.ofNullable(getMetadata().getAnnotations())
+        .map(annotations -> annotations.get(key))
+        .map(String::strip)
+        .filter(value -> !value.isEmpty());
+  }
+
+  public Optional<Condition> condition(String type) {
+    return status == null || status.conditions == null
+        ? Optional.empty()
+        : status.conditions.stream().filter(one -> type.equals(one.getType())).findFirst();
+  }
+
+  /** Whether the manifest or its annotation asks that the cluster is left alone. */
+  public boolean paused() {
+    return Boolean.parseBoolean(annotation(PAUSED).orElse(""))
+        || (spec != null && Boolean.TRUE.equals(spec.paused));
+  }
 }

@@ -90,4 +90,16 @@ public class EtcdClusterSpec {
   @JsonPropertyDescription(
       "Neither change nor recover the cluster. Its status, backups and certificates are still kept up.")
   public Boolean paused;
+
+  /** {@code podTemplate.spec}, or an empty one. */
+  public PodTemplate.Spec pods() {
+    return podTemplate == null || podTemplate.spec == null
+        ? new PodTemplate.Spec()
+        : podTemplate.spec;
+  }
+
+  /** Whether each member has a claim of its own. */
+  public boolean hasOwnClaims() {
+    return storageSpec != null && !StorageSpec.READ_WRITE_MANY.equals(storageSpec.accessModes);
+  }
 }

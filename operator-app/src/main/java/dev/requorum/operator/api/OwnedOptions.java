@@ -1,6 +1,5 @@
 package dev.requorum.operator.api;
 
-import java.util.List;
 import java.util.regex.Pattern;
 
 /** The options of etcd that the operator sets itself, or that would undo what it sets. */
@@ -17,17 +16,7 @@ public final class OwnedOptions {
 
   private OwnedOptions() {}
 
-  /** Those of the given elements that set an option of the operator's. */
-  public static List<String> among(List<String> etcdOptions) {
-    return etcdOptions.stream().filter(OwnedOptions::isOwned).toList();
-  }
-
-  /** The given elements without those that set an option of the operator's. */
-  public static List<String> without(List<String> args) {
-    return args.stream().filter(argument -> !isOwned(argument)).toList();
-  }
-
-  private static boolean isOwned(String option) {
+  public static boolean isOwned(String option) {
     return OWNED.matcher(option).matches();
   }
 }

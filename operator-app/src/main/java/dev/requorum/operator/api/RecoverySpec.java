@@ -8,7 +8,6 @@ import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
-import java.time.Duration;
 
 /** {@code spec.recovery} of an EtcdCluster. Wire format. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -21,24 +20,6 @@ import java.time.Duration;
         "spec.recovery.downGracePeriod must not be shorter than spec.recovery.gracePeriod, which is"
             + " 60s where it is not given")
 public class RecoverySpec {
-
-  /** The least bound of both grace windows. */
-  public static final Duration SHORTEST_GRACE = Duration.ofSeconds(1);
-
-  /** The greatest bound of both grace windows. */
-  public static final Duration LONGEST_GRACE = Duration.ofHours(24);
-
-  /** The least bound of {@link #attemptWindow}. */
-  public static final Duration SHORTEST_ATTEMPT_WINDOW = Duration.ofMinutes(1);
-
-  /** The greatest bound of {@link #attemptWindow}. */
-  public static final Duration LONGEST_ATTEMPT_WINDOW = Duration.ofDays(7);
-
-  /** The least bound of {@link #coolDown}. */
-  public static final Duration SHORTEST_COOL_DOWN = Duration.ofSeconds(1);
-
-  /** The greatest bound of {@link #coolDown}. */
-  public static final Duration LONGEST_COOL_DOWN = Duration.ofHours(24);
 
   /** The greatest {@link #revisionBump}: nine thousand such restores fit into a revision. */
   public static final long LARGEST_BUMP = 1_000_000_000_000_000L;

@@ -1,5 +1,6 @@
 package dev.requorum.operator.objects;
 
+
 import dev.requorum.core.engine.Turn;
 import dev.requorum.core.growth.FirstMembers;
 import dev.requorum.fabric8.internal.ApiServer;
@@ -357,5 +358,9 @@ public final class ClusterObjects {
       ApplyFailedException.write(
           live, () -> api.client().resource(live).patch(JsonPatch.CONTEXT, patch.lockedTo(live)));
     }
+  }
+
+  public Ensured ensure(ClusterRequest request, RecoveryRecord record, BooleanSupplier waits) {
+    return ensure(request.cluster(), request, record, waits);
   }
 }

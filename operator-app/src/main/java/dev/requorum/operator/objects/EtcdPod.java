@@ -1,5 +1,6 @@
 package dev.requorum.operator.objects;
 
+
 import dev.requorum.fabric8.InitialClusterData;
 import dev.requorum.fabric8.internal.EtcdContainer;
 import dev.requorum.operator.api.EtcdCluster;
@@ -29,12 +30,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The pod of a member. */
-final class EtcdPod {
+public final class EtcdPod {
 
-  static final String DATA_VOLUME = "etcd-data";
+  public static final String DATA_VOLUME = "etcd-data";
 
   /** The mount path of the volume. */
-  static final String DATA_DIR = InitialClusterData.MOUNT;
+  public static final String DATA_DIR = InitialClusterData.MOUNT;
 
   static final int CLIENT_PORT = 2379;
   static final int PEER_PORT = 2380;

@@ -28,7 +28,7 @@ public final class Ownership {
 
   private Ownership() {}
 
-  static Map<String, String> selector(EtcdCluster cluster) {
+  public static Map<String, String> selector(EtcdCluster cluster) {
     String name = cluster.getMetadata().getName();
     return Map.of(APP, name, CONTROLLER, name);
   }
@@ -105,7 +105,7 @@ public final class Ownership {
         .formatted(describe(object), ownerOf(object));
   }
 
-  static String describe(HasMetadata object) {
+  public static String describe(HasMetadata object) {
     return "%s %s/%s"
         .formatted(
             object.getKind(), object.getMetadata().getNamespace(), object.getMetadata().getName());

@@ -4,23 +4,55 @@ import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.AffinityBuilder;
+import io.fabric8.kubernetes.api.model.PodSecurityContext;
+import io.fabric8.kubernetes.api.model.PodSecurityContextBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
+import io.fabric8.kubernetes.api.model.SecurityContext;
+import io.fabric8.kubernetes.api.model.SecurityContextBuilder;
 import io.fabric8.kubernetes.api.model.TopologySpreadConstraint;
 import io.fabric8.kubernetes.api.model.TopologySpreadConstraintBuilder;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Defaults of the members' pods, chosen so that the loss of few nodes does not take a majority. */
-final class PodDefaults {
+public final class PodDefaults {
+
+  /** Any user but root. The image of etcd has no user of its own. */
+  private static final long USER = 65532;
 
   private static final int HEAVIEST = 100;
   private static final ObjectMapper MAPPER = new ObjectMapper();
 
   private PodDefaults() {}
 
+  /** The restricted pod security standard, with each field replaced that the manifest gives. */
+  public static PodSecurityContext podSecurity(@Nullable PodSecurityContext given) {
+    return with(
+        given,
+        new PodSecurityContextBuilder()
+            .withRunAsNonRoot(true)
+            .withRunAsUser(USER)
+            .withRunAsGroup(USER)
+            .withFsGroup(USER)
+            .withFsGroupChangePolicy("OnRootMismatch")
+            .withNewSeccompProfile(null, "RuntimeDefault")
+            .build());
+  }
+
+  public static SecurityContext containerSecurity() {
+    return new SecurityContextBuilder()
+        .withAllowPrivilegeEscalation(false)
+        .withReadOnlyRootFilesystem(true)
+        .withNewCapabilities()
+        .withDrop("ALL")
+        .endCapabilities()
+        .build();
+  }
+
   /** Members prefer different nodes. */
-  static Affinity affinity(Map<String, String> members) {
+  public static Affinity affinity(Map<String, String> members) {
     return new AffinityBuilder()
         .withNewPodAntiAffinity()
         .addNewPreferredDuringSchedulingIgnoredDuringExecution()
@@ -60,7 +92,7 @@ final class PodDefaults {
   }
 
   /** Returns the default, with each field replaced that is given. */
-  static <T> T with(T given, T ours) {
+  public static <T> T with(@Nullable T given, T ours) {
     try {
       return given == null ? ours : MAPPER.updateValue(ours, given);
     } catch (JsonMappingException e) {

@@ -65,7 +65,7 @@ final class TemplateHash {
     spec.version = etcd.getImage().substring(tag + 1);
     spec.imageRegistry =
         asked.imageRegistry == null ? null : etcd.getImage().substring(0, Math.max(tag, 0));
-    spec.etcdOptions = OwnedOptions.without(etcd.getArgs());
+    spec.etcdOptions = etcd.getArgs().stream().filter(arg -> !OwnedOptions.isOwned(arg)).toList();
     spec.podTemplate = new PodTemplate();
     spec.podTemplate.metadata = new PodTemplate.Metadata();
     spec.podTemplate.metadata.annotations = template.getMetadata().getAnnotations();

@@ -1,5 +1,6 @@
 package dev.requorum.operator.spec;
 
+import com.google.common.base.Strings;
 import dev.requorum.operator.api.BackupSpec;
 import dev.requorum.operator.api.DestinationSpec;
 import dev.requorum.operator.api.EtcdCluster;
@@ -16,14 +17,9 @@ import java.util.Optional;
 public record BackupAsked(
     Duration every, Duration retention, DestinationSpec destination, Optional<String> refusal) {
 
-  private static final Duration DEFAULT_EVERY = Duration.ofHours(1);
-  private static final Duration DEFAULT_RETENTION = Duration.ofDays(30);
-
   /** Reads it from a manifest; empty if no backups are to be made. */
   public static Optional<BackupAsked> by(EtcdCluster cluster) {
-    return Optional.ofNullable(cluster.getSpec())
-        .flatMap(spec -> Optional.ofNullable(spec.backup))
-        .map(BackupAsked::of);
+    return Optional.ofNullable(cluster.getSpec()).map(spec -> spec.backup).map(BackupAsked::of);
   }
 
   /** Why no backup of a cluster can be made, and what is valid; empty if one can. */
@@ -32,37 +28,22 @@ public record BackupAsked(
     return asked.isEmpty()
         ? Optional.of(
             "EtcdCluster %s has no spec.backup, which says where backups are kept"
-                .formatted(cluster.getMetadata().getName()))
+                .formatted(cluster.name()))
         : asked.get().refusal();
   }
 
   private static BackupAsked of(BackupSpec given) {
-    Optional<Duration> every =
-        duration(given.every, DEFAULT_EVERY, Duration.ofMinutes(1), Duration.ofDays(30));
-    Optional<Duration> retention =
-        duration(given.retention, DEFAULT_RETENTION, Duration.ofDays(1), Duration.ofDays(3650));
-    Optional<String> refusal =
-        every.isEmpty()
-            ? refusal("every", "1m to 30d, such as 1h", given.every)
-            : retention.isEmpty()
-                ? refusal("retention", "1d to 3650d, such as 30d", given.retention)
-                : DestinationCheck.refusal("spec.backup.destination", given.destination);
-    return new BackupAsked(
-        every.orElse(DEFAULT_EVERY),
-        retention.orElse(DEFAULT_RETENTION),
-        given.destination,
-        refusal);
-  }
-
-  private static Optional<Duration> duration(
-      String given, Duration otherwise, Duration shortest, Duration longest) {
-    return given == null || given.isEmpty()
-        ? Optional.of(otherwise)
-        : GoDuration.parseWithDays(given)
-            .filter(asked -> asked.compareTo(shortest) >= 0 && asked.compareTo(longest) <= 0);
-  }
-
-  private static Optional<String> refusal(String field, String valid, String given) {
-    return Optional.of("spec.backup.%s must be from %s, not \"%s\"".formatted(field, valid, given));
+    Objections objections = new Objections();
+    Duration every =
+        Optional.ofNullable(Strings.emptyToNull(given.every))
+            .flatMap(text -> objections.duration("spec.backup.every", text, "1m", "30d", "1h"))
+            .orElse(Duration.ofHours(1));
+    Duration retention =
+        Optional.ofNullable(Strings.emptyToNull(given.retention))
+            .flatMap(
+                text -> objections.duration("spec.backup.retention", text, "1d", "3650d", "30d"))
+            .orElse(Duration.ofDays(30));
+    new SpecRules(objections).destination("spec.backup.destination", given.destination);
+    return new BackupAsked(every, retention, given.destination, objections.first());
   }
 }

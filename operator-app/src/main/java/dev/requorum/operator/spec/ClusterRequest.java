@@ -1,34 +1,40 @@
 package dev.requorum.operator.spec;
 
+import dev.requorum.core.RecoveryPolicy;
 import dev.requorum.core.internal.EtcdRelease;
+import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.ports.ClusterGoal;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
- * What an accepted manifest asks for.
+ * What a manifest asks for. If it is refused, use only the goal and the policy: they are enough for
+ * a recovery.
  *
- * @param version the version of etcd
- * @param image the image of etcd, with its tag
  * @param trust identifies the CAs that the members trust; empty if that is not ours to change
  */
 public record ClusterRequest(
-    RecoveryRequest recovery, EtcdRelease version, String image, Optional<String> trust) {
+    EtcdCluster cluster,
+    ClusterGoal goal,
+    RecoveryPolicy policy,
+    String imageRegistry,
+    Optional<String> trust) {
 
-  public ClusterRequest {
-    Objects.requireNonNull(recovery, "recovery");
-    Objects.requireNonNull(version, "version");
-    Objects.requireNonNull(image, "image");
-    Objects.requireNonNull(trust, "trust");
+  // Former signatures
+  public RecoveryRequest recovery() {
+    return new RecoveryRequest(goal, policy);
   }
 
-  /** The same for members that trust these CAs. */
+  // End of former signatures
+
   public ClusterRequest trusting(Optional<String> others) {
-    return new ClusterRequest(recovery, version, image, others);
+    return new ClusterRequest(cluster, goal, policy, imageRegistry, others);
   }
 
-  /** The state that the cluster should reach. */
-  public ClusterGoal goal() {
-    return recovery.goal();
+  public EtcdRelease version() {
+    return EtcdRelease.parse(cluster.getSpec().version).orElseThrow();
+  }
+
+  public String image() {
+    return imageRegistry + ":v" + version();
   }
 }

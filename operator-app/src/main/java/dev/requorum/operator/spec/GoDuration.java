@@ -1,5 +1,6 @@
 package dev.requorum.operator.spec;
 
+import com.google.common.collect.Range;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
@@ -18,10 +19,7 @@ public final class GoDuration {
 
   /** Parses whole hours, minutes and seconds; empty if the text is something else. */
   public static Optional<Duration> parse(String text) {
-    if (text.isEmpty() || !FORM.matcher(text).matches()) {
-      return Optional.empty();
-    }
-    return Optional.of(Duration.parse("PT" + text));
+    return FORM.matcher(text).matches() ? parseWithDays(text) : Optional.empty();
   }
 
   /** The same, also with whole days, such as {@code 30d}. */
@@ -34,6 +32,10 @@ public final class GoDuration {
         parts.group(2).isEmpty() ? Duration.ZERO : Duration.parse("PT" + parts.group(2));
     return Optional.of(
         parts.group(1) == null ? time : time.plusDays(Long.parseLong(parts.group(1))));
+  }
+
+  static Range<Duration> range(String least, String most) {
+    return Range.closed(parseWithDays(least).orElseThrow(), parseWithDays(most).orElseThrow());
   }
 
   /** Formats a duration, without fractions of a second. */

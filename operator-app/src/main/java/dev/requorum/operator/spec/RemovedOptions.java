@@ -4,9 +4,6 @@ import com.google.common.base.CharMatcher;
 import dev.requorum.core.internal.EtcdRelease;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Options that newer minor versions of etcd no longer have. etcd does not start with them.
@@ -36,40 +33,28 @@ final class RemovedOptions {
           new Removed("v2-deprecation", 8, "Remove it"));
 
   /**
-   * @param option its name, or with a value if etcd no longer knows that value
+   * @param option a regular expression for its name, with a value if etcd no longer knows that
+   *     value
    * @param minor the first minor version without it
    * @param instead what to do
    */
-  private record Removed(Pattern option, int minor, String instead) {
-
-    Removed(String option, int minor, String instead) {
-      this(Pattern.compile(option), minor, instead);
-    }
-  }
+  private record Removed(String option, int minor, String instead) {}
 
   private RemovedOptions() {}
 
-  /** Names the first option that this version does not have, and what to do; empty if none is. */
-  static Optional<String> refusal(List<String> etcdOptions, EtcdRelease version) {
-    return etcdOptions.stream().flatMap(option -> refusal(option, version).stream()).findFirst();
-  }
-
-  private static Optional<String> refusal(String option, EtcdRelease version) {
+  /** Says what to do if this version does not have the option. */
+  static Optional<String> refusal(String option, EtcdRelease version) {
     String given = CharMatcher.is('-').trimLeadingFrom(option);
     String name = given.split("[= ]", 2)[0];
-    return TABLE.stream()
-        .filter(row -> version.minor() >= row.minor())
-        .flatMap(
-            row ->
-                Stream.of(name, given)
-                    .map(row.option()::matcher)
-                    .filter(Matcher::matches)
-                    .map(found -> found.replaceFirst(row.instead())))
-        .findFirst()
-        .map(
-            instead ->
-                "spec.etcdOptions must not set --%s: etcd 3.%d does not have it. %s"
-                    .formatted(name, version.minor(), instead));
+    for (Removed row : TABLE) {
+      String text = name.matches(row.option()) ? name : given;
+      if (version.minor() >= row.minor() && text.matches(row.option())) {
+        return Optional.of(
+            "spec.etcdOptions must not set --%s: etcd 3.%d does not have it. %s"
+                .formatted(name, version.minor(), text.replaceFirst(row.option(), row.instead())));
+      }
+    }
+    return Optional.empty();
   }
 
   private static Removed gate(String experimental, String name) {

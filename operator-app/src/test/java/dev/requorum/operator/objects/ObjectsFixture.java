@@ -26,7 +26,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 
 /** A cluster in a namespace of its own, and its objects as the API server has them. */
-final class ObjectsFixture implements AutoCloseable {
+public final class ObjectsFixture implements AutoCloseable {
 
   /** The operator's. */
   static final String IMAGE = "requorum/operator:test";
@@ -43,6 +43,10 @@ final class ObjectsFixture implements AutoCloseable {
 
   /** Those of a process that has just started. */
   ClusterObjects restarted() {
+    return objects(operator);
+  }
+
+  public static ClusterObjects objects(KubernetesClient operator) {
     return new ClusterObjects(
         operator, InstantSource.system(), Duration.ofHours(1), IMAGE, any -> Optional.empty());
   }

@@ -3,7 +3,6 @@ package dev.requorum.operator.spec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.core.internal.EtcdRelease;
-import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,7 +50,6 @@ class RemovedOptionsTest {
   }
 
   private static Optional<String> refusal(String version, String option) {
-    return RemovedOptions.refusal(
-        List.of("--debug", option), EtcdRelease.parse(version).orElseThrow());
+    return RemovedOptions.refusal(option, EtcdRelease.parse(version).orElseThrow());
   }
 }

@@ -1,0 +1,102 @@
+package dev.requorum.operator.objects;
+
+import com.google.common.collect.Maps;
+import dev.requorum.fabric8.internal.ApiServer;
+import dev.requorum.fabric8.internal.EtcdContainer;
+import dev.requorum.fabric8.internal.JsonPatch;
+import dev.requorum.operator.api.EtcdCluster;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Reads and writes the objects of one cluster. {@code create} and {@code patch} throw {@link
+ * ApplyFailedException} if the request fails, all others {@link dev.requorum.ports.PortFailure}.
+ */
+public record ClusterApi(ApiServer server, EtcdCluster cluster) {
+
+  public <T extends HasMetadata> Optional<T> find(Class<T> kind, String name) {
+    return server.find(
+        HasMetadata.getKind(kind) + " " + name,
+        server.client().resources(kind).inNamespace(cluster.namespace()).withName(name));
+  }
+
+  <T extends HasMetadata> Optional<T> find(T wanted) {
+    return server.find(Ownership.describe(wanted), resource(wanted));
+  }
+
+  public Optional<StatefulSet> statefulSet() {
+    return find(StatefulSet.class, cluster.name());
+  }
+
+  Optional<ConfigMap> state() {
+    return find(ConfigMap.class, cluster.name() + "-state");
+  }
+
+  /** The pods of the StatefulSet, whatever their ordinal. */
+  List<Pod> pods(StatefulSet live) {
+    return pods(Ownership.describe(live), live.getSpec().getSelector());
+  }
+
+  private List<Pod> pods(String owner, LabelSelector selector) {
+    var pods = server.client().pods().inNamespace(cluster.namespace()).withLabelSelector(selector);
+    return server.call("list the pods of " + owner, pods::list).getItems();
+  }
+
+  /** The etcd of each pod that a deleted StatefulSet left. */
+  Stream<EtcdContainer> leftBehind() {
+    return pods(cluster.name(), new LabelSelector(List.of(), Ownership.selector(cluster))).stream()
+        .map(pod -> EtcdContainer.of(pod.getSpec().getContainers()));
+  }
+
+  /** The claims that are named after a member, by its ordinal. Anybody may have made them. */
+  public Map<Integer, PersistentVolumeClaim> claims() {
+    var all = server.client().persistentVolumeClaims().inNamespace(cluster.namespace());
+    String prefix = EtcdPod.DATA_VOLUME + "-";
+    Map<Integer, PersistentVolumeClaim> claims = new LinkedHashMap<>();
+    for (var claim : server.call("list the claims of " + cluster.name(), all::list).getItems()) {
+      String name = claim.getMetadata().getName();
+      if (name.startsWith(prefix)) {
+        String member = name.substring(prefix.length());
+        cluster.ref().ordinalOf(member).ifPresent(ordinal -> claims.put(ordinal, claim));
+      }
+    }
+    return claims;
+  }
+
+  public Map<Integer, PersistentVolumeClaim> claimsWithData() {
+    return Maps.filterValues(claims(), NewClaims::hadVolume);
+  }
+
+  public void create(HasMetadata object) {
+    ApplyFailedException.write(object, resource(object)::create);
+  }
+
+  /** Patches exactly the version that was read. */
+  public <T extends HasMetadata> T patch(T live, JsonPatch patch) {
+    return ApplyFailedException.write(
+        live, () -> resource(live).patch(JsonPatch.CONTEXT, patch.lockedTo(live)));
+  }
+
+  public void deleteAtOnce(Pod pod) {
+    server.call("delete " + Ownership.describe(pod), resource(pod).withGracePeriod(0)::delete);
+  }
+
+  public void deleteIfUnchanged(HasMetadata live) {
+    server.unlessOvertaken(
+        "delete " + Ownership.describe(live), () -> resource(live).lockResourceVersion().delete());
+  }
+
+  <T extends HasMetadata> Resource<T> resource(T object) {
+    return server.client().resource(object);
+  }
+}
