@@ -5,7 +5,6 @@ import dev.requorum.ports.Reason;
 import dev.requorum.ports.record.RecoveryRecord;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 
 /**
  * What a turn decided. The caller stores {@code next}, then carries out {@code action}, then makes
@@ -26,11 +25,6 @@ public record Decision(
     List<Announcement> announcements) {
 
   public Decision {
-    Objects.requireNonNull(next, "next");
-    Objects.requireNonNull(action, "action");
-    Objects.requireNonNull(reason, "reason");
-    Objects.requireNonNull(message, "message");
-    Objects.requireNonNull(recheckAfter, "recheckAfter");
     announcements = List.copyOf(announcements);
   }
 }

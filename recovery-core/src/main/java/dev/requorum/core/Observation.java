@@ -8,7 +8,6 @@ import dev.requorum.ports.kubernetes.Remains;
 import dev.requorum.ports.kubernetes.RestoreView;
 import dev.requorum.ports.kubernetes.WorkloadView;
 import java.time.Instant;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -53,16 +52,6 @@ public record Observation(
   /** Creates an observation with an unknown restore. */
   public Observation(Instant at, ClusterGoal goal, WorkloadView workload, EtcdView etcd) {
     this(at, goal, workload, etcd, Fact.unknown("not looked for"));
-  }
-
-  public Observation {
-    Objects.requireNonNull(at, "at");
-    Objects.requireNonNull(goal, "goal");
-    Objects.requireNonNull(workload, "workload");
-    Objects.requireNonNull(etcd, "etcd");
-    Objects.requireNonNull(restore, "restore");
-    Objects.requireNonNull(refusal, "refusal");
-    Objects.requireNonNull(remains, "remains");
   }
 
   /**

@@ -2,7 +2,6 @@ package dev.requorum.core;
 
 import dev.requorum.ports.etcd.ProbeLimits;
 import java.time.Duration;
-import java.util.Objects;
 
 /**
  * The timing and limits of a recovery, including every wait of the engine.
@@ -45,8 +44,6 @@ public record RecoveryPolicy(
     positive(lastKnownInterval, "lastKnownInterval");
     positive(announcementAge, "announcementAge");
     positive(stepLimit, "stepLimit");
-    Objects.requireNonNull(probeLimits, "probeLimits");
-    Objects.requireNonNull(attempts, "attempts");
     if (revisionBump < 1) {
       throw new IllegalArgumentException("revisionBump must be 1 or more, not " + revisionBump);
     }
@@ -97,7 +94,7 @@ public record RecoveryPolicy(
   }
 
   static void positive(Duration duration, String name) {
-    if (Objects.requireNonNull(duration, name).isNegative() || duration.isZero()) {
+    if (duration.isNegative() || duration.isZero()) {
       throw new IllegalArgumentException(name + " must be longer than zero, not " + duration);
     }
   }

@@ -1,7 +1,6 @@
 package dev.requorum.ports;
 
 import java.time.Instant;
-import java.util.Objects;
 import java.util.regex.Pattern;
 
 /**
@@ -21,8 +20,5 @@ public record Announcement(String key, boolean warning, Reason reason, String me
       throw new IllegalArgumentException(
           "key must be lower-case letters, digits and dashes: " + key);
     }
-    Objects.requireNonNull(reason, "reason");
-    Objects.requireNonNull(message, "message");
-    Objects.requireNonNull(at, "at");
   }
 }

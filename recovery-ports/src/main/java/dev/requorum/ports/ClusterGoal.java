@@ -1,7 +1,6 @@
 package dev.requorum.ports;
 
 import java.net.URI;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -71,12 +70,6 @@ public record ClusterGoal(
   }
 
   public ClusterGoal {
-    Objects.requireNonNull(cluster, "cluster");
-    Objects.requireNonNull(scheme, "scheme");
-    Objects.requireNonNull(acknowledgedIncident, "acknowledgedIncident");
-    Objects.requireNonNull(recovery, "recovery");
-    Objects.requireNonNull(domain, "domain");
-    Objects.requireNonNull(vocabulary, "vocabulary");
     if (size < 1) {
       throw new IllegalArgumentException("size must be 1 or more, not " + size);
     }

@@ -1,6 +1,5 @@
 package dev.requorum.ports;
 
-import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.regex.Pattern;
 
@@ -16,10 +15,10 @@ public record ClusterRef(String namespace, String name) implements Comparable<Cl
   private static final Pattern ORDINAL = Pattern.compile("0|[1-9][0-9]{0,8}");
 
   public ClusterRef {
-    if (Objects.requireNonNull(namespace, "namespace").isBlank()) {
+    if (namespace.isBlank()) {
       throw new IllegalArgumentException("namespace must not be blank");
     }
-    if (Objects.requireNonNull(name, "name").isBlank()) {
+    if (name.isBlank()) {
       throw new IllegalArgumentException("name must not be blank");
     }
   }

@@ -1,6 +1,5 @@
 package dev.requorum.ports;
 
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -11,21 +10,13 @@ import java.util.function.Function;
 public sealed interface Fact<T> {
 
   /** A known value. {@code seen} is never null; an absence is a known {@code Optional.empty()}. */
-  record Known<T>(T seen) implements Fact<T> {
-    public Known {
-      Objects.requireNonNull(seen, "seen");
-    }
-  }
+  record Known<T>(T seen) implements Fact<T> {}
 
   /**
    * A failed observation. {@code cause} is a sentence for a human: an address and an error, never a
    * secret.
    */
-  record Unknown<T>(String cause) implements Fact<T> {
-    public Unknown {
-      Objects.requireNonNull(cause, "cause");
-    }
-  }
+  record Unknown<T>(String cause) implements Fact<T> {}
 
   static <T> Fact<T> known(T value) {
     return new Known<>(value);

@@ -1,6 +1,5 @@
 package dev.requorum.ports;
 
-import java.util.Objects;
 
 /**
  * The result of an action on a port. A refusal is an expected answer, not an error: the
@@ -13,11 +12,7 @@ public sealed interface Outcome {
   record Done() implements Outcome {}
 
   /** Nothing was changed. {@code why} is a sentence for a human. */
-  record Refused(String why) implements Outcome {
-    public Refused {
-      Objects.requireNonNull(why, "why");
-    }
-  }
+  record Refused(String why) implements Outcome {}
 
   static Outcome done() {
     return new Done();

@@ -19,4 +19,10 @@ public class PortFailure extends RuntimeException {
   public PortFailure(String what, String why) {
     super(what + ": " + why);
   }
+
+  /** Never null, unlike the messages of other exceptions. */
+  @Override
+  public String getMessage() {
+    return String.valueOf(super.getMessage());
+  }
 }

@@ -2,7 +2,6 @@ package dev.requorum.ports;
 
 import dev.requorum.ports.record.Strategy;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -33,13 +32,6 @@ public record RecoveryWish(
     APPROVE,
     /** The operator reports a loss and changes nothing. */
     NEVER
-  }
-
-  public RecoveryWish {
-    Objects.requireNonNull(mode, "mode");
-    Objects.requireNonNull(strategy, "strategy");
-    Objects.requireNonNull(approvedPlan, "approvedPlan");
-    Objects.requireNonNull(maxBackupAge, "maxBackupAge");
   }
 
   /** Returns automatic recovery with the best strategy. */

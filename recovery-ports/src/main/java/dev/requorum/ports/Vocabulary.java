@@ -1,6 +1,5 @@
 package dev.requorum.ports;
 
-import java.util.Objects;
 
 /**
  * The words by which messages refer to the resource that describes a cluster. An operator with a
@@ -20,10 +19,4 @@ public record Vocabulary(String kind, String approval, String settings) {
           "EtcdCluster",
           "annotate the EtcdCluster with " + RecoveryWish.APPROVED_BY + "=",
           "spec.recovery.");
-
-  public Vocabulary {
-    Objects.requireNonNull(kind, "kind");
-    Objects.requireNonNull(approval, "approval");
-    Objects.requireNonNull(settings, "settings");
-  }
 }

@@ -7,7 +7,6 @@ import dev.requorum.ports.kubernetes.Restoration;
 import dev.requorum.ports.kubernetes.Workload;
 import dev.requorum.ports.record.RecoveryRecords;
 import java.time.InstantSource;
-import java.util.Objects;
 
 /** All ports that the engine uses. */
 public record Ports(
@@ -17,15 +16,4 @@ public record Ports(
     Restoration restoration,
     RecoveryRecords records,
     Announcer announcer,
-    InstantSource clock) {
-
-  public Ports {
-    Objects.requireNonNull(workload, "workload");
-    Objects.requireNonNull(probe, "probe");
-    Objects.requireNonNull(membership, "membership");
-    Objects.requireNonNull(restoration, "restoration");
-    Objects.requireNonNull(records, "records");
-    Objects.requireNonNull(announcer, "announcer");
-    Objects.requireNonNull(clock, "clock");
-  }
-}
+    InstantSource clock) {}

@@ -31,7 +31,6 @@ import dev.requorum.ports.record.UnreadableRecord;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -57,10 +56,10 @@ public final class RecoveryEngine {
   }
 
   public RecoveryEngine(Ports ports, TurnListener listener, SurvivorHealth health) {
-    this.ports = Objects.requireNonNull(ports, "ports");
+    this.ports = ports;
     this.effects = new Effects(ports);
-    this.listener = Objects.requireNonNull(listener, "listener");
-    this.health = Objects.requireNonNull(health, "health");
+    this.listener = listener;
+    this.health = health;
   }
 
   /**
@@ -172,7 +171,8 @@ public final class RecoveryEngine {
   /** A survivor that serves no clients cannot be asked what its etcd lets the operator do. */
   private Fact<Optional<String>> rehearse(Observation seen, Decision decision) {
     RecoveryPlan plan = decision.next().incident().flatMap(Incident::plan).orElseThrow();
-    return Optional.ofNullable(seen.etcd().answers().get(plan.survivor().name()))
+    return seen.etcd()
+        .answer(plan.survivor().name())
         .filter(answer -> answer.status().isKnown())
         .map(answer -> ports.membership().denial(answer.endpoint()))
         .filter(denial -> !denial.equals(Fact.known(Optional.empty())))

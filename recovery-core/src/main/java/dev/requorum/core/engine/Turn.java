@@ -7,7 +7,6 @@ import dev.requorum.ports.Reason;
 import dev.requorum.ports.record.RecoveryRecord;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -28,14 +27,6 @@ public record Turn(
    * @param refused true if etcd or Kubernetes rejected it; false if the call failed
    */
   public record Trouble(boolean refused, String message) {}
-
-  public Turn {
-    Objects.requireNonNull(observation, "observation");
-    Objects.requireNonNull(assessment, "assessment");
-    Objects.requireNonNull(decision, "decision");
-    Objects.requireNonNull(trouble, "trouble");
-    Objects.requireNonNull(recheckAfter, "recheckAfter");
-  }
 
   /** Whether every voter answers, and nothing is left to be done or announced. */
   public boolean isCalm() {

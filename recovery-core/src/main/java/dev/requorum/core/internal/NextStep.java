@@ -2,7 +2,6 @@ package dev.requorum.core.internal;
 
 import dev.requorum.core.Action;
 import dev.requorum.ports.Reason;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -13,12 +12,6 @@ import java.util.function.Supplier;
  * @param blocked whether time alone will not end a wait, so that a human has to know
  */
 public record NextStep(Action action, Reason reason, String message, boolean blocked) {
-
-  public NextStep {
-    Objects.requireNonNull(action, "action");
-    Objects.requireNonNull(reason, "reason");
-    Objects.requireNonNull(message, "message");
-  }
 
   public static NextStep act(Action action, Reason reason, String message) {
     return new NextStep(action, reason, message, false);

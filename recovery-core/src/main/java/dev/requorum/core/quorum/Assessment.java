@@ -1,10 +1,10 @@
 package dev.requorum.core.quorum;
 
+import dev.requorum.ports.etcd.Alarm;
 import dev.requorum.ports.etcd.Member;
 import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.ports.record.Missing;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -24,11 +24,8 @@ public record Assessment(
     String why) {
 
   public Assessment {
-    Objects.requireNonNull(verdict, "verdict");
     voters = List.copyOf(voters);
     members = members.map(List::copyOf);
-    Objects.requireNonNull(leader, "leader");
-    Objects.requireNonNull(why, "why");
   }
 
   /** The voters that answered. */
@@ -54,5 +51,14 @@ public record Assessment(
   /** The voter of this id; empty if it is not a voter. */
   public Optional<Voter> voter(MemberId id) {
     return voters.stream().filter(voter -> voter.id().equals(id)).findFirst();
+  }
+
+  /** The alarms that the voters report. Each member lists those of all. */
+  public List<Alarm> alarms() {
+    return voters.stream()
+        .flatMap(voter -> voter.status().stream())
+        .flatMap(status -> status.alarms().stream())
+        .distinct()
+        .toList();
   }
 }

@@ -3,7 +3,6 @@ package dev.requorum.core.quorum;
 import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.ports.etcd.MemberStatus;
 import dev.requorum.ports.record.Missing;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -17,8 +16,6 @@ public record Voter(
     MemberId id, String name, Optional<MemberStatus> status, Optional<WhyMissing> whyMissing) {
 
   public Voter {
-    Objects.requireNonNull(id, "id");
-    Objects.requireNonNull(name, "name");
     if (status.isPresent() == whyMissing.isPresent()) {
       throw new IllegalArgumentException("a voter either answers or is missing: " + id);
     }

@@ -1,6 +1,5 @@
 package dev.requorum.ports.etcd;
 
-import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -19,11 +18,6 @@ public record Alarm(MemberId member, Kind kind) {
 
   /** Matches {@code memberID:10276657743932975437 alarm:CORRUPT}. The id is decimal. */
   private static final Pattern ERROR = Pattern.compile("memberID:(\\d+)\\s+alarm:(\\w+)\\s*");
-
-  public Alarm {
-    Objects.requireNonNull(member, "member");
-    Objects.requireNonNull(kind, "kind");
-  }
 
   /** Parses an entry of {@link MemberStatus#errors}; empty if it is not an alarm. */
   public static Optional<Alarm> of(String error) {

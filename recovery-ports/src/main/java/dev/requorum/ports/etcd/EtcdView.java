@@ -4,7 +4,6 @@ import dev.requorum.ports.Fact;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -19,7 +18,6 @@ public record EtcdView(Map<String, MemberAnswer> answers, Fact<List<Member>> lin
 
   public EtcdView {
     answers = Collections.unmodifiableMap(new TreeMap<>(answers));
-    Objects.requireNonNull(linearizableMembers, "linearizableMembers");
   }
 
   /** Returns the view of a cluster without known endpoints. */
@@ -27,9 +25,14 @@ public record EtcdView(Map<String, MemberAnswer> answers, Fact<List<Member>> lin
     return new EtcdView(Map.of(), Fact.unknown("no member has an address to ask"));
   }
 
+  /** Returns the answer of this member; empty if it was not asked. */
+  public Optional<MemberAnswer> answer(String name) {
+    return Optional.ofNullable(answers.get(name));
+  }
+
   /** Returns the cluster id that this member reported, if only its peer port answered. */
   public Optional<ClusterId> peersOnly(String name) {
-    return Optional.ofNullable(answers.get(name)).flatMap(MemberAnswer::peersOnly);
+    return answer(name).flatMap(MemberAnswer::peersOnly);
   }
 
   /**
@@ -43,11 +46,11 @@ public record EtcdView(Map<String, MemberAnswer> answers, Fact<List<Member>> lin
 
   /** Returns why TLS connections to this member failed although its port is open. */
   public Optional<String> tlsFailure(String name) {
-    return Optional.ofNullable(answers.get(name)).flatMap(MemberAnswer::tlsFailure);
+    return answer(name).flatMap(MemberAnswer::tlsFailure);
   }
 
   /** Returns this member's status; empty if it reported none. */
   public Optional<MemberStatus> status(String name) {
-    return Optional.ofNullable(answers.get(name)).flatMap(answer -> answer.status().value());
+    return answer(name).flatMap(answer -> answer.status().value());
   }
 }

@@ -15,8 +15,6 @@ public record Member(MemberId id, String name, List<URI> peerUrls, boolean learn
     implements Comparable<Member> {
 
   public Member {
-    Objects.requireNonNull(id, "id");
-    Objects.requireNonNull(name, "name");
     peerUrls = List.copyOf(peerUrls);
   }
 

@@ -2,7 +2,6 @@ package dev.requorum.ports.etcd;
 
 import dev.requorum.ports.Fact;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -33,11 +32,6 @@ public record MemberAnswer(
   }
 
   public MemberAnswer {
-    Objects.requireNonNull(endpoint, "endpoint");
-    Objects.requireNonNull(status, "status");
-    Objects.requireNonNull(membersAsKnown, "membersAsKnown");
-    Objects.requireNonNull(peersOnly, "peersOnly");
-    Objects.requireNonNull(tlsFailure, "tlsFailure");
     if (peersOnly.isPresent() && status.isKnown()) {
       throw new IllegalArgumentException(endpoint.name() + " serves clients, not peers alone");
     }

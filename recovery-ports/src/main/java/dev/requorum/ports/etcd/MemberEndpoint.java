@@ -2,7 +2,6 @@ package dev.requorum.ports.etcd;
 
 import dev.requorum.ports.ClusterRef;
 import java.net.URI;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -25,12 +24,5 @@ public record MemberEndpoint(
   /** Creates an endpoint without TLS. */
   public MemberEndpoint(String name, URI clientUrl, Optional<URI> peerUrl) {
     this(name, clientUrl, peerUrl, Optional.empty());
-  }
-
-  public MemberEndpoint {
-    Objects.requireNonNull(name, "name");
-    Objects.requireNonNull(clientUrl, "clientUrl");
-    Objects.requireNonNull(peerUrl, "peerUrl");
-    Objects.requireNonNull(cluster, "cluster");
   }
 }

@@ -2,7 +2,6 @@ package dev.requorum.ports.etcd;
 
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -68,10 +67,6 @@ public record MemberStatus(
           .thenComparingLong(MemberStatus::revision);
 
   public MemberStatus {
-    Objects.requireNonNull(id, "id");
-    Objects.requireNonNull(clusterId, "clusterId");
-    Objects.requireNonNull(leader, "leader");
-    Objects.requireNonNull(version, "version");
     errors = List.copyOf(errors);
   }
 

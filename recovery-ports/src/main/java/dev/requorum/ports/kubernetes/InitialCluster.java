@@ -3,7 +3,6 @@ package dev.requorum.ports.kubernetes;
 import java.net.URI;
 import java.util.Collections;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -28,9 +27,7 @@ public record InitialCluster(
   }
 
   public InitialCluster {
-    Objects.requireNonNull(state, "state");
     members = Collections.unmodifiableSortedMap(new TreeMap<>(members));
-    Objects.requireNonNull(directory, "directory");
   }
 
   /** Creates a configuration for the volume's top directory. */

@@ -1,6 +1,5 @@
 package dev.requorum.ports.kubernetes;
 
-import java.util.Objects;
 
 /**
  * A node that exists.
@@ -13,7 +12,6 @@ import java.util.Objects;
 public record NodeView(String name, boolean reporting, boolean outOfService) {
 
   public NodeView {
-    Objects.requireNonNull(name, "name");
     if (reporting && outOfService) {
       throw new IllegalArgumentException(name + " cannot report and be out of service");
     }

@@ -1,7 +1,6 @@
 package dev.requorum.ports.kubernetes;
 
 import dev.requorum.ports.Fact;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -53,12 +52,6 @@ public record PersistentVolumeView(
   /** A volume that is attached to no node. */
   public PersistentVolumeView(String name, Fact<Reach> reach) {
     this(name, reach, Optional.empty());
-  }
-
-  public PersistentVolumeView {
-    Objects.requireNonNull(name, "name");
-    Objects.requireNonNull(reach, "reach");
-    Objects.requireNonNull(attachedTo, "attachedTo");
   }
 
   /**

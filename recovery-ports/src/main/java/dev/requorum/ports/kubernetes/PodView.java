@@ -1,7 +1,6 @@
 package dev.requorum.ports.kubernetes;
 
 import java.time.Instant;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -73,16 +72,6 @@ public record PodView(
         outdated,
         restarts,
         detail);
-  }
-
-  public PodView {
-    Objects.requireNonNull(name, "name");
-    Objects.requireNonNull(uid, "uid");
-    Objects.requireNonNull(made, "made");
-    Objects.requireNonNull(ip, "ip");
-    Objects.requireNonNull(node, "node");
-    Objects.requireNonNull(serving, "serving");
-    Objects.requireNonNull(detail, "detail");
   }
 
   /**

@@ -2,7 +2,6 @@ package dev.requorum.ports.kubernetes;
 
 import dev.requorum.ports.record.Backup;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -19,7 +18,6 @@ import java.util.Set;
 public record Remains(Optional<Backup> backup, Map<String, String> volumes, Set<String> usedSince) {
 
   public Remains {
-    Objects.requireNonNull(backup, "backup");
     volumes = Map.copyOf(volumes);
     usedSince = Set.copyOf(usedSince);
   }

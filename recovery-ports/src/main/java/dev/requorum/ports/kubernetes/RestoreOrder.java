@@ -1,7 +1,6 @@
 package dev.requorum.ports.kubernetes;
 
 import java.net.URI;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -43,8 +42,6 @@ public record RestoreOrder(
   public record NewCluster(String token, URI peerUrl, long revisionBump) {
 
     public NewCluster {
-      Objects.requireNonNull(token, "token");
-      Objects.requireNonNull(peerUrl, "peerUrl");
       if (revisionBump < 1) {
         throw new IllegalArgumentException("revisionBump must be 1 or more, not " + revisionBump);
       }
@@ -52,12 +49,6 @@ public record RestoreOrder(
   }
 
   public RestoreOrder {
-    Objects.requireNonNull(survivor, "survivor");
-    Objects.requireNonNull(volumeUid, "volumeUid");
-    Objects.requireNonNull(from, "from");
-    Objects.requireNonNull(directory, "directory");
-    Objects.requireNonNull(newCluster, "newCluster");
-    Objects.requireNonNull(backup, "backup");
     if (backup.isPresent() && newCluster.isEmpty()) {
       throw new IllegalArgumentException("a backup becomes a new cluster");
     }

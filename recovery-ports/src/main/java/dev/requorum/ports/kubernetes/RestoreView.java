@@ -1,6 +1,5 @@
 package dev.requorum.ports.kubernetes;
 
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -33,14 +32,5 @@ public record RestoreView(
     SUCCEEDED,
     /** It failed: the directory is missing or incomplete, and unusable. */
     FAILED
-  }
-
-  public RestoreView {
-    Objects.requireNonNull(pod, "pod");
-    Objects.requireNonNull(uid, "uid");
-    Objects.requireNonNull(directory, "directory");
-    Objects.requireNonNull(state, "state");
-    Objects.requireNonNull(node, "node");
-    Objects.requireNonNull(detail, "detail");
   }
 }

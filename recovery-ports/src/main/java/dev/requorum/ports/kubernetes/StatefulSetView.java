@@ -1,6 +1,5 @@
 package dev.requorum.ports.kubernetes;
 
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -65,13 +64,6 @@ public record StatefulSetView(
   }
 
   public StatefulSetView {
-    Objects.requireNonNull(uid, "uid");
-    Objects.requireNonNull(calledOff, "calledOff");
-    Objects.requireNonNull(window, "window");
-    Objects.requireNonNull(armedFor, "armedFor");
-    Objects.requireNonNull(storage, "storage");
-    Objects.requireNonNull(imageTag, "imageTag");
-    Objects.requireNonNull(serving, "serving");
     toRestart = Set.copyOf(toRestart);
   }
 

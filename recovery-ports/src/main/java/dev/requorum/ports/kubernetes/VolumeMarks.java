@@ -2,7 +2,6 @@ package dev.requorum.ports.kubernetes;
 
 import dev.requorum.ports.etcd.MemberId;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -26,19 +25,10 @@ public record VolumeMarks(
    *
    * @param directory empty for the volume's top directory
    */
-  public record KeptDirectory(String incident, Optional<String> directory) {
-
-    public KeptDirectory {
-      Objects.requireNonNull(incident, "incident");
-      Objects.requireNonNull(directory, "directory");
-    }
-  }
+  public record KeptDirectory(String incident, Optional<String> directory) {}
 
   public VolumeMarks {
-    Objects.requireNonNull(directory, "directory");
-    Objects.requireNonNull(member, "member");
     kept = List.copyOf(kept);
-    Objects.requireNonNull(cluster, "cluster");
   }
 
   /** Creates marks without a cluster uid. */

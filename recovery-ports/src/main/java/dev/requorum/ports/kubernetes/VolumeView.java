@@ -3,7 +3,6 @@ package dev.requorum.ports.kubernetes;
 import dev.requorum.ports.kubernetes.PersistentVolumeView.Reach;
 import dev.requorum.ports.kubernetes.VolumeMarks.KeptDirectory;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
@@ -83,15 +82,6 @@ public record VolumeView(
   /** Creates a view of a claim of unknown age. */
   public VolumeView(String claim, String member, String uid, boolean bound, boolean terminating) {
     this(claim, member, uid, bound, terminating, false);
-  }
-
-  public VolumeView {
-    Objects.requireNonNull(claim, "claim");
-    Objects.requireNonNull(member, "member");
-    Objects.requireNonNull(uid, "uid");
-    Objects.requireNonNull(capacity, "capacity");
-    Objects.requireNonNull(marks, "marks");
-    Objects.requireNonNull(persistentVolume, "persistentVolume");
   }
 
   /** Returns a copy with other marks. */

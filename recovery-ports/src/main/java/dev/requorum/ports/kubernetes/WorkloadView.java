@@ -4,7 +4,6 @@ import dev.requorum.ports.Fact;
 import dev.requorum.ports.kubernetes.PersistentVolumeView.Reach;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -52,8 +51,6 @@ public record WorkloadView(
   }
 
   public WorkloadView {
-    Objects.requireNonNull(statefulSet, "statefulSet");
-    Objects.requireNonNull(initialCluster, "initialCluster");
     causes = Map.copyOf(causes);
     risks = List.copyOf(risks);
     pods = pods.map(List::copyOf);

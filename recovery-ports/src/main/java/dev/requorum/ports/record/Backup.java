@@ -1,7 +1,6 @@
 package dev.requorum.ports.record;
 
 import java.time.Instant;
-import java.util.Objects;
 
 /**
  * A backup that passed a test restore with all keys of the members.
@@ -10,10 +9,4 @@ import java.util.Objects;
  * @param takenAt it contains all writes before this time
  * @param revision its last revision
  */
-public record Backup(String name, Instant takenAt, long revision) {
-
-  public Backup {
-    Objects.requireNonNull(name, "name");
-    Objects.requireNonNull(takenAt, "takenAt");
-  }
-}
+public record Backup(String name, Instant takenAt, long revision) {}

@@ -1,7 +1,6 @@
 package dev.requorum.ports.record;
 
 import java.time.Instant;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -31,9 +30,6 @@ public record Commitment(
   }
 
   public Commitment {
-    Objects.requireNonNull(startedAt, "startedAt");
-    Objects.requireNonNull(restore, "restore");
-    Objects.requireNonNull(copy, "copy");
     if (noReturnAt.isPresent() && abandonedAt.isPresent()) {
       throw new IllegalArgumentException("no survivor is abandoned after the point of no return");
     }

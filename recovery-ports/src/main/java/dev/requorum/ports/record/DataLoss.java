@@ -4,7 +4,6 @@ import dev.requorum.ports.etcd.ClusterId;
 import dev.requorum.ports.etcd.MemberId;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -59,12 +58,6 @@ public record DataLoss(
   }
 
   public DataLoss {
-    Objects.requireNonNull(survivor, "survivor");
-    Objects.requireNonNull(recoveredAt, "recoveredAt");
     lastSeen = List.copyOf(lastSeen);
-    Objects.requireNonNull(clusterBefore, "clusterBefore");
-    Objects.requireNonNull(clusterAfter, "clusterAfter");
-    Objects.requireNonNull(original, "original");
-    Objects.requireNonNull(message, "message");
   }
 }

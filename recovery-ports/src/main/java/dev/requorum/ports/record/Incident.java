@@ -2,7 +2,6 @@ package dev.requorum.ports.record;
 
 import dev.requorum.ports.Reason;
 import java.time.Instant;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -26,10 +25,6 @@ public record Incident(
     Optional<Instant> acknowledgedAt) {
 
   public Incident {
-    Objects.requireNonNull(id, "id");
-    Objects.requireNonNull(detectedAt, "detectedAt");
-    Objects.requireNonNull(progress, "progress");
-    Objects.requireNonNull(evidence, "evidence");
     require(
         commitment.isPresent() == (progress.phase() != Phase.DETECTING),
         "startedAt is set from the commit on, not before");
@@ -75,7 +70,7 @@ public record Incident(
   }
 
   public Optional<Instant> completedAt() {
-    return Optional.of(progress.since()).filter(any -> phase() == Phase.COMPLETED);
+    return ongoing() ? Optional.empty() : Optional.of(progress.since());
   }
 
   /**
@@ -92,7 +87,7 @@ public record Incident(
 
   /** The voter that the cluster is rebuilt from; empty before the rebuild begins. */
   public Optional<Survivor> survivor() {
-    return plan.filter(any -> commitment.isPresent()).map(RecoveryPlan::survivor);
+    return commitment.isPresent() ? plan.map(RecoveryPlan::survivor) : Optional.empty();
   }
 
   /**

@@ -4,7 +4,6 @@ import dev.requorum.ports.etcd.Member;
 import dev.requorum.ports.etcd.MemberId;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -39,15 +38,6 @@ public record KnownMember(
       long revision,
       Optional<Instant> seenAt) {
     this(id, name, learner, volumeUid, node, revision, seenAt, Optional.empty());
-  }
-
-  public KnownMember {
-    Objects.requireNonNull(id, "id");
-    Objects.requireNonNull(name, "name");
-    Objects.requireNonNull(volumeUid, "volumeUid");
-    Objects.requireNonNull(node, "node");
-    Objects.requireNonNull(seenAt, "seenAt");
-    Objects.requireNonNull(strandedSince, "strandedSince");
   }
 
   /** Returns a copy with another node. */

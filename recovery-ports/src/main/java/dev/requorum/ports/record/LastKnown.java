@@ -4,7 +4,6 @@ import dev.requorum.ports.etcd.ClusterId;
 import dev.requorum.ports.etcd.MemberId;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -27,9 +26,7 @@ public record LastKnown(
   }
 
   public LastKnown {
-    Objects.requireNonNull(clusterId, "clusterId");
     members = members.stream().sorted(Comparator.comparing(KnownMember::id)).toList();
-    Objects.requireNonNull(dataDirectory, "dataDirectory");
   }
 
   /** Returns a copy with other members. */

@@ -2,7 +2,6 @@ package dev.requorum.ports.record;
 
 import dev.requorum.ports.etcd.MemberId;
 import java.time.Instant;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -17,12 +16,5 @@ public record LastSeen(
   /** Creates an entry without a volume. */
   public LastSeen(MemberId id, String name, long revision, Optional<Instant> at) {
     this(id, name, revision, at, Optional.empty());
-  }
-
-  public LastSeen {
-    Objects.requireNonNull(id, "id");
-    Objects.requireNonNull(name, "name");
-    Objects.requireNonNull(at, "at");
-    Objects.requireNonNull(volume, "volume");
   }
 }

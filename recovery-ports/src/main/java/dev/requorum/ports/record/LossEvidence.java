@@ -3,7 +3,6 @@ package dev.requorum.ports.record;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 
 /**
  * The evidence for a loss so far.
@@ -23,7 +22,6 @@ public record LossEvidence(
     if (observedLost.isNegative()) {
       throw new IllegalArgumentException("observedLost must not be negative: " + observedLost);
     }
-    Objects.requireNonNull(lastLook, "lastLook");
     missing = List.copyOf(missing);
   }
 }

@@ -1,7 +1,6 @@
 package dev.requorum.ports.record;
 
 import dev.requorum.ports.etcd.MemberId;
-import java.util.Objects;
 
 /**
  * A member that was seen at a later revision than the survivor has, and did not come back in time.
@@ -10,11 +9,4 @@ import java.util.Objects;
  * @param volumeUid the claim that held its data when the choice was made
  * @param revision the newest revision it was seen at
  */
-public record PassedOver(MemberId id, String name, String volumeUid, long revision) {
-
-  public PassedOver {
-    Objects.requireNonNull(id, "id");
-    Objects.requireNonNull(name, "name");
-    Objects.requireNonNull(volumeUid, "volumeUid");
-  }
-}
+public record PassedOver(MemberId id, String name, String volumeUid, long revision) {}

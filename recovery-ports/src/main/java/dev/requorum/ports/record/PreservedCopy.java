@@ -1,7 +1,6 @@
 package dev.requorum.ports.record;
 
 import java.time.Instant;
-import java.util.Objects;
 
 /**
  * A copy of the survivor's database from before {@code --force-new-cluster} changed the original.
@@ -10,11 +9,4 @@ import java.util.Objects;
  * @param location where that release of the operator wrote it
  * @param sha256 of the whole file, in hexadecimal
  */
-public record PreservedCopy(String location, long bytes, String sha256, Instant madeAt) {
-
-  public PreservedCopy {
-    Objects.requireNonNull(location, "location");
-    Objects.requireNonNull(sha256, "sha256");
-    Objects.requireNonNull(madeAt, "madeAt");
-  }
-}
+public record PreservedCopy(String location, long bytes, String sha256, Instant madeAt) {}

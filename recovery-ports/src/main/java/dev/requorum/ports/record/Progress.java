@@ -2,7 +2,6 @@ package dev.requorum.ports.record;
 
 import dev.requorum.ports.Reason;
 import java.time.Instant;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -17,9 +16,6 @@ public record Progress(
     Phase phase, Optional<Step> step, Instant since, Reason reason, String message) {
 
   public Progress {
-    Objects.requireNonNull(since, "since");
-    Objects.requireNonNull(reason, "reason");
-    Objects.requireNonNull(message, "message");
     if (step.isPresent() != (phase == Phase.REBUILDING)) {
       throw new IllegalArgumentException("a step goes with Rebuilding, and only with it");
     }

@@ -1,7 +1,6 @@
 package dev.requorum.ports.record;
 
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -52,13 +51,7 @@ public record RecoveryPlan(
   }
 
   public RecoveryPlan {
-    Objects.requireNonNull(strategy, "strategy");
-    Objects.requireNonNull(why, "why");
-    Objects.requireNonNull(survivor, "survivor");
     passedOver = List.copyOf(passedOver);
-    Objects.requireNonNull(databaseBytes, "databaseBytes");
-    Objects.requireNonNull(backup, "backup");
-    Objects.requireNonNull(hash, "hash");
     if (revisionBump < 0) {
       throw new IllegalArgumentException("revisionBump must be 0 or more, not " + revisionBump);
     }

@@ -1,7 +1,6 @@
 package dev.requorum.ports.record;
 
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -24,9 +23,7 @@ public record RecoveryRecord(
     if (attempts < 0) {
       throw new IllegalArgumentException("attempts must be 0 or more, not " + attempts);
     }
-    Objects.requireNonNull(incident, "incident");
     history = List.copyOf(history);
-    Objects.requireNonNull(lastKnown, "lastKnown");
   }
 
   /** Returns the record of a cluster without history. */

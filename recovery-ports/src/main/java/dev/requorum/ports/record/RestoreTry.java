@@ -1,6 +1,5 @@
 package dev.requorum.ports.record;
 
-import java.util.Objects;
 import java.util.OptionalLong;
 
 /**
@@ -15,7 +14,6 @@ import java.util.OptionalLong;
 public record RestoreTry(int number, OptionalLong capacity, boolean unusable) {
 
   public RestoreTry {
-    Objects.requireNonNull(capacity, "capacity");
     if (number < 1) {
       throw new IllegalArgumentException("number must be 1 or more, not " + number);
     }

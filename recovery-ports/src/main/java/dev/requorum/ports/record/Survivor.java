@@ -2,7 +2,6 @@ package dev.requorum.ports.record;
 
 import dev.requorum.ports.Worded;
 import dev.requorum.ports.etcd.MemberId;
-import java.util.Objects;
 
 /**
  * The voter that the cluster is rebuilt from, as it was when it was chosen.
@@ -36,12 +35,6 @@ public record Survivor(
   public Survivor(
       MemberId id, String name, int ordinal, long raftTerm, long raftIndex, long revision) {
     this(id, name, ordinal, raftTerm, raftIndex, revision, Basis.ANSWERED);
-  }
-
-  public Survivor {
-    Objects.requireNonNull(id, "id");
-    Objects.requireNonNull(name, "name");
-    Objects.requireNonNull(basis, "basis");
   }
 
   /** Creates a survivor that did not answer, and was last seen at this revision. */

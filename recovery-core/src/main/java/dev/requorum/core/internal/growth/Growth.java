@@ -107,9 +107,7 @@ public final class Growth {
 
   /** A rebuilt database keeps its old alarms, and etcd refuses writes while one is active. */
   private Optional<NextStep> clearAlarmOfFormerMember() {
-    return context.assessment.up().stream()
-        .flatMap(voter -> voter.status().stream())
-        .flatMap(status -> status.alarms().stream())
+    return context.assessment.alarms().stream()
         .filter(alarm -> context.members.stream().noneMatch(m -> m.id().equals(alarm.member())))
         .findFirst()
         .map(

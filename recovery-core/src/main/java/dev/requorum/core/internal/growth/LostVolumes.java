@@ -71,7 +71,7 @@ final class LostVolumes {
     boolean lost =
         stranded.isPresent()
             || MemberVolume.isLost(pod, context.known.member(member.id()), context.seen.workload())
-            || !member.learner() && neverHadData(member);
+            || (!member.learner() && neverHadData(member));
     if (!lost) {
       return Optional.empty();
     }

@@ -148,7 +148,7 @@ public final class Rollout {
             successor ->
                 act(
                     new Action.MoveLeader(
-                        seen.etcd().answers().get(pod.name()).endpoint(), successor.id()),
+                        seen.etcd().answer(pod.name()).orElseThrow().endpoint(), successor.id()),
                     Reason.ROLLING_OUT,
                     GrowthWords.movingLeader(pod.name(), successor.name())))
         .or(() -> unwanted(pod).map(this::replace))

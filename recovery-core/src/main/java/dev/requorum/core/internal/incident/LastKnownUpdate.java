@@ -131,7 +131,7 @@ public final class LastKnownUpdate {
             () ->
                 workload
                     .pod(pod)
-                    .filter(found -> !mayLiveOn || last.isEmpty() || found.running() && moved)
+                    .filter(found -> !mayLiveOn || last.isEmpty() || (found.running() && moved))
                     .flatMap(PodView::node))
         .or(() -> last);
   }

@@ -77,7 +77,7 @@ public record StrategyChoice(Optional<Strategy> strategy, String why) {
   }
 
   private static Optional<String> whyNotRestore(String version, EtcdRelease etcd) {
-    boolean bumps = etcd.atLeast(3, 6, 0) || etcd.isOf(3, 5) && etcd.atLeast(3, 5, 10);
+    boolean bumps = etcd.atLeast(3, 6, 0) || (etcd.isOf(3, 5) && etcd.atLeast(3, 5, 10));
     return bumps
         ? Optional.empty()
         : Optional.of(

@@ -92,16 +92,17 @@ public final class QuorumAssessor {
    */
   private boolean agrees(List<Voter> account, List<Voter> voters) {
     return lost(account)
-        || !leaderKnown()
+        || (!leaderKnown()
             && account.stream().allMatch(this::cannotElect)
-            && voters.stream().allMatch(one -> one.isUp() || known.member(one.id()).isPresent());
+            && voters.stream().allMatch(one -> one.isUp() || known.member(one.id()).isPresent()));
   }
 
   private boolean cannotElect(Voter one) {
-    return one.canVote() == CanVote.NO
-        || one.isUp()
-            && observation.etcd().answers().get(one.name()).membersAsKnown().value().stream()
-                .anyMatch(members -> lost(votersOf(members)));
+    Optional<List<Member>> itsList =
+        observation.etcd().answer(one.name()).flatMap(answer -> answer.membersAsKnown().value());
+    return one.isUp()
+        ? itsList.filter(members -> lost(votersOf(members))).isPresent()
+        : one.canVote() == CanVote.NO;
   }
 
   private String whyUndetermined(List<Voter> voters) {

@@ -44,7 +44,7 @@ final class Fence {
    * was started again, the wait would prevent nothing.
    */
   Optional<Decision> cutOthersOff() {
-    if (context.runsNobody() || !context.isPastNoReturn() && noOtherHasNode()) {
+    if (context.runsNobody() || (!context.isPastNoReturn() && noOtherHasNode())) {
       return Optional.empty();
     }
     RebuildContext fencing = context.at(Step.FENCE);

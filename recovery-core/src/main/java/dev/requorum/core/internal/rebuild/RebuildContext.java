@@ -108,7 +108,7 @@ record RebuildContext(
   boolean isStarted() {
     boolean serves = assessment.verdict() == Verdict.QUORATE && assessment.voters().size() == 1;
     boolean lacksFlag = toBeForced() && !statefulSet.armed();
-    return isPastNoReturn() && (runsSurvivorAlone() && !lacksFlag || serves);
+    return isPastNoReturn() && ((runsSurvivorAlone() && !lacksFlag) || serves);
   }
 
   /** Whether the survivor still needs {@code --force-new-cluster} to become its own cluster. */
