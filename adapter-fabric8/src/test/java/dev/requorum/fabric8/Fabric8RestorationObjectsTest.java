@@ -4,26 +4,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.fabric8.controlplane.ControlPlane;
 import dev.requorum.fabric8.controlplane.ControlPlaneRestorationWorld;
-import dev.requorum.fabric8.controlplane.OnConflict;
 import dev.requorum.fabric8.internal.ClaimAnnotations;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Outcome;
 import dev.requorum.ports.kubernetes.OrdinalWindow;
 import dev.requorum.ports.kubernetes.Restoration;
 import dev.requorum.ports.kubernetes.RestoreOrder;
+import dev.requorum.ports.kubernetes.RestoreOrder.NewCluster;
 import dev.requorum.ports.kubernetes.StatefulSetView;
 import dev.requorum.ports.kubernetes.VolumeMark;
 import dev.requorum.ports.kubernetes.VolumeMarks;
 import dev.requorum.ports.kubernetes.Workload;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
-import io.fabric8.kubernetes.api.model.OwnerReference;
+import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.PodBuilder;
-import io.fabric8.kubernetes.api.model.Volume;
-import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
@@ -81,16 +81,15 @@ class Fabric8RestorationObjectsTest {
             "--mark-compacted");
     assertThat(container.getEnvFrom()).isEmpty();
     assertThat(container.getTerminationMessagePolicy()).isEqualTo("FallbackToLogsOnError");
-    assertThat(container.getLivenessProbe()).isNull();
-    assertThat(container.getReadinessProbe()).isNull();
-    assertThat(container.getStartupProbe()).isNull();
+    assertThat(container)
+        .extracting("livenessProbe", "readinessProbe", "startupProbe")
+        .containsOnlyNulls();
   }
 
   @Test
   @DisplayName("A copy is made by the operator's own image, as the user whose data it is")
   void copied() {
-    assertThat(restoration.restore(cluster, set(), order(Optional.empty(), INTO, false)).isDone())
-        .isTrue();
+    assertThat(order(Optional.empty(), INTO, Optional.empty()).isDone()).isTrue();
 
     Container container = pod().getSpec().getContainers().get(0);
     assertThat(container.getImage()).isEqualTo(ControlPlaneRestorationWorld.OPERATOR);
@@ -100,41 +99,43 @@ class Fabric8RestorationObjectsTest {
   }
 
   @Test
-  @DisplayName("Its volume is mounted by the survivor's name, though it has another one itself")
+  @DisplayName("The pod mounts the survivor's data, is no member, and goes with the StatefulSet")
   void volume() {
     restore(Optional.empty(), INTO);
 
-    Container container = pod().getSpec().getContainers().get(0);
+    Pod pod = pod();
+    Container container = pod.getSpec().getContainers().get(0);
     assertThat(container.getArgs()).contains("/var/lib/etcd/member/snap/db");
-    assertThat(container.getVolumeMounts())
-        .filteredOn(mount -> mount.getName().equals("etcd-data"))
-        .singleElement()
-        .satisfies(mount -> assertThat(mount.getSubPathExpr()).isEqualTo("$(POD_NAME)"));
+    assertThat(container.getVolumeMounts().get(0).getSubPathExpr()).isEqualTo("$(POD_NAME)");
     assertThat(container.getEnv())
-        .filteredOn(variable -> variable.getName().equals("POD_NAME"))
-        .extracting(EnvVar::getValue)
-        .containsExactly("demo-1");
-    assertThat(pod().getSpec().getVolumes())
-        .filteredOn(volume -> volume.getName().equals("etcd-data"))
-        .extracting(Volume::getPersistentVolumeClaim)
-        .singleElement()
-        .satisfies(claim -> assertThat(claim.getClaimName()).isEqualTo("etcd-data-demo-1"));
+        .filteredOn("name", "POD_NAME")
+        .containsExactly(new EnvVar("POD_NAME", "demo-1", null));
+    assertThat(pod.getSpec().getVolumes().get(0).getPersistentVolumeClaim().getClaimName())
+        .isEqualTo("etcd-data-demo-1");
+    assertThat(pod.getMetadata().getLabels())
+        .doesNotContainKeys("app", "controller")
+        .containsEntry("operator.etcd.io/restore", "demo");
+    assertThat(pod.getOwnerReferenceFor(set().uid()).orElseThrow().getController()).isNull();
   }
 
   @Test
-  @DisplayName(
-      "No selector of the cluster's finds the pod, and it is collected with its StatefulSet")
-  void nobodysMember() {
+  @DisplayName("A restore that does not start says what its Events say")
+  void missingSecret() {
     restore(Optional.empty(), INTO);
+    create(
+        Event.class,
+        """
+        metadata: {name: warning}
+        involvedObject: {kind: Pod, namespace: %s, uid: %s}
+        type: Warning
+        reason: FailedMount
+        message: secret s3 not found
+        lastTimestamp: 2026-01-31T12:00:00Z
+        """
+            .formatted(cluster.namespace(), pod().getMetadata().getUid()));
 
-    StatefulSet set =
-        admin.apps().statefulSets().inNamespace(cluster.namespace()).withName("demo").get();
-    assertThat(pod().getMetadata().getLabels())
-        .doesNotContainKeys("app", "controller")
-        .containsEntry("operator.etcd.io/restore", "demo");
-    OwnerReference owner = pod().getMetadata().getOwnerReferences().get(0);
-    assertThat(owner.getUid()).isEqualTo(set.getMetadata().getUid());
-    assertThat(owner.getController()).isNotEqualTo(true);
+    assertThat(restoration.find(cluster).value().orElseThrow().orElseThrow().detail())
+        .isEqualTo("secret s3 not found");
   }
 
   @ParameterizedTest(name = "[{0}]")
@@ -149,23 +150,7 @@ class Fabric8RestorationObjectsTest {
   @Test
   @DisplayName("A pod that merely has the name is neither taken for a restore, nor deleted")
   void stranger() {
-    Pod theirs =
-        admin
-            .pods()
-            .resource(
-                new PodBuilder()
-                    .withNewMetadata()
-                    .withNamespace(cluster.namespace())
-                    .withName("demo-restore")
-                    .endMetadata()
-                    .withNewSpec()
-                    .addNewContainer()
-                    .withName("copy")
-                    .withImage("busybox")
-                    .endContainer()
-                    .endSpec()
-                    .build())
-            .create();
+    Pod theirs = createPod("name: demo-restore");
 
     assertThat(restoration.find(cluster).why().orElseThrow())
         .contains("demo-restore", "operator.etcd.io/restore=demo");
@@ -177,52 +162,18 @@ class Fabric8RestorationObjectsTest {
   @Test
   @DisplayName("A survivor that has ended is not waited for until its pod is deleted")
   void ended() {
-    Pod survivor =
-        admin
-            .pods()
-            .resource(
-                new PodBuilder()
-                    .withNewMetadata()
-                    .withNamespace(cluster.namespace())
-                    .withName("demo-1")
-                    .addToFinalizers("example.org/not-yet")
-                    .endMetadata()
-                    .withNewSpec()
-                    .addNewContainer()
-                    .withName("etcd")
-                    .withImage("etcd")
-                    .endContainer()
-                    .endSpec()
-                    .build())
-            .create();
+    Pod survivor = createPod("name: demo-1, finalizers: [example.org/not-yet]");
     assertThat(restore(Optional.empty(), INTO)).isInstanceOf(Outcome.Refused.class);
 
     admin.pods().resource(survivor).withGracePeriod(0).delete();
     assertThat(restore(Optional.empty(), INTO)).isInstanceOf(Outcome.Refused.class);
 
-    OnConflict.again(
-        () ->
-            admin
-                .pods()
-                .inNamespace(cluster.namespace())
-                .withName("demo-1")
-                .editStatus(
-                    pod ->
-                        new PodBuilder(pod)
-                            .editOrNewStatus()
-                            .withPhase("Succeeded")
-                            .addNewContainerStatus()
-                            .withName("etcd")
-                            .withImage("etcd")
-                            .withImageID("")
-                            .withNewState()
-                            .withNewTerminated()
-                            .withExitCode(0)
-                            .endTerminated()
-                            .endState()
-                            .endContainerStatus()
-                            .endStatus()
-                            .build()));
+    String ended =
+        """
+        {"status": {"phase": "Succeeded", "containerStatuses": [
+          {"name": "etcd", "image": "etcd", "state": {"terminated": {"exitCode": 0}}}]}}
+        """;
+    admin.resource(survivor).subresource("status").patch(ended);
     assertThat(workload.observe(cluster).pod("demo-1")).isEmpty();
     assertThat(restore(Optional.empty(), INTO).isDone()).isTrue();
   }
@@ -230,9 +181,7 @@ class Fabric8RestorationObjectsTest {
   @Test
   @DisplayName("Marks leave the labels and annotations of others as they are")
   void marksBesideOthers() {
-    PersistentVolumeClaim before = claim();
-    before.getMetadata().setAnnotations(Map.of("example.org/note", "keep me"));
-    admin.resource(before).update();
+    PersistentVolumeClaim before = annotate("example.org/note", "keep me");
 
     assertThat(mark(restoration).isDone()).isTrue();
 
@@ -246,12 +195,7 @@ class Fabric8RestorationObjectsTest {
   @Tag("S06")
   @DisplayName("A claim that somebody changes between read and write is not marked")
   void overtaken() {
-    Runnable somebody =
-        () -> {
-          PersistentVolumeClaim live = claim();
-          live.getMetadata().setAnnotations(Map.of(ClaimAnnotations.MEMBER, "7"));
-          admin.resource(live).update();
-        };
+    Runnable somebody = () -> annotate(ClaimAnnotations.MEMBER, "7");
     try (KubernetesClient overtaken = ControlPlane.shared().operatorOvertakenBy(somebody)) {
       assertThat(mark(new Fabric8Restoration(overtaken, "no image")))
           .isInstanceOf(Outcome.Refused.class);
@@ -265,13 +209,8 @@ class Fabric8RestorationObjectsTest {
   @Test
   @DisplayName("A claim's capacity is seen in bytes, and a garbled mark keeps nobody from looking")
   void look() {
-    PersistentVolumeClaim live = claim();
-    live.getMetadata().setAnnotations(Map.of(ClaimAnnotations.KEPT, "????"));
-    admin.resource(live).update();
-    PersistentVolumeClaim bound = claim();
-    bound
-        .getStatus()
-        .setCapacity(Map.of("storage", new io.fabric8.kubernetes.api.model.Quantity("64Mi")));
+    PersistentVolumeClaim bound = annotate(ClaimAnnotations.KEPT, "????");
+    bound.getStatus().setCapacity(Map.of("storage", new Quantity("64Mi")));
     admin.persistentVolumeClaims().resource(bound).updateStatus();
 
     var volume = workload.observe(cluster).volume("demo-1").orElseThrow();
@@ -281,6 +220,22 @@ class Fabric8RestorationObjectsTest {
     assertThat(volume.marks().kept()).isNotEmpty();
   }
 
+  private Pod createPod(String metadata) {
+    String spec = "spec: {containers: [{name: etcd, image: etcd}]}";
+    return create(Pod.class, "metadata: {%s}\n%s".formatted(metadata, spec));
+  }
+
+  private <T extends HasMetadata> T create(Class<T> kind, String yaml) {
+    T object = Serialization.unmarshal(yaml, kind);
+    return admin.resource(object).inNamespace(cluster.namespace()).create();
+  }
+
+  private PersistentVolumeClaim annotate(String key, String value) {
+    PersistentVolumeClaim live = claim();
+    live.getMetadata().setAnnotations(Map.of(key, value));
+    return admin.resource(live).update();
+  }
+
   private Outcome mark(Restoration port) {
     VolumeMarks marks = new VolumeMarks(Optional.of(INTO), Optional.empty(), List.of());
     return port.mark(
@@ -288,17 +243,13 @@ class Fabric8RestorationObjectsTest {
   }
 
   private Outcome restore(Optional<String> from, String into) {
-    return restoration.restore(cluster, set(), order(from, into, true));
+    NewCluster next = new NewCluster("t", URI.create("http://m:2380"), 7);
+    return order(from, into, Optional.of(next));
   }
 
-  private RestoreOrder order(Optional<String> from, String into, boolean asNewCluster) {
-    return new RestoreOrder(
-        "demo-1",
-        claim().getMetadata().getUid(),
-        from,
-        into,
-        Optional.of(new RestoreOrder.NewCluster("t", URI.create("http://m:2380"), 7))
-            .filter(any -> asNewCluster));
+  private Outcome order(Optional<String> from, String into, Optional<NewCluster> next) {
+    String uid = claim().getMetadata().getUid();
+    return restoration.restore(cluster, set(), new RestoreOrder("demo-1", uid, from, into, next));
   }
 
   private Pod pod() {
@@ -306,11 +257,8 @@ class Fabric8RestorationObjectsTest {
   }
 
   private PersistentVolumeClaim claim() {
-    return admin
-        .persistentVolumeClaims()
-        .inNamespace(cluster.namespace())
-        .withName("etcd-data-demo-1")
-        .require();
+    var claims = admin.persistentVolumeClaims().inNamespace(cluster.namespace());
+    return claims.withName("etcd-data-demo-1").require();
   }
 
   private StatefulSetView set() {

@@ -1,31 +1,35 @@
 package dev.requorum.fabric8.internal;
 
-import dev.requorum.ports.kubernetes.RestoreView;
+import static com.google.common.base.Strings.nullToEmpty;
+
+import dev.requorum.ports.kubernetes.RestoreView.State;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.ContainerStateWaiting;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodStatus;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * What became of a pod that runs once.
+ * The result of a pod that runs once.
  *
- * @param words its last ones, in which it says why it failed; empty if it said nothing
+ * @param words why it failed, in its own last words; or empty
  * @param why why it does not run or how it ended, in the words of Kubernetes; or empty
  * @param result the termination message of its container; empty before it has ended
  */
-public record OneRun(RestoreView.State state, String words, String why, String result) {
+public record OneRun(State state, String words, String why, String result) {
 
   private static final int LONGEST_DETAIL = 500;
 
-  /** Waiting for these is waiting in vain. */
+  /** A container that waits for one of these reasons never starts. */
   private static final Set<String> HOPELESS =
       Set.of(
           "CreateContainerConfigError",
@@ -33,7 +37,7 @@ public record OneRun(RestoreView.State state, String words, String why, String r
           "InvalidImageName",
           "RunContainerError");
 
-  /** Waiting for these ends only when somebody mends the image or the way to its registry. */
+  /** These last until a human fixes the image or the way to its registry. */
   private static final Set<String> NO_IMAGE =
       Set.of("ErrImagePull", "ImagePullBackOff", "RegistryUnavailable");
 
@@ -44,70 +48,52 @@ public record OneRun(RestoreView.State state, String words, String why, String r
   /** etcdutl ends with a line {@code Error: ...}; what goes before is its log, in JSON. */
   private static final Pattern ERROR = Pattern.compile("(?m)^Error: (.*)$");
 
-  /** As the API server has it. */
   public static OneRun of(Pod pod) {
     PodStatus status = pod.getStatus() == null ? new PodStatus() : pod.getStatus();
-    List<ContainerStateTerminated> ended = ended(status.getContainerStatuses());
-    return new OneRun(
-        state(status, ended),
-        Stream.concat(ended.stream(), ended(status.getInitContainerStatuses()).stream())
-            .filter(exit -> !Integer.valueOf(0).equals(exit.getExitCode()))
-            .map(ContainerStateTerminated::getMessage)
-            .filter(message -> message != null && !message.isBlank())
-            .map(OneRun::lastWords)
-            .findFirst()
-            .orElse(""),
-        Pods.detail(pod),
-        ended.stream()
-            .map(ContainerStateTerminated::getMessage)
-            .filter(Objects::nonNull)
-            .findFirst()
-            .orElse(""));
+    List<ContainerStatus> all = new ArrayList<>(status.getContainerStatuses());
+    all.addAll(status.getInitContainerStatuses());
+    var waiting = states(all, ContainerState::getWaiting).toList();
+    var ended = states(status.getContainerStatuses(), ContainerState::getTerminated).toList();
+    State state = State.UNDER_WAY;
+    if ("Failed".equals(status.getPhase())
+        || ended.stream().anyMatch(OneRun::hasFailed)
+        || waiting.stream().anyMatch(OneRun::isHopeless)) {
+      state = State.FAILED;
+    } else if (!ended.isEmpty()) {
+      state = State.SUCCEEDED;
+    } else if (waiting.stream().anyMatch(one -> NO_IMAGE.contains(nullToEmpty(one.getReason())))) {
+      state = State.STALLED;
+    }
+    String log = firstMessage(states(all, ContainerState::getTerminated).filter(OneRun::hasFailed));
+    return new OneRun(state, lastWords(log), Pods.detail(pod), firstMessage(ended.stream()));
+  }
+
+  /** Its own words if it has any, otherwise those of Kubernetes. */
+  public String failure() {
+    return words.isEmpty() ? why : words;
   }
 
   /** Both, its own words first. */
   public String detail() {
-    return words.isEmpty() ? why : why.isEmpty() ? words : words + " (" + why + ")";
+    return words.isEmpty() || why.isEmpty() ? failure() : words + " (" + why + ")";
   }
 
-  private static RestoreView.State state(PodStatus status, List<ContainerStateTerminated> ended) {
-    boolean endedBadly =
-        ended.stream().anyMatch(exit -> !Integer.valueOf(0).equals(exit.getExitCode()));
-    if ("Failed".equals(status.getPhase()) || endedBadly || hopeless(status)) {
-      return RestoreView.State.FAILED;
-    }
-    if (!ended.isEmpty()) {
-      return RestoreView.State.SUCCEEDED;
-    }
-    boolean noImage =
-        waiting(status).anyMatch(waiting -> NO_IMAGE.contains(String.valueOf(waiting.getReason())));
-    return noImage ? RestoreView.State.STALLED : RestoreView.State.UNDER_WAY;
+  private static <T> Stream<T> states(List<ContainerStatus> all, Function<ContainerState, T> kind) {
+    return all.stream().flatMap(one -> Optional.ofNullable(one.getState()).map(kind).stream());
   }
 
-  private static boolean hopeless(PodStatus status) {
-    return waiting(status)
-        .anyMatch(
-            waiting ->
-                HOPELESS.contains(String.valueOf(waiting.getReason()))
-                    || NO_ETCDUTL.matcher(String.valueOf(waiting.getMessage())).find());
+  private static boolean hasFailed(ContainerStateTerminated exit) {
+    return !Integer.valueOf(0).equals(exit.getExitCode());
   }
 
-  private static Stream<ContainerStateWaiting> waiting(PodStatus status) {
-    return Stream.concat(
-            status.getInitContainerStatuses().stream(), status.getContainerStatuses().stream())
-        .map(ContainerStatus::getState)
-        .filter(Objects::nonNull)
-        .map(ContainerState::getWaiting)
-        .filter(Objects::nonNull);
+  private static boolean isHopeless(ContainerStateWaiting waiting) {
+    return HOPELESS.contains(nullToEmpty(waiting.getReason()))
+        || NO_ETCDUTL.matcher(nullToEmpty(waiting.getMessage())).find();
   }
 
-  private static List<ContainerStateTerminated> ended(List<ContainerStatus> containers) {
-    return containers.stream()
-        .map(ContainerStatus::getState)
-        .filter(Objects::nonNull)
-        .map(ContainerState::getTerminated)
-        .filter(Objects::nonNull)
-        .toList();
+  private static String firstMessage(Stream<ContainerStateTerminated> exits) {
+    Stream<String> messages = exits.map(exit -> nullToEmpty(exit.getMessage()));
+    return messages.filter(message -> !message.isBlank()).findFirst().orElse("");
   }
 
   private static String lastWords(String message) {

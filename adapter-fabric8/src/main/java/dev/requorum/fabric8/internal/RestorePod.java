@@ -6,82 +6,48 @@ import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.kubernetes.RestoreOrder;
 import io.fabric8.kubernetes.api.model.Affinity;
-import io.fabric8.kubernetes.api.model.AffinityBuilder;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
-import io.fabric8.kubernetes.api.model.EnvVarBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodSpec;
-import io.fabric8.kubernetes.api.model.PodSpecBuilder;
-import io.fabric8.kubernetes.api.model.Volume;
-import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 
 /**
- * The pod of a restore or a copy, without what fetches a backup, made after the StatefulSet's pod
- * template of now.
+ * The pod of a restore or a copy, without the part that fetches a backup. It has the settings of
+ * the StatefulSet's current pod template.
  */
-public final class RestorePod {
+public record RestorePod(ClusterRef cluster, StatefulSet set, RestoreOrder order) {
 
+  private static final String INTO = "operator.etcd.io/restore-directory";
+  private static final String CONTAINER = "restore";
   private static final String POD_NAME = "POD_NAME";
 
-  private final ClusterRef cluster;
-  private final StatefulSet set;
-  private final RestoreOrder order;
+  public static String name(ClusterRef cluster) {
+    return cluster.name() + "-restore";
+  }
 
-  public RestorePod(ClusterRef cluster, StatefulSet set, RestoreOrder order) {
-    this.cluster = cluster;
-    this.set = set;
-    this.order = order;
+  /** The directory that a pod restores into; empty text if its annotation was removed. */
+  public static String directory(Pod pod) {
+    return pod.getMetadata().getAnnotations().getOrDefault(INTO, "");
   }
 
   /**
-   * @param operatorImage what copies
-   * @throws PortFailure where the template's etcd does not mount the volume with its data
+   * Builds the pod.
+   *
+   * @throws PortFailure if etcd does not mount the volume with its data in the template
    */
   public Pod build(String operatorImage) {
-    PodSpec template = set.getSpec().getTemplate().getSpec();
-    Container etcd = EtcdContainer.of(template.getContainers()).container();
-    String mount = dataMount(etcd).getMountPath();
-    return pod(
-        template,
-        order
-            .newCluster()
-            .map(cluster -> restoring(etcd, mount, cluster))
-            .orElseGet(() -> copying(template, etcd, mount, operatorImage)));
-  }
-
-  /** What a pod restores into; empty text if it does not say so. */
-  public static String directory(Pod pod) {
-    return RestorePods.directory(pod);
-  }
-
-  private Pod pod(PodSpec template, Container work) {
-    PodSpec spec =
-        new PodSpecBuilder(template)
-            .withInitContainers(List.of())
-            .withContainers(work)
-            .withVolumes(volume())
-            .withAffinity(toNodes(template.getAffinity()))
-            .withRestartPolicy("Never")
-            .withNodeName(null)
-            .withHostname(null)
-            .withSubdomain(null)
-            .build();
     return new PodBuilder()
         .withNewMetadata()
-        .withName(RestorePods.name(cluster))
+        .withName(name(cluster))
         .withNamespace(cluster.namespace())
-        .withLabels(
-            Map.of("app.kubernetes.io/name", "etcd-restore", RestorePods.OF, cluster.name()))
-        .withAnnotations(Map.of(RestorePods.INTO, order.directory()))
+        .addToLabels("app.kubernetes.io/name", "etcd-restore")
+        .addToLabels(Fabric8Restoration.LABEL, cluster.name())
+        .addToAnnotations(INTO, order.directory())
         .addNewOwnerReference()
         .withApiVersion("apps/v1")
         .withKind("StatefulSet")
@@ -89,96 +55,60 @@ public final class RestorePod {
         .withUid(set.getMetadata().getUid())
         .endOwnerReference()
         .endMetadata()
-        .withSpec(spec)
+        .withSpec(spec(set.getSpec().getTemplate().getSpec(), operatorImage))
         .build();
   }
 
-  /** Towards other members it has none: it would keep the survivor from its node. */
-  private static Affinity toNodes(Affinity members) {
-    return members == null || members.getNodeAffinity() == null
-        ? null
-        : new AffinityBuilder().withNodeAffinity(members.getNodeAffinity()).build();
-  }
-
-  private Container restoring(Container etcd, String mount, RestoreOrder.NewCluster cluster) {
-    return beside(etcd)
-        .withImage(etcd.getImage())
-        .withImagePullPolicy(etcd.getImagePullPolicy())
-        .withCommand("/usr/local/bin/etcdutl")
-        .withArgs(
-            "snapshot",
-            "restore",
-            snapshot(mount),
-            // a database that was never a snapshot has no hash
-            "--skip-hash-check=" + order.backup().isEmpty(),
-            "--data-dir=" + mount + "/" + order.directory(),
-            "--name=" + order.survivor(),
-            "--initial-cluster=" + order.survivor() + "=" + cluster.peerUrl(),
-            "--initial-advertise-peer-urls=" + cluster.peerUrl(),
-            "--initial-cluster-token=" + cluster.token(),
-            "--bump-revision=" + cluster.revisionBump(),
-            "--mark-compacted")
+  private PodSpec spec(PodSpec members, String operatorImage) {
+    Container etcd = EtcdContainer.of(members.getContainers()).container();
+    VolumeMount data = dataMount(etcd);
+    String path = data.getMountPath();
+    TaskPod pod = TaskPod.copyOf(members);
+    pod.spec().withInitContainers(List.of()).withVolumes(List.of());
+    pod.claim(data.getName(), ClusterReader.claimName(order.survivor()), path);
+    String from = order.from().orElse(ClaimAnnotations.TOP);
+    List<String> copy = List.of(Fabric8Restoration.COPY, path, from, order.directory());
+    ContainerBuilder work =
+        order.newCluster().isPresent()
+            ? pod.etcd(CONTAINER, "etcdutl").withArgs(restore(path, order.newCluster().get()))
+            : pod.operator(operatorImage, copy).withResources(etcd.getResources());
+    // The volume is mounted by the survivor's name, which is not the name of this pod.
+    work.withEnv(new EnvVar(POD_NAME, order.survivor(), null));
+    etcd.getEnv().stream().filter(one -> !POD_NAME.equals(one.getName())).forEach(work::addToEnv);
+    // An affinity to other pods could keep it from the survivor's node.
+    var toNodes = members.getAffinity() == null ? null : members.getAffinity().getNodeAffinity();
+    return pod.spec()
+        .withContainers(work.withName(CONTAINER).withVolumeMounts(data).build())
+        .withAffinity(toNodes == null ? null : new Affinity(toNodes, null, null))
+        .withNodeName(null)
+        .withHostname(null)
+        .withSubdomain(null)
         .build();
   }
 
-  private String snapshot(String mount) {
-    return order.backup().isPresent()
-        ? BackupSource.SNAPSHOT
-        : order.from().map(leaf -> mount + "/" + leaf).orElse(mount) + "/member/snap/db";
-  }
-
-  private Container copying(PodSpec template, Container etcd, String mount, String image) {
-    return beside(etcd)
-        .withImage(image)
-        .withImagePullPolicy("IfNotPresent")
-        .withArgs(
-            Fabric8Restoration.COPY,
-            mount,
-            order.from().orElse(ClaimAnnotations.TOP),
-            order.directory())
-        .withSecurityContext(DataOwner.of(template))
-        .build();
-  }
-
-  /** What both have of the member's own container. */
-  private ContainerBuilder beside(Container etcd) {
-    return new ContainerBuilder()
-        .withName("restore")
-        .withEnv(environment(etcd))
-        .withVolumeMounts(dataMount(etcd))
-        .withSecurityContext(etcd.getSecurityContext())
-        .withResources(etcd.getResources())
-        .withTerminationMessagePolicy("FallbackToLogsOnError");
+  private List<String> restore(String mount, RestoreOrder.NewCluster next) {
+    String from = order.from().map(leaf -> mount + "/" + leaf).orElse(mount);
+    return List.of(
+        "snapshot",
+        "restore",
+        order.backup().isPresent() ? BackupSource.SNAPSHOT : from + "/member/snap/db",
+        // a database that was never a snapshot has no hash
+        "--skip-hash-check=" + order.backup().isEmpty(),
+        "--data-dir=" + mount + "/" + order.directory(),
+        "--name=" + order.survivor(),
+        "--initial-cluster=" + order.survivor() + "=" + next.peerUrl(),
+        "--initial-advertise-peer-urls=" + next.peerUrl(),
+        "--initial-cluster-token=" + next.token(),
+        "--bump-revision=" + next.revisionBump(),
+        "--mark-compacted");
   }
 
   private static VolumeMount dataMount(Container etcd) {
+    String volume = ClusterReader.CLAIM_TEMPLATE;
+    String missing = "container %s does not mount volume %s".formatted(etcd.getName(), volume);
     return etcd.getVolumeMounts().stream()
-        .filter(mount -> ClusterReader.CLAIM_TEMPLATE.equals(mount.getName()))
+        .filter(mount -> volume.equals(mount.getName()))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new PortFailure(
-                    "restore",
-                    "container %s does not mount volume %s"
-                        .formatted(etcd.getName(), ClusterReader.CLAIM_TEMPLATE)));
-  }
-
-  /** The volume is mounted by the survivor's name, which is not this pod's. */
-  private List<EnvVar> environment(Container etcd) {
-    List<EnvVar> variables = new ArrayList<>();
-    variables.add(new EnvVarBuilder().withName(POD_NAME).withValue(order.survivor()).build());
-    Optional.ofNullable(etcd.getEnv()).orElseGet(List::of).stream()
-        .filter(variable -> !POD_NAME.equals(variable.getName()))
-        .forEach(variables::add);
-    return variables;
-  }
-
-  private Volume volume() {
-    return new VolumeBuilder()
-        .withName(ClusterReader.CLAIM_TEMPLATE)
-        .withNewPersistentVolumeClaim()
-        .withClaimName(ClusterReader.claimName(order.survivor()))
-        .endPersistentVolumeClaim()
-        .build();
+        .orElseThrow(() -> new PortFailure("restore", missing));
   }
 }
