@@ -32,6 +32,14 @@ final class Layout {
     return Path.of(scripts);
   }
 
+  static String read(Path file) {
+    try {
+      return Files.readString(file);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
   static Path makeDirectory(Path directory) {
     try {
       return Files.createDirectories(directory);

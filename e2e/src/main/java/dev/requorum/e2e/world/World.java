@@ -71,6 +71,35 @@ public final class World implements AutoCloseable {
     return new World(options);
   }
 
+  public static World start() {
+    return start(WorldOptions.defaults());
+  }
+
+  private static World shared;
+
+  /** The world of tests and hunts, with a back-off from 1 s to 4 s. */
+  public static synchronized World shared() {
+    if (shared == null) {
+      shared =
+          start(WorldOptions.defaults().withBackOff(Duration.ofSeconds(1), Duration.ofSeconds(4)));
+    }
+    return shared;
+  }
+
+  /** Starts a class of this JVM's class path. */
+  public WorldProcess startMain(String name, String mainClass, Map<String, String> environment) {
+    return startJava(
+        name,
+        List.of(
+            "-Xmx96m",
+            "-XX:+UseSerialGC",
+            "-XX:TieredStopAtLevel=1",
+            "-cp",
+            System.getProperty("java.class.path"),
+            mainClass),
+        environment);
+  }
+
   private WorldNode node(String name, String door) {
     return new WorldNode(
         name,
