@@ -36,7 +36,7 @@ public final class EtcdStatefulSet {
       new StatefulSetUpdateStrategyBuilder().withType("OnDelete").build();
 
   /** Which CAs the members trust. They restart to trust others. */
-  private static final String TRUST = "operator.etcd.io/trusted-cas";
+  public static final String TRUST = "operator.etcd.io/trusted-cas";
 
   private EtcdStatefulSet() {}
 
