@@ -3,12 +3,11 @@ package dev.requorum.operator.image;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import dev.requorum.operator.deploy.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -22,8 +21,6 @@ class ImageDefinitionTest {
   private static final Path JIB = Path.of("pom.xml");
   private static final Path OPTIONS = Path.of("src", "main", "image", "jvm.options");
   private static final Path DEPLOYMENT = Path.of("..", "deploy", "install.yaml");
-
-  private static final long LIMIT_SECONDS = 120;
 
   /** What the operator takes besides, with a thousand clusters: docs/decisions/0008-image.md. */
   private static final int BESIDES_THE_HEAP_MIB = 200;
@@ -56,25 +53,20 @@ class ImageDefinitionTest {
   @Test
   @DisplayName("has options that Java takes without a word")
   void options(@TempDir Path work) throws Exception {
-    Path warnings = work.resolve("warnings");
-    Process java =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "@" + OPTIONS,
-                "--version")
-            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-            .redirectError(warnings.toFile())
-            .start();
-    try {
-      assertThat(java.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS))
-          .as("java --version ends within %d s", LIMIT_SECONDS)
-          .isTrue();
-    } finally {
-      java.destroyForcibly();
-    }
+    Path java = Path.of(System.getProperty("java.home"), "bin", "java");
 
-    assertThat(java.exitValue()).as(Files.readString(warnings)).isZero();
-    assertThat(warnings).isEmptyFile();
+    assertThat(Program.run(work, java, "@" + OPTIONS.toAbsolutePath(), "--version"))
+        .extracting(Program::code, Program::errors)
+        .containsExactly(0, "");
+  }
+
+  @Test
+  @DisplayName("has the version of the project in the Deployment")
+  void version() throws IOException {
+    String pom = Files.readString(Path.of("..", "pom.xml"));
+
+    assertThat(only(" image: (\\S+)", Files.readString(DEPLOYMENT)))
+        .isEqualTo("requorum/operator:" + only("(?s)<parent>.*?<version>(.*?)<", pom));
   }
 
   @Test
@@ -95,10 +87,6 @@ class ImageDefinitionTest {
   }
 
   private static List<String> all(String regex, String text) {
-    return Pattern.compile(regex)
-        .matcher(text)
-        .results()
-        .map((MatchResult match) -> match.group(1).strip())
-        .toList();
+    return Pattern.compile(regex).matcher(text).results().map(hit -> hit.group(1).strip()).toList();
   }
 }

@@ -5,18 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.lang.module.ModuleDescriptor;
 import java.lang.module.ModuleFinder;
 import java.lang.module.ModuleReference;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.spi.ToolProvider;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -33,68 +30,38 @@ class RuntimeModulesTest {
   private static final String BY_NAME_ONLY = "jdk.crypto.ec";
 
   @Test
-  @DisplayName(
-      "has each of the JDK's modules that the operator or a library refers to, but for those that"
-          + " the list names as done without, and no other")
+  @DisplayName("has, or names as left out, exactly the modules that the operator refers to")
   void modules() throws IOException {
     Set<String> referredTo = new TreeSet<>();
     List<String> unnamed = new ArrayList<>(List.of("target/classes"));
     for (String entry : Files.readString(CLASS_PATH).strip().split(":")) {
-      module(Path.of(entry))
-          .ifPresentOrElse(module -> referredTo.addAll(required(module)), () -> unnamed.add(entry));
+      ModuleFinder.of(Path.of(entry)).findAll().stream()
+          .map(ModuleReference::descriptor)
+          .filter(module -> !module.isAutomatic())
+          .findFirst()
+          .ifPresentOrElse(
+              module -> module.requires().forEach(needed -> referredTo.add(needed.name())),
+              () -> unnamed.add(entry));
     }
-    referredTo.addAll(referredToBy(unnamed));
+    referredTo.addAll(jdeps(unnamed));
+    referredTo.removeIf(module -> !module.matches("(java|jdk)\\..*"));
+    referredTo.add(BY_NAME_ONLY);
 
-    Set<String> listed = new TreeSet<>(listed("+"));
-    listed.addAll(listed("-"));
-    listed.remove(BY_NAME_ONLY);
-    assertThat(listed).as(LIST.toString()).isEqualTo(referredTo);
+    assertThat(Files.readAllLines(LIST))
+        .as(LIST.toString())
+        .filteredOn(line -> line.matches("[+-].*"))
+        .map(line -> line.split("\\s+")[1])
+        .hasSameElementsAs(referredTo);
   }
 
-  private static Set<String> listed(String sign) throws IOException {
-    try (Stream<String> lines = Files.lines(LIST)) {
-      return lines
-          .filter(line -> line.startsWith(sign))
-          .map(line -> line.split("\\s+")[1])
-          .collect(Collectors.toSet());
-    }
-  }
-
-  /** What a library says that it needs; empty if it is no module. */
-  private static Optional<ModuleDescriptor> module(Path entry) {
-    return ModuleFinder.of(entry).findAll().stream()
-        .map(ModuleReference::descriptor)
-        .filter(descriptor -> !descriptor.isAutomatic())
-        .findFirst();
-  }
-
-  private static Set<String> required(ModuleDescriptor module) {
-    return module.requires().stream()
-        .map(ModuleDescriptor.Requires::name)
-        .filter(RuntimeModulesTest::isOfTheJdk)
-        .collect(Collectors.toSet());
-  }
-
-  /** What the classes of the others refer to. */
-  private static Set<String> referredToBy(List<String> entries) {
+  /** The modules that the classes of these entries refer to. */
+  private static List<String> jdeps(List<String> entries) {
     StringWriter said = new StringWriter();
     PrintWriter out = new PrintWriter(said);
-    List<String> arguments =
-        new ArrayList<>(List.of("-s", "--multi-release", "17", "--ignore-missing-deps"));
-    arguments.addAll(entries);
-    int status =
-        ToolProvider.findFirst("jdeps")
-            .orElseThrow()
-            .run(out, out, arguments.toArray(String[]::new));
+    Stream<String> options = Stream.of("-s", "--multi-release", "17", "--ignore-missing-deps");
+    String[] arguments = Stream.concat(options, entries.stream()).toArray(String[]::new);
+    int status = ToolProvider.findFirst("jdeps").orElseThrow().run(out, out, arguments);
     assertThat(status).as("jdeps: %s", said).isZero();
-    return said.toString()
-        .lines()
-        .map(line -> line.replaceFirst(".* -> ", ""))
-        .filter(RuntimeModulesTest::isOfTheJdk)
-        .collect(Collectors.toSet());
-  }
-
-  private static boolean isOfTheJdk(String module) {
-    return module.startsWith("java.") || module.startsWith("jdk.");
+    return said.toString().lines().map(line -> line.replaceFirst(".* -> ", "")).toList();
   }
 }
