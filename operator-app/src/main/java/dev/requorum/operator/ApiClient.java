@@ -1,12 +1,22 @@
 package dev.requorum.operator;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonIncludeProperties;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.common.base.Throwables;
 import dev.requorum.fabric8.internal.ApiServer;
-import dev.requorum.operator.config.InvalidConfigException;
+import dev.requorum.operator.api.EtcdBackup;
+import dev.requorum.operator.api.EtcdCluster;
+import dev.requorum.operator.config.StartFailure;
+import io.fabric8.kubernetes.api.model.NodeStatus;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.Status;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.okhttp.OkHttpClientFactory;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.concurrent.TimeUnit;
 import okhttp3.ConnectionPool;
 import okhttp3.OkHttpClient;
@@ -18,21 +28,23 @@ final class ApiClient {
   private static final int IDLE_CONNECTIONS = 20;
   private static final int IDLE_SECONDS = 10;
 
+  @JsonIgnoreProperties("managedFields")
+  private interface WithoutManagers {}
+
+  @JsonIncludeProperties({"conditions", "volumesAttached"})
+  private interface OnlyWhatIsUsed {}
+
   private ApiClient() {}
 
-  /**
-   * Finds the API server as kubectl and pods do.
-   *
-   * @throws InvalidConfigException if the file that KUBECONFIG names is not a kubeconfig
-   */
+  /** Finds the API server as kubectl and pods do. */
   static KubernetesClient create() {
     try {
       return create(Config.autoConfigure(null));
     } catch (RuntimeException e) { // the client's YAML parser has exceptions of its own
       // the first line only: further ones quote the file, which may hold a token
-      throw new InvalidConfigException(
-          "KUBECONFIG must name a readable kubeconfig, if it is set: "
-              + Throwables.getRootCause(e).toString().lines().findFirst().orElse(""));
+      throw new StartFailure(
+          "KUBECONFIG must name a readable kubeconfig, if it is set: %s",
+          Throwables.getRootCause(e).toString().lines().findFirst().orElse(""));
     }
   }
 
@@ -48,8 +60,26 @@ final class ApiClient {
     return new KubernetesClientBuilder()
         .withConfig(config)
         .withHttpClientFactory(new KeepingConnections())
-        .withKubernetesSerialization(LeanJson.objects())
+        .withKubernetesSerialization(leanJson())
         .build();
+  }
+
+  /**
+   * Skips who manages which field, and most of the status of a node: there can be 5,000. It also
+   * skips unknown fields, because the CustomResourceDefinition is newer during an upgrade.
+   */
+  static KubernetesSerialization leanJson() {
+    JsonMapper.Builder mapper =
+        JsonMapper.builder()
+            .addMixIn(ObjectMeta.class, WithoutManagers.class)
+            .addMixIn(NodeStatus.class, OnlyWhatIsUsed.class)
+            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+    // loads no class for a kind that is not watched
+    KubernetesSerialization json = new KubernetesSerialization(mapper.build(), false);
+    json.registerKubernetesResource(Status.class);
+    json.registerKubernetesResource(EtcdCluster.class);
+    json.registerKubernetesResource(EtcdBackup.class);
+    return json;
   }
 
   /**

@@ -14,12 +14,7 @@ import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
 
-/**
- * Makes a controller for each kind of resource. Each can be started and stopped alone.
- *
- * @param namespaces those that are watched; all if it is empty
- * @param threads on which the reconcilers run
- */
+/** Makes controllers that can be started and stopped alone. No namespaces means all. */
 record Controllers(KubernetesClient client, Set<String> namespaces, ExecutorService threads) {
 
   /**
@@ -42,11 +37,7 @@ record Controllers(KubernetesClient client, Set<String> namespaces, ExecutorServ
         }
       };
 
-  /**
-   * One that is not started yet.
-   *
-   * @param events sets its name, and which changes it hears of
-   */
+  /** Makes a controller without starting it. {@code events} sets its name and its filters. */
   <R extends HasMetadata> Operator of(
       Reconciler<R> reconciler, Consumer<ControllerConfigurationOverrider<R>> events) {
     Operator operator =

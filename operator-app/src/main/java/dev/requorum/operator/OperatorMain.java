@@ -8,8 +8,8 @@ import dev.requorum.core.engine.Ports;
 import dev.requorum.core.engine.TurnListener;
 import dev.requorum.fabric8.Fabric8Restoration;
 import dev.requorum.operator.backup.ListingPodCommand;
-import dev.requorum.operator.config.InvalidConfigException;
 import dev.requorum.operator.config.OperatorConfig;
+import dev.requorum.operator.config.StartFailure;
 import dev.requorum.operator.objects.DirectoryRemoval;
 import dev.requorum.operator.objects.FormerData;
 import dev.requorum.operator.status.ExplainCommand;
@@ -31,15 +31,10 @@ import org.slf4j.bridge.SLF4JBridgeHandler;
 
 /**
  * The operator's process. Environment variables configure it ({@link OperatorConfig}). It finds the
- * API server as kubectl and pods do.
- *
- * <p>With an argument it runs one command and ends: {@link ExplainCommand}, {@link
- * RemoveDirectoryCommand}, {@link CopyDirectoryCommand}, {@link CheckDataCommand}, or one of those
- * for backups.
+ * API server as kubectl and pods do. With an argument it runs one command and ends.
  */
 public final class OperatorMain {
 
-  private static final String EXPLAIN = "explain";
   private static final Logger LOG = LoggerFactory.getLogger(OperatorMain.class);
 
   private OperatorMain() {}
@@ -61,7 +56,7 @@ public final class OperatorMain {
     PrintStream out = utf8(FileDescriptor.out);
     PrintStream err = utf8(FileDescriptor.err);
     return switch (arguments.get(0)) {
-      case EXPLAIN -> ExplainCommand.run(System.in, out, err);
+      case "explain" -> ExplainCommand.run(System.in, out, err);
       case ListingPodCommand.NAME -> ListingPodCommand.run(more, System.in, out, err);
       case DirectoryRemoval.COMMAND -> new RemoveDirectoryCommand(out, err).run(more);
       case FormerData.COMMAND -> new CheckDataCommand(err).run(more);
@@ -96,21 +91,18 @@ public final class OperatorMain {
     try {
       OperatorConfig config = OperatorConfig.of(environment);
       operator =
-          RequorumOperator.start(
-              config, ApiClient.create(), listener, decorate, OperatorMain::halt);
-    } catch (InvalidConfigException | StartFailure e) {
+          new RequorumOperator(config, ApiClient.create(), listener, decorate, OperatorMain::halt);
+    } catch (StartFailure e) {
       LOG.error("cannot start: {}", e.getMessage());
       return false;
     }
     CountDownLatch stopped = new CountDownLatch(1);
-    Runtime.getRuntime()
-        .addShutdownHook(
-            new Thread(
-                () -> {
-                  operator.close();
-                  stopped.countDown();
-                },
-                "shutdown"));
+    Runnable stop =
+        () -> {
+          operator.close();
+          stopped.countDown();
+        };
+    Runtime.getRuntime().addShutdownHook(new Thread(stop, "shutdown"));
     LOG.info("started; /healthz, /readyz and /metrics on port {}", operator.httpPort());
     stopped.await();
     return true;

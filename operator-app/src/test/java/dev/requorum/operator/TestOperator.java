@@ -1,45 +1,63 @@
 package dev.requorum.operator;
 
+import dev.requorum.core.Decision;
+import dev.requorum.core.Observation;
 import dev.requorum.core.engine.TurnListener;
 import dev.requorum.operator.config.OperatorConfig;
+import dev.requorum.operator.world.OperatorWorld;
+import dev.requorum.ports.record.RecoveryRecord;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.function.UnaryOperator;
+import java.util.concurrent.CountDownLatch;
 
-/** The operator in this JVM, as a pod of the namespace that its roles are for. */
-final class TestOperator {
+/** The operator in this JVM. It watches one namespace, and has no leader election by default. */
+public final class TestOperator implements AutoCloseable {
 
-  private TestOperator() {}
+  final CountDownLatch leadershipLost = new CountDownLatch(1);
+  Runnable onDecision = () -> {};
+  RequorumOperator running;
+  private final Map<String, String> environment = new HashMap<>();
 
-  /**
-   * @param namespace the one that is watched
-   * @param more environment variables
-   */
-  static RequorumOperator start(
-      String namespace,
-      Map<String, String> more,
-      KubernetesClient client,
-      Runnable leadershipLost) {
-    return RequorumOperator.start(
-        config(namespace, more),
-        client,
-        TurnListener.none(),
-        UnaryOperator.identity(),
-        leadershipLost);
+  public TestOperator(String namespace) {
+    set("WATCH_NAMESPACES", namespace).set("LEADER_ELECTION", "false").set("HTTP_PORT", "0");
+    set("POD_NAMESPACE", "requorum").set("POD_NAME", "requorum-0");
+    set("OPERATOR_IMAGE", "requorum/operator:test");
   }
 
-  /** As {@link #start} has it. */
-  static OperatorConfig config(String namespace, Map<String, String> more) {
-    Map<String, String> environment =
-        new HashMap<>(
-            Map.of(
-                "WATCH_NAMESPACES", namespace,
-                "POD_NAMESPACE", "requorum",
-                "POD_NAME", "requorum-0",
-                "OPERATOR_IMAGE", "requorum/operator:test",
-                "HTTP_PORT", "0"));
-    environment.putAll(more);
+  TestOperator set(String variable, String value) {
+    environment.put(variable, value);
+    return this;
+  }
+
+  public OperatorConfig config() {
     return OperatorConfig.of(environment);
+  }
+
+  void start() {
+    start(OperatorWorld.shared().operator());
+  }
+
+  void start(KubernetesClient client) {
+    running =
+        new RequorumOperator(
+            config(), client, listener(onDecision), ports -> ports, leadershipLost::countDown);
+  }
+
+  public static TurnListener listener(Runnable onDecision) {
+    return new TurnListener() {
+      @Override
+      public void decided(Observation seen, RecoveryRecord before, Decision decision) {
+        onDecision.run();
+      }
+    };
+  }
+
+  @Override
+  public void close() {
+    if (running != null) {
+      running.close();
+      running = null;
+    }
   }
 }

@@ -2,20 +2,16 @@ package dev.requorum.operator.config;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.primitives.Ints;
 import dev.requorum.operator.spec.GoDuration;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /** Reads environment variables. A blank variable counts as not set. */
-final class Environment {
-
-  private final Map<String, String> variables;
-
-  Environment(Map<String, String> variables) {
-    this.variables = Map.copyOf(variables);
-  }
+record Environment(Map<String, String> variables) {
 
   Optional<String> text(String name) {
     return Optional.ofNullable(variables.get(name)).map(String::trim).filter(v -> !v.isEmpty());
@@ -26,42 +22,30 @@ final class Environment {
         Splitter.on(',').trimResults().omitEmptyStrings().split(text(name).orElse("")));
   }
 
-  int number(String name, int least, int most, int otherwise) {
-    Optional<String> value = text(name);
-    if (value.isEmpty()) {
-      return otherwise;
-    }
-    boolean digits = value.get().matches("[0-9]{1,9}");
-    int number = digits ? Integer.parseInt(value.get()) : -1;
-    if (number < least || number > most) {
-      throw new InvalidConfigException(
-          "%s must be a number from %d to %d, not \"%s\""
-              .formatted(name, least, most, value.get()));
-    }
-    return number;
+  Optional<String> matching(String name, String pattern, String valid) {
+    return parse(name, valid, text -> Optional.of(text).filter(given -> given.matches(pattern)));
   }
 
-  boolean flag(String name, boolean otherwise) {
-    Optional<String> value = text(name);
-    if (value.isPresent() && !value.get().matches("true|false")) {
-      throw new InvalidConfigException(
-          "%s must be true or false, not \"%s\"".formatted(name, value.get()));
-    }
-    return value.map(Boolean::parseBoolean).orElse(otherwise);
+  Optional<Integer> number(String name, int least, int most) {
+    return parse(
+        name,
+        "a number from %d to %d".formatted(least, most),
+        text -> Optional.ofNullable(Ints.tryParse(text)).filter(n -> n >= least && n <= most));
   }
 
-  Duration duration(String name, Duration otherwise) {
-    Optional<String> value = text(name);
-    if (value.isEmpty()) {
-      return otherwise;
+  Optional<Duration> duration(String name) {
+    return parse(
+        name,
+        "a duration of whole seconds, 1s or more, such as 15s or 1m30s",
+        text -> GoDuration.parse(text).filter(duration -> !duration.isZero()));
+  }
+
+  private <T> Optional<T> parse(String name, String valid, Function<String, Optional<T>> parser) {
+    Optional<String> given = text(name);
+    Optional<T> value = given.flatMap(parser);
+    if (given.isPresent() && value.isEmpty()) {
+      throw new StartFailure("%s must be %s, not \"%s\"", name, valid, given.get());
     }
-    return GoDuration.parse(value.get())
-        .filter(duration -> !duration.isZero())
-        .orElseThrow(
-            () ->
-                new InvalidConfigException(
-                    "%s must be a duration of whole seconds, 1s or more, such as 15s or 1m30s,"
-                            .formatted(name)
-                        + " not \"%s\"".formatted(value.get())));
+    return value;
   }
 }

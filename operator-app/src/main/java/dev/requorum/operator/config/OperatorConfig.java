@@ -1,24 +1,14 @@
 package dev.requorum.operator.config;
 
 import dev.requorum.core.RecoveryPolicy;
+import dev.requorum.ports.ClusterRef;
+import dev.requorum.ports.etcd.ProbeLimits;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * The settings of the operator.
- *
- * @param namespaces the namespaces to watch; empty for all
- * @param threads how many clusters are reconciled at the same time
- * @param httpPort the port of /healthz, /readyz and /metrics; 0 for any free one
- * @param imageRegistry the image of etcd, without its tag, for manifests that name none
- * @param domain the DNS domain of the Kubernetes cluster, for the names of new clusters' members
- * @param policy the recovery policy for fields that a manifest does not have
- * @param caOverlap for how long a CA that is replaced is still trusted
- * @param itself what is known of this process
- */
+/** The settings of the operator. {@code docs/reference.md} explains each variable. */
 public record OperatorConfig(
     Set<String> namespaces,
     Lease lease,
@@ -28,29 +18,14 @@ public record OperatorConfig(
     String domain,
     RecoveryPolicy policy,
     Duration caOverlap,
-    Itself itself) {
+    Optional<String> image,
+    Optional<String> podNamespace,
+    Optional<String> podName) {
 
-  /**
-   * What the environment says about this process.
-   *
-   * @param image its image; empty if its pod has to be asked
-   * @param namespace the namespace of its pod; empty if it runs in none
-   * @param pod the name of its pod; empty if it runs in none
-   */
-  public record Itself(Optional<String> image, Optional<String> namespace, Optional<String> pod) {
+  private static final String DOMAIN =
+      "[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*";
 
-    public Itself {
-      Objects.requireNonNull(image, "image");
-      Objects.requireNonNull(namespace, "namespace");
-      Objects.requireNonNull(pod, "pod");
-    }
-  }
-
-  /**
-   * The leader election.
-   *
-   * @param identity the name of this process. After a restart under the same name it leads on
-   */
+  /** The leader election. After a restart with the same identity, a leader still leads. */
   public record Lease(
       boolean enabled,
       String name,
@@ -64,38 +39,71 @@ public record OperatorConfig(
     private static final double RETRY_SHARE = 2.2;
 
     public Lease {
-      Objects.requireNonNull(name, "name");
-      Objects.requireNonNull(namespace, "namespace");
-      Objects.requireNonNull(identity, "identity");
+      if (enabled && namespace.isEmpty()) {
+        throw new StartFailure(
+            "LEASE_NAMESPACE or POD_NAMESPACE must name the namespace of the leader election's Lease,"
+                + " such as requorum. Or set LEADER_ELECTION to false");
+      }
+      if (enabled && identity.isEmpty()) {
+        throw new StartFailure(
+            "POD_NAME must name this process in the leader election, such as requorum-0. Or set"
+                + " LEADER_ELECTION to false");
+      }
       if (renewDeadline.compareTo(duration) >= 0) {
-        throw new InvalidConfigException(
-            "LEASE_RENEW_DEADLINE (%s) must be shorter than LEASE_DURATION (%s)"
-                .formatted(renewDeadline, duration));
+        throw new StartFailure(
+            "LEASE_RENEW_DEADLINE (%s) must be shorter than LEASE_DURATION (%s)",
+            renewDeadline, duration);
       }
       if (renewDeadline.toMillis() <= retryPeriod.toMillis() * RETRY_SHARE) {
-        throw new InvalidConfigException(
-            "LEASE_RENEW_DEADLINE (%s) must be longer than %s times LEASE_RETRY_PERIOD (%s)"
-                .formatted(renewDeadline, RETRY_SHARE, retryPeriod));
+        throw new StartFailure(
+            "LEASE_RENEW_DEADLINE (%s) must be longer than %s times LEASE_RETRY_PERIOD (%s)",
+            renewDeadline, RETRY_SHARE, retryPeriod);
       }
     }
   }
 
-  public OperatorConfig {
-    namespaces = Set.copyOf(namespaces);
-    Objects.requireNonNull(lease, "lease");
-    Objects.requireNonNull(imageRegistry, "imageRegistry");
-    Objects.requireNonNull(domain, "domain");
-    Objects.requireNonNull(policy, "policy");
-    Objects.requireNonNull(caOverlap, "caOverlap");
-    Objects.requireNonNull(itself, "itself");
+  /** Reads the settings. Throws a {@link StartFailure} if one is invalid. */
+  public static OperatorConfig of(Map<String, String> variables) {
+    Environment env = new Environment(variables);
+    return new OperatorConfig(
+        env.names("WATCH_NAMESPACES"),
+        readLease(env),
+        env.number("RECONCILE_THREADS", 1, 256).orElse(64),
+        env.number("HTTP_PORT", 0, 65_535).orElse(8080),
+        env.text("IMAGE_REGISTRY").orElse("gcr.io/etcd-development/etcd"),
+        env.matching("CLUSTER_DOMAIN", DOMAIN, "a DNS domain such as cluster.local")
+            .or(ResolvConf.ofThisPod()::clusterDomain)
+            .orElse(ClusterRef.DEFAULT_DOMAIN),
+        readPolicy(env),
+        env.duration("CA_OVERLAP").orElse(Duration.ofHours(1)),
+        env.text("OPERATOR_IMAGE"),
+        env.text("POD_NAMESPACE"),
+        env.text("POD_NAME"));
   }
 
-  /**
-   * Reads the settings.
-   *
-   * @throws InvalidConfigException if a variable is invalid
-   */
-  public static OperatorConfig of(Map<String, String> environment) {
-    return new ConfigReader(new Environment(environment)).read();
+  private static Lease readLease(Environment env) {
+    return new Lease(
+        env.matching("LEADER_ELECTION", "true|false", "true or false")
+            .map(Boolean::valueOf)
+            .orElse(true),
+        env.text("LEASE_NAME").orElse("requorum"),
+        env.text("LEASE_NAMESPACE").or(() -> env.text("POD_NAMESPACE")).orElse(""),
+        env.text("POD_NAME").orElse(""),
+        env.duration("LEASE_DURATION").orElse(Duration.ofSeconds(12)),
+        env.duration("LEASE_RENEW_DEADLINE").orElse(Duration.ofSeconds(8)),
+        env.duration("LEASE_RETRY_PERIOD").orElse(Duration.ofSeconds(2)));
+  }
+
+  private static RecoveryPolicy readPolicy(Environment env) {
+    ProbeLimits defaults = RecoveryPolicy.defaults().probeLimits();
+    Duration perMember = env.duration("PROBE_LIMIT").orElse(defaults.perMember());
+    Duration memberList = env.duration("MEMBER_LIST_LIMIT").orElse(defaults.memberList());
+    if (memberList.toSeconds() > 30) {
+      throw new StartFailure("MEMBER_LIST_LIMIT must be 30s or less, not %s", memberList);
+    }
+    RecoveryPolicy.Builder policy = RecoveryPolicy.builder();
+    env.duration("INCIDENT_INTERVAL").ifPresent(policy::incidentInterval);
+    env.duration("CALM_INTERVAL").ifPresent(policy::calmInterval);
+    return policy.probeLimits(new ProbeLimits(perMember, memberList)).build();
   }
 }

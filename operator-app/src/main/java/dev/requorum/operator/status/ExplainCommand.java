@@ -2,33 +2,212 @@ package dev.requorum.operator.status;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.google.common.io.Resources;
+import dev.requorum.core.internal.account.RebuildWords;
+import dev.requorum.fabric8.status.RecoveryStatusMapper;
+import dev.requorum.fabric8.status.UnreadableStatusException;
 import dev.requorum.operator.api.EtcdCluster;
+import dev.requorum.ports.Reason;
+import dev.requorum.ports.etcd.Alarm;
+import dev.requorum.ports.record.DataLoss;
+import dev.requorum.ports.record.Incident;
+import dev.requorum.ports.record.LastSeen;
+import dev.requorum.ports.record.RecoveryPlan;
+import dev.requorum.ports.record.RecoveryRecord;
+import io.fabric8.kubernetes.api.model.Condition;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * {@code explain}: reads an EtcdCluster as JSON and prints its {@link Explanation}. {@code
- * deploy/kubectl-requorum} runs it in the operator's pod. It asks neither the API server nor etcd.
+ * Says what a person at 3 a.m. needs to know of a cluster: whether it is available, what the
+ * operator does or waits for, what to do, which plan waits for approval, and what was lost.
+ * Everything comes from the EtcdCluster object, so the text is as old as its status. {@code
+ * deploy/kubectl-requorum} runs this in a pod of the operator.
  */
 public final class ExplainCommand {
 
-  private static final ObjectMapper MAPPER =
-      JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
+  /** What etcdctl needs in the pod of a member, whose certificate clients can use, too. */
+  private static final String OVER_TLS =
+      " --endpoints=https://localhost:2379 --cacert=/etc/etcd-certs/server/ca.crt"
+          + " --cert=/etc/etcd-certs/server/tls.crt --key=/etc/etcd-certs/server/tls.key";
 
-  private ExplainCommand() {}
+  private final EtcdCluster cluster;
+  private final String namespace;
+  private final PrintStream out;
+  private String last = "";
 
-  /** Returns the exit code: 0, or 1 if the input is not an EtcdCluster. */
+  private ExplainCommand(EtcdCluster cluster, PrintStream out) {
+    this.cluster = cluster;
+    this.namespace = cluster.namespace();
+    this.out = out;
+  }
+
+  /** Reads an EtcdCluster as JSON, and returns the exit code: 1 if the input is something else. */
   public static int run(InputStream in, PrintStream out, PrintStream err) {
+    ObjectMapper json =
+        new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
     try {
-      out.print(Explanation.of(MAPPER.readValue(in, EtcdCluster.class)));
+      new ExplainCommand(json.readValue(in, EtcdCluster.class), out).explain();
       return 0;
     } catch (IOException e) {
       err.println(
           "explain: the input must be the JSON of an EtcdCluster, such as from kubectl get"
               + " etcdcluster demo -o json");
       return 1;
+    }
+  }
+
+  private void explain() {
+    Condition available = cluster.condition("Available").orElse(null);
+    if (available == null) {
+      line("Available", "Unknown: no operator has observed this cluster yet.");
+      line("To do", "Check that the operator runs and watches namespace %s.", namespace);
+      return;
+    }
+    String since = available.getLastTransitionTime();
+    line("Available", "%s since %s: %s", available.getStatus(), since, available.getMessage());
+    Optional<String> degraded = ifTrue("Degraded").map(Condition::getMessage);
+    degraded.ifPresent(members -> line("Members", "%s", members));
+    if (Reason.ALARM_RAISED.word().equals(available.getReason())) {
+      line("To do", "%s", toDo(available.getReason()));
+      if (degraded.orElse("").contains(Alarm.Kind.NOSPACE.name())) {
+        freeSpace();
+      }
+    }
+    warning("TLS", "CertificatesValid", Reason.CERTIFICATES_VALID);
+    warning("Backup", "BackedUp", Reason.BACKED_UP);
+    warning("Space", "SpaceLeft", Reason.DATABASE_HAS_ROOM);
+    ifTrue("RecoveryBlocked").or(() -> cluster.condition("Progressing")).ifPresent(this::operator);
+    record().incidents().filter(Incident::unacknowledged).forEach(this::loss);
+  }
+
+  private void warning(String label, String type, Reason fine) {
+    Condition found = cluster.condition(type).orElse(null);
+    if (found != null && !fine.word().equals(found.getReason())) {
+      line(label, "%s", found.getMessage());
+      line("To do", "%s", toDo(found.getReason()));
+    }
+  }
+
+  private void freeSpace() {
+    String leader =
+        Stream.ofNullable(cluster.getStatus().members)
+            .flatMap(List::stream)
+            .filter(member -> member.isLeader != null && member.isLeader && member.name != null)
+            .map(member -> member.name)
+            .findFirst()
+            .orElse(cluster.name() + "-0");
+    String tls = cluster.getSpec() == null || cluster.getSpec().tls == null ? "" : OVER_TLS;
+    command("ctl() { kubectl -n %s exec %s -- etcdctl%s \"$@\"; }", namespace, leader, tls);
+    command(
+        "ctl compact $(ctl endpoint status --write-out=fields | awk '/\"Revision\"/ {print $3}')");
+    command("ctl defrag --cluster --command-timeout=5m");
+    command("ctl alarm disarm");
+  }
+
+  private void operator(Condition now) {
+    Optional<RecoveryPlan> plan = record().ongoing().flatMap(Incident::plan);
+    if (plan.isPresent() && Reason.AWAITING_APPROVAL.word().equals(now.getReason())) {
+      if (plan.get().backup().isPresent()) {
+        line("Operator", "%s", now.getMessage());
+      }
+      plan(plan.get());
+      return;
+    }
+    line("Operator", "%s: %s", now.getReason(), now.getMessage());
+    if (!toDo(now.getReason()).isEmpty()) {
+      line("To do", "%s", toDo(now.getReason()));
+    }
+  }
+
+  private void plan(RecoveryPlan plan) {
+    line(
+        "Plan",
+        "Rebuild the cluster from %s, which %s revision %d (%s). Later writes are lost.",
+        RebuildWords.source(plan),
+        plan.survivor().answered() ? "has" : "was last seen at",
+        plan.survivor().revision(),
+        plan.strategy().word());
+    String kept = "%s was seen at revision %d. Its volume stays until the loss is acknowledged.";
+    plan.passedOver().forEach(member -> line("Plan", kept, member.name(), member.revision()));
+    line("To do", "Bring members back, and nothing is lost. If you cannot, approve the plan:");
+    annotate(EtcdCluster.APPROVE_RECOVERY, plan.hash());
+  }
+
+  private void loss(Incident incident) {
+    DataLoss loss = incident.dataLoss().orElseThrow();
+    line(
+        "Lost",
+        "The cluster lost its quorum at %s and was rebuilt from %s. Everything up to revision %d is kept.",
+        incident.detectedAt().truncatedTo(ChronoUnit.SECONDS),
+        RebuildWords.source(incident.plan().orElseThrow()),
+        loss.retainedRevision());
+    if (loss.lostAtLeast() == 0) {
+      line("Lost", "Later writes may be lost. No member was seen at a later revision.");
+    } else {
+      line("Lost", "At least %d later revisions are lost.", loss.lostAtLeast());
+    }
+    List<String> members = loss.lastSeen().stream().map(ExplainCommand::seen).toList();
+    line("Lost", "Before the loss: %s", String.join(", ", members));
+    loss.original().ifPresent(where -> line("Lost", "The original data is kept: %s", where));
+    line(
+        "To do",
+        "Decide what to do about the lost writes. Then acknowledge the loss. This deletes the former data:");
+    annotate(EtcdCluster.ACKNOWLEDGE_DATA_LOSS, incident.id());
+  }
+
+  private static String seen(LastSeen member) {
+    return member.name()
+        + (member.at().isPresent() ? " at revision " + member.revision() : " was never seen")
+        + member.volume().map(" (PersistentVolume %s is kept)"::formatted).orElse("");
+  }
+
+  private void annotate(String key, String value) {
+    String name = cluster.name();
+    command("kubectl -n %s annotate etcdcluster %s %s=%s --overwrite", namespace, name, key, value);
+  }
+
+  private void command(String format, Object... values) {
+    line("To do", "  " + format, values);
+  }
+
+  private void line(String label, String format, Object... values) {
+    out.printf("%-11s%s%n", label.equals(last) ? "" : label, format.formatted(values));
+    last = label;
+  }
+
+  /** Empty if it cannot be read: the conditions say so. */
+  private RecoveryRecord record() {
+    try {
+      return RecoveryStatusMapper.toRecord(Optional.ofNullable(cluster.getStatus().recovery));
+    } catch (UnreadableStatusException e) {
+      return RecoveryRecord.empty();
+    }
+  }
+
+  private Optional<Condition> ifTrue(String type) {
+    return cluster.condition(type).filter(found -> "True".equals(found.getStatus()));
+  }
+
+  /** Quotes {@code docs/reasons.md}, which the build puts beside this class, without Markdown. */
+  static String toDo(String reason) {
+    var page = Resources.getResource(ExplainCommand.class, "reasons.md");
+    try {
+      return Resources.readLines(page, StandardCharsets.UTF_8).stream()
+          .filter(row -> row.startsWith("| `" + reason + "` |"))
+          .map(row -> row.split("\\|", -1)[3].strip())
+          .map(cell -> cell.replaceAll("\\[([^]]*)]\\([^)]*\\)", "$1").replaceAll("[*`]", ""))
+          .findFirst()
+          .orElse("");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 }

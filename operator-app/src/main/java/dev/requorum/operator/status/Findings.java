@@ -19,19 +19,13 @@ import dev.requorum.core.quorum.Assessment;
 import dev.requorum.core.quorum.Verdict;
 import dev.requorum.core.quorum.Voter;
 import dev.requorum.operator.api.EtcdCluster;
-import dev.requorum.operator.status.Finding.Truth;
 import dev.requorum.ports.Reason;
-import dev.requorum.ports.etcd.Alarm;
 import dev.requorum.ports.record.Incident;
-import dev.requorum.ports.record.Missing;
 import dev.requorum.ports.record.Phase;
 import java.util.EnumSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * What the conditions say after a turn of the recovery engine.
@@ -41,10 +35,9 @@ import java.util.stream.Stream;
  * recovery, and {@code Progressing} what else the operator does or waits for. What is not known is
  * Unknown, never the better of two answers.
  */
-final class Findings {
+record Findings(Turn turn, Assessment assessment, Decision decision, MemberTroubles troubles) {
 
-  /** Missing members are named without details where those would make a message longer. */
-  private static final int ROOM = 180;
+  private static final String SEE_BLOCKED = "See condition RecoveryBlocked.";
 
   /** Reasons of decisions after which the operator neither acts nor waits for an act to finish. */
   private static final Set<Reason> IDLE =
@@ -63,18 +56,8 @@ final class Findings {
           Reason.PAUSED,
           Reason.WORKLOAD_MISSING);
 
-  private final Turn turn;
-  private final Assessment assessment;
-  private final Decision decision;
-
-  private Findings(Turn turn) {
-    this.turn = turn;
-    this.assessment = turn.assessment();
-    this.decision = turn.decision();
-  }
-
   static List<Finding> of(Turn turn) {
-    Findings findings = new Findings(turn);
+    var findings = new Findings(turn, turn.assessment(), turn.decision(), new MemberTroubles(turn));
     Finding available = findings.available();
     return List.of(
         available,
@@ -86,7 +69,7 @@ final class Findings {
   }
 
   private Finding available() {
-    if (assessment.verdict() == Verdict.QUORATE && !alarms().isEmpty()) {
+    if (assessment.verdict() == Verdict.QUORATE && !assessment.alarms().isEmpty()) {
       return AVAILABLE.is(FALSE, Reason.ALARM_RAISED, "etcd refuses writes because of an alarm.");
     }
     if (assessment.verdict() == Verdict.QUORATE) {
@@ -104,15 +87,10 @@ final class Findings {
     if (assessment.verdict() == Verdict.LOST) {
       return AVAILABLE.is(FALSE, Reason.QUORUM_LOST, assessment.why());
     }
-    return AVAILABLE.is(
-        UNKNOWN,
-        Reason.QUORUM_UNDETERMINED,
-        decision.blocked() ? "It is unknown whether there is a quorum." : whyUndetermined());
-  }
-
-  private String whyUndetermined() {
-    String pods = new PodTroubles(turn.observation().workload()).inWords();
-    return pods.isEmpty() ? assessment.why() : pods + "; " + assessment.why();
+    String pods = troubles.unstarted();
+    String why = pods.isEmpty() ? assessment.why() : pods + "; " + assessment.why();
+    String message = decision.blocked() ? "It is unknown whether there is a quorum." : why;
+    return AVAILABLE.is(UNKNOWN, Reason.QUORUM_UNDETERMINED, message);
   }
 
   /** Whether members are missing only because their pods are being replaced. */
@@ -132,11 +110,10 @@ final class Findings {
       return PROGRESSING.is(TRUE, reason(trouble), message + ": " + trouble.message());
     }
     if (decision.blocked()) {
-      return PROGRESSING.is(FALSE, decision.reason(), "See condition RecoveryBlocked.");
+      return PROGRESSING.is(FALSE, decision.reason(), SEE_BLOCKED);
     }
     boolean acts = !(decision.action() instanceof Action.None);
-    return PROGRESSING.is(
-        Truth.of(acts || !IDLE.contains(decision.reason())), decision.reason(), message);
+    return PROGRESSING.is(acts || !IDLE.contains(decision.reason()), decision.reason(), message);
   }
 
   /** A disruption budget that does not allow an eviction now allows it later. */
@@ -153,17 +130,21 @@ final class Findings {
           restarts()
               ? Reason.ROLLING_OUT
               : assessment.verdict() == Verdict.LOST ? Reason.QUORUM_LOST : Reason.MEMBER_UNHEALTHY;
-      return degraded(reason, missing(available.message() + decision.message()));
+      return DEGRADED.is(TRUE, reason, troubles.missing(available.message() + decision.message()));
     }
     if (turn.record().ongoing().isPresent()) {
-      return degraded(
+      return DEGRADED.is(
+          TRUE,
           Reason.RECOVERY_STARTED,
           "The cluster has %d of %d voters."
               .formatted(assessment.voters().size(), turn.observation().goal().size()));
     }
-    String errors = errors();
+    String errors = troubles.errors();
     if (!errors.isEmpty()) {
-      return degraded(alarms().isEmpty() ? Reason.MEMBER_UNHEALTHY : Reason.ALARM_RAISED, errors);
+      return DEGRADED.is(
+          TRUE,
+          assessment.alarms().isEmpty() ? Reason.MEMBER_UNHEALTHY : Reason.ALARM_RAISED,
+          errors);
     }
     return assessment.members().isEmpty()
         ? DEGRADED.is(
@@ -173,91 +154,23 @@ final class Findings {
         : DEGRADED.is(FALSE, Reason.QUORATE, "No member is missing or reports an error.");
   }
 
-  private static Finding degraded(Reason reason, String message) {
-    return DEGRADED.is(TRUE, reason, message);
-  }
-
-  /**
-   * Names the voters that do not answer, and why as long as there is room.
-   *
-   * @param said what is already said elsewhere; details in it are not repeated
-   */
-  private String missing(String said) {
-    StringBuilder text = new StringBuilder();
-    for (Voter voter : assessment.missing()) {
-      Missing kind = voter.whyMissing().orElseThrow().kind();
-      text.append(text.isEmpty() ? "" : "; ")
-          .append(voter.name())
-          .append(
-              switch (kind) {
-                case GONE -> " is gone";
-                case DOWN -> " is down";
-                case UNREACHABLE -> " does not answer, but may be alive";
-              });
-      boolean isSaid =
-          (said + text).contains(voter.detail())
-              || kind == Missing.UNREACHABLE && decision.reason() == Reason.MEMBER_UNREACHABLE;
-      if (!isSaid && text.length() + voter.detail().length() <= ROOM) {
-        text.append(": ").append(voter.detail());
-      }
-    }
-    return text.toString();
-  }
-
-  private String errors() {
-    Stream<String> others =
-        assessment.voters().stream()
-            .flatMap(
-                voter ->
-                    voter.status().stream()
-                        .flatMap(status -> status.errors().stream())
-                        .filter(error -> Alarm.of(error).isEmpty())
-                        .map(error -> "%s reports: %s".formatted(voter.name(), error)));
-    return Stream.concat(alarms().stream().map(this::inWords), others)
-        .collect(Collectors.joining("; "));
-  }
-
-  /** Each member knows those of all. */
-  private Set<Alarm> alarms() {
-    return assessment.voters().stream()
-        .flatMap(voter -> voter.status().stream())
-        .flatMap(status -> status.alarms().stream())
-        .collect(Collectors.toCollection(LinkedHashSet::new));
-  }
-
-  private String inWords(Alarm alarm) {
-    String member =
-        assessment.voter(alarm.member()).map(Voter::name).orElse("member " + alarm.member());
-    return switch (alarm.kind()) {
-      case NOSPACE -> member + " has alarm NOSPACE: its database is full";
-      case CORRUPT -> member + " has alarm CORRUPT: its data is not that of the others";
-    };
-  }
-
   private Finding recovering() {
     if (decision.reason() == Reason.RECORD_UNREADABLE) {
-      return RECOVERING.is(UNKNOWN, decision.reason(), "See condition RecoveryBlocked.");
+      return RECOVERING.is(UNKNOWN, decision.reason(), SEE_BLOCKED);
     }
-    return turn.record()
-        .ongoing()
-        .filter(incident -> incident.phase() != Phase.DETECTING)
-        .map(this::recovering)
-        .orElseGet(() -> RECOVERING.is(FALSE, Reason.NO_RECOVERY, "No recovery is under way."));
-  }
-
-  private Finding recovering(Incident incident) {
-    boolean serves = incident.phase() == Phase.SCALING_OUT;
-    return RECOVERING.is(
-        TRUE,
-        serves ? Reason.RECOVERY_SCALING_OUT : Reason.RECOVERY_STARTED,
-        (serves
-                ? "Attempt %d: %s serves again, and the other members are being added."
-                : "Attempt %d: the cluster is being rebuilt from %s.")
-            .formatted(
-                turn.record().attempts(),
-                serves
-                    ? incident.survivor().orElseThrow().name()
-                    : RebuildWords.source(incident.plan().orElseThrow())));
+    Incident incident = turn.record().ongoing().orElse(null);
+    if (incident == null || incident.phase() == Phase.DETECTING) {
+      return RECOVERING.is(FALSE, Reason.NO_RECOVERY, "No recovery is under way.");
+    }
+    String attempt = "Attempt %d: ".formatted(turn.record().attempts());
+    if (incident.phase() == Phase.SCALING_OUT) {
+      String survivor = incident.survivor().orElseThrow().name();
+      String message = survivor + " serves again, and the other members are being added.";
+      return RECOVERING.is(TRUE, Reason.RECOVERY_SCALING_OUT, attempt + message);
+    }
+    String source = RebuildWords.source(incident.plan().orElseThrow());
+    String message = "the cluster is being rebuilt from %s.".formatted(source);
+    return RECOVERING.is(TRUE, Reason.RECOVERY_STARTED, attempt + message);
   }
 
   private Finding recoveryBlocked() {
@@ -269,16 +182,14 @@ final class Findings {
   /** Stays True until a human has acknowledged the loss of every incident. */
   private Finding dataLossPossible() {
     if (decision.reason() == Reason.RECORD_UNREADABLE) {
-      return DATA_LOSS_POSSIBLE.is(UNKNOWN, decision.reason(), "See condition RecoveryBlocked.");
+      return DATA_LOSS_POSSIBLE.is(UNKNOWN, decision.reason(), SEE_BLOCKED);
     }
     Optional<Incident> open =
         Streams.findLast(turn.record().incidents().filter(Incident::unacknowledged));
     if (open.isPresent()) {
       return DATA_LOSS_POSSIBLE.is(TRUE, Reason.POSSIBLE_DATA_LOSS, account(open.get()));
     }
-    boolean acknowledged =
-        turn.record().incidents().anyMatch(incident -> incident.acknowledgedAt().isPresent());
-    return acknowledged
+    return turn.record().incidents().anyMatch(incident -> incident.acknowledgedAt().isPresent())
         ? DATA_LOSS_POSSIBLE.is(
             FALSE, Reason.DATA_LOSS_ACKNOWLEDGED, "Every data loss was acknowledged.")
         : DATA_LOSS_POSSIBLE.is(FALSE, Reason.NO_DATA_LOSS, "No recovery has put data at risk.");

@@ -4,90 +4,79 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.requorum.operator.api.EtcdCluster;
-import dev.requorum.operator.api.EtcdClusterStatus;
+import dev.requorum.ports.Announcement;
+import dev.requorum.ports.Announcer;
 import dev.requorum.ports.PortFailure;
+import dev.requorum.ports.Reason;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.net.HttpURLConnection;
 import java.time.InstantSource;
+import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Writes the changed fields of a report into the status of an EtcdCluster. It never writes {@code
- * status.recovery}.
+ * Writes the status and the Events of an EtcdCluster, but never {@code status.recovery}. A request
+ * that fails is a {@link PortFailure}.
  */
-public final class StatusWriter {
+public record StatusWriter(KubernetesClient client, Announcer events, InstantSource clock) {
 
-  private static final ObjectMapper MAPPER = new ObjectMapper();
-  private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
+  static final ObjectMapper JSON = new ObjectMapper();
 
-  private final KubernetesClient client;
-  private final InstantSource clock;
-
-  public StatusWriter(KubernetesClient client, InstantSource clock) {
-    this.client = client;
-    this.clock = clock;
-  }
-
-  /**
-   * Writes what has changed, if anything has. Does nothing if the cluster was deleted.
-   *
-   * @param cluster as it was read from the API server, with its status
-   * @throws PortFailure if the request failed
-   */
+  /** Writes what differs from the cluster's status. Does nothing if the cluster was deleted. */
   public void write(EtcdCluster cluster, StatusReport report) {
-    JsonNode stored = MAPPER.valueToTree(stored(cluster));
-    EtcdClusterStatus said =
-        report.next(cluster.getStatus(), cluster.getMetadata().getGeneration(), clock.instant());
-    if (cluster.getSpec() == null || cluster.getSpec().backup == null) {
-      said.backup = null;
-      said.conditions = ConditionList.without(said.conditions, Finding.Type.BACKED_UP);
-    }
-    JsonNode next = MAPPER.valueToTree(said);
-    ObjectNode changes = changes(stored, next);
+    JsonNode next = JSON.valueToTree(new NextStatus(cluster, report, clock.instant()).make());
+    ObjectNode changes = changes(JSON.valueToTree(cluster.getStatus()), next);
     if (changes.isEmpty()) {
       return;
     }
-    ObjectNode patch = MAPPER.createObjectNode();
-    patch.set("status", changes);
     try {
-      client.resource(cluster).subresource("status").patch(MERGE, patch.toString());
+      client
+          .resource(cluster)
+          .subresource("status")
+          .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"status\":" + changes + "}");
     } catch (KubernetesClientException e) {
       if (e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
-        throw new PortFailure(
-            "write status of EtcdCluster %s/%s"
-                .formatted(cluster.getMetadata().getNamespace(), cluster.getMetadata().getName()),
-            e);
+        throw new PortFailure("write status of EtcdCluster " + cluster.ref(), e);
       }
     }
-  }
-
-  private static EtcdClusterStatus stored(EtcdCluster cluster) {
-    return cluster.getStatus() == null ? new EtcdClusterStatus() : cluster.getStatus();
   }
 
   /** A JSON merge patch, in which a removed field is null. */
   static ObjectNode changes(JsonNode stored, JsonNode next) {
-    ObjectNode changes = MAPPER.createObjectNode();
+    ObjectNode changes = JSON.createObjectNode();
     Set<String> fields = new TreeSet<>();
     stored.fieldNames().forEachRemaining(fields::add);
     next.fieldNames().forEachRemaining(fields::add);
-    fields.remove("recovery");
+    fields.removeIf(
+        field -> field.equals("recovery") || stored.path(field).equals(next.get(field)));
     for (String field : fields) {
-      JsonNode before = stored.path(field);
-      JsonNode after = next.path(field);
-      if (before.equals(after)) {
-        continue;
-      }
-      if (before.isObject() && after.isObject()) {
-        changes.set(field, changes(before, after).setAll((ObjectNode) after));
+      if (stored.path(field).isObject() && next.get(field) instanceof ObjectNode after) {
+        changes.set(field, changes(stored.get(field), after).setAll(after));
       } else {
-        changes.set(field, after.isMissingNode() ? MAPPER.nullNode() : after);
+        changes.set(field, next.get(field));
       }
     }
     return changes;
+  }
+
+  /** Takes the warnings out of a report, and makes Events of them. */
+  public void announce(EtcdCluster cluster, StatusReport report) {
+    report.warnings().forEach(one -> warn(cluster, one.key(), one.reason(), one.message()));
+    report.warnings().clear();
+  }
+
+  /** Says why the manifest is not followed, once for each of its generations. */
+  public void announceRefusal(EtcdCluster cluster, Reason reason, String why) {
+    long generation = cluster.getMetadata().getGeneration();
+    String key = "%s-%d-%x".formatted(reason.word(), generation, why.hashCode());
+    warn(cluster, key.toLowerCase(Locale.ROOT), reason, why);
+  }
+
+  private void warn(EtcdCluster cluster, String key, Reason reason, String message) {
+    events.announce(cluster.ref(), new Announcement(key, true, reason, message, clock.instant()));
   }
 }

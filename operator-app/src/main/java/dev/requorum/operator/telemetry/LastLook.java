@@ -1,6 +1,6 @@
 package dev.requorum.operator.telemetry;
 
-import dev.requorum.core.Observation;
+import dev.requorum.ports.etcd.EtcdView;
 import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.ports.etcd.MemberStatus;
 import dev.requorum.ports.record.RecoveryRecord;
@@ -8,36 +8,24 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/**
- * What the metrics keep of the last look at a cluster.
- *
- * @param members those that answered, by name
- * @param leader the last one that was seen
- */
-record LastLook(
-    RecoveryRecord record,
-    boolean blocked,
-    Map<String, MemberStatus> members,
-    Optional<MemberId> leader) {
+/** What the metrics keep of the last look at a cluster. Rounds write it while scrapes read it. */
+final class LastLook {
 
-  static final LastLook NONE =
-      new LastLook(RecoveryRecord.empty(), false, Map.of(), Optional.empty());
+  volatile RecoveryRecord record = RecoveryRecord.empty();
+  volatile boolean blocked;
+  volatile Map<String, MemberStatus> answering = Map.of();
+  private volatile Optional<MemberId> leader = Optional.empty();
 
-  LastLook next(Observation seen, RecoveryRecord stored, boolean isBlocked) {
-    Map<String, MemberStatus> answered = new TreeMap<>();
-    seen.etcd()
-        .answers()
-        .forEach(
-            (name, answer) ->
-                answer.status().value().ifPresent(status -> answered.put(name, status)));
-    return new LastLook(
-        stored,
-        isBlocked,
-        answered,
-        answered.values().stream()
-            .filter(MemberStatus::leadsItself)
-            .max(MemberStatus.FRESHNESS)
-            .map(MemberStatus::id)
-            .or(() -> leader));
+  /** Notes who answered, and returns whether another member leads than before. */
+  boolean see(EtcdView etcd) {
+    Map<String, MemberStatus> now = new TreeMap<>();
+    etcd.answers().keySet().forEach(name -> etcd.status(name).ifPresent(is -> now.put(name, is)));
+    answering = now;
+    Optional<MemberId> before = leader;
+    now.values().stream()
+        .filter(MemberStatus::leadsItself)
+        .max(MemberStatus.FRESHNESS)
+        .ifPresent(status -> leader = Optional.of(status.id()));
+    return before.isPresent() && !before.equals(leader);
   }
 }

@@ -1,130 +1,136 @@
 package dev.requorum.operator.telemetry;
 
+import com.google.common.collect.Maps;
 import dev.requorum.core.Decision;
 import dev.requorum.core.Observation;
 import dev.requorum.core.engine.TurnListener;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.ports.ClusterRef;
+import dev.requorum.ports.etcd.EtcdView;
+import dev.requorum.ports.etcd.MemberEndpoint;
+import dev.requorum.ports.etcd.MemberProbe;
+import dev.requorum.ports.etcd.ProbeLimits;
 import dev.requorum.ports.record.RecoveryRecord;
 import io.micrometer.core.instrument.Counter;
-import io.micrometer.core.instrument.Meter;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
+import io.micrometer.core.instrument.search.Search;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Metrics in the text format of Prometheus. {@code docs/reference.md} lists them. */
 public final class OperatorMetrics implements TurnListener {
 
   private final PrometheusMeterRegistry registry =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+  private final Map<ClusterRef, LastLook> looks = new ConcurrentHashMap<>();
+  private final AtomicBoolean turned = new AtomicBoolean();
+  private final InstantSource clock;
+  private final Function<ClusterRef, Optional<Instant>> certificatesEnd;
 
-  private final ProcessMetrics process = new ProcessMetrics(registry);
-  private final ClusterGauges gauges;
-  private final Timer probes =
-      Timer.builder("requorum.probe")
-          .description("Time to ask all members of a cluster")
-          .publishPercentileHistogram()
-          .minimumExpectedValue(Duration.ofMillis(5))
-          .maximumExpectedValue(Duration.ofSeconds(30))
-          .register(registry);
-  private final Map<ClusterRef, LastLook> clusters = new ConcurrentHashMap<>();
-
-  /**
-   * @param certificatesEnd when the first certificate of a cluster ends; empty if it has none
-   */
   public OperatorMetrics(
       InstantSource clock, Function<ClusterRef, Optional<Instant>> certificatesEnd) {
-    this.gauges = new ClusterGauges(registry.getPrometheusRegistry(), clock, certificatesEnd);
+    this.clock = clock;
+    this.certificatesEnd = certificatesEnd;
+    Gauge.builder("process.resident.memory.bytes", OperatorMetrics::residentBytes)
+        .description("Resident memory of the operator's process")
+        .register(registry);
   }
 
-  <T> T timeProbe(Supplier<T> probe) {
-    return probes.record(probe);
+  /** Returns a probe that measures how long this one takes. */
+  public MemberProbe timed(MemberProbe probe) {
+    Timer timer =
+        Timer.builder("requorum.probe")
+            .description("Time to ask all members of a cluster")
+            .publishPercentileHistogram()
+            .minimumExpectedValue(Duration.ofMillis(5))
+            .maximumExpectedValue(Duration.ofSeconds(30))
+            .register(registry);
+    return new MemberProbe() {
+      @Override
+      public EtcdView probe(List<MemberEndpoint> endpoints, ProbeLimits limits) {
+        return timer.record(() -> probe.probe(endpoints, limits));
+      }
+
+      @Override
+      public EtcdView probeAgain(EtcdView healthy, ProbeLimits limits) {
+        return timer.record(() -> probe.probeAgain(healthy, limits));
+      }
+    };
   }
 
   @Override
-  public void decided(Observation observation, RecoveryRecord before, Decision decision) {
-    process.turned();
-    note(observation, before, decision);
-    count(
-        "requorum.turns",
-        "Looks at a cluster",
-        tags(observation.goal().cluster()).and("reason", decision.reason().word()));
+  public void decided(Observation seen, RecoveryRecord before, Decision decision) {
+    if (turned.compareAndSet(false, true)) {
+      double seconds = ManagementFactory.getRuntimeMXBean().getUptime() / 1e3;
+      Gauge.builder("requorum.first.turn.seconds", () -> seconds)
+          .description("From the start of the JVM to the first decision on a cluster")
+          .register(registry);
+    }
+    LastLook look = lastLook(seen);
+    look.record = before;
+    look.blocked = decision.blocked();
+    boolean newLeader = look.see(seen.etcd());
+    Tags tags = tags(seen.goal().cluster());
+    count("requorum.leader.changes", "Looks that found another leader", tags, newLeader ? 1 : 0);
+    count("requorum.turns", "Looks at a cluster", tags.and("reason", decision.reason().word()), 1);
   }
 
   @Override
-  public void recorded(Observation observation, RecoveryRecord before, Decision decision) {
-    ClusterRef cluster = observation.goal().cluster();
-    Tags tags = tags(cluster);
-    note(observation, decision.next(), decision);
+  public void recorded(Observation seen, RecoveryRecord before, Decision decision) {
+    lastLook(seen).record = decision.next();
     if (decision.next().attempts() > before.attempts()) {
-      count("requorum.rebuilds.started", "Rebuilds started", tags);
+      count("requorum.rebuilds.started", "Rebuilds started", tags(seen.goal().cluster()), 1);
     }
     if (completed(decision.next()) && !completed(before)) {
-      count("requorum.recoveries", "Recoveries completed", tags);
+      count("requorum.recoveries", "Recoveries completed", tags(seen.goal().cluster()), 1);
     }
   }
 
-  /**
-   * Returns all metrics, and forgets the clusters that no longer exist.
-   *
-   * @param living those that exist, with their status
-   */
-  public String scrape(Collection<EtcdCluster> living) {
-    Set<ClusterRef> names =
-        living.stream().map(OperatorMetrics::ref).collect(Collectors.toUnmodifiableSet());
-    clusters.keySet().stream().filter(cluster -> !names.contains(cluster)).forEach(this::forget);
-    gauges.measure(
-        living.stream()
-            .flatMap(
-                cluster ->
-                    Stream.ofNullable(clusters.get(ref(cluster)))
-                        .map(look -> new ClusterGauges.Watched(cluster, look)))
-            .toList());
-    return registry.scrape();
+  /** Returns all metrics, and forgets the clusters that no longer exist. */
+  public synchronized String scrape(List<EtcdCluster> existing) {
+    Map<ClusterRef, EtcdCluster> clusters = Maps.uniqueIndex(existing, EtcdCluster::ref);
+    ClusterGauges gauges = new ClusterGauges(clock.instant());
+    looks.forEach(
+        (ref, look) -> {
+          EtcdCluster cluster = clusters.get(ref);
+          if (cluster == null) {
+            looks.remove(ref);
+            Search.in(registry).tags(tags(ref)).meters().forEach(registry::remove);
+          } else {
+            gauges.measure(cluster, look, certificatesEnd.apply(ref));
+          }
+        });
+    registry.getPrometheusRegistry().register(gauges);
+    try {
+      return registry.scrape();
+    } finally {
+      registry.getPrometheusRegistry().unregister(gauges);
+    }
   }
 
-  private void note(Observation seen, RecoveryRecord stored, Decision decision) {
-    ClusterRef cluster = seen.goal().cluster();
-    LastLook last = clusters.getOrDefault(cluster, LastLook.NONE);
-    LastLook next = last.next(seen, stored, decision.blocked());
-    clusters.put(cluster, next);
-    Counter.builder("requorum.leader.changes")
-        .description("Looks that found another leader")
-        .tags(tags(cluster))
-        .register(registry)
-        .increment(last.leader().isEmpty() || last.leader().equals(next.leader()) ? 0 : 1);
+  private LastLook lastLook(Observation seen) {
+    return looks.computeIfAbsent(seen.goal().cluster(), any -> new LastLook());
   }
 
-  private void count(String name, String description, Tags tags) {
-    Counter.builder(name).description(description).tags(tags).register(registry).increment();
-  }
-
-  private void forget(ClusterRef cluster) {
-    clusters.remove(cluster);
-    Tags tags = tags(cluster);
-    List<Meter> stale =
-        registry.getMeters().stream()
-            .filter(meter -> tags.stream().allMatch(meter.getId().getTags()::contains))
-            .toList();
-    stale.forEach(registry::remove);
-  }
-
-  static ClusterRef ref(EtcdCluster cluster) {
-    return new ClusterRef(cluster.getMetadata().getNamespace(), cluster.getMetadata().getName());
+  private void count(String name, String description, Tags tags, int amount) {
+    Counter.builder(name).description(description).tags(tags).register(registry).increment(amount);
   }
 
   private static Tags tags(ClusterRef cluster) {
@@ -132,6 +138,17 @@ public final class OperatorMetrics implements TurnListener {
   }
 
   private static boolean completed(RecoveryRecord record) {
-    return record.incident().map(incident -> !incident.ongoing()).orElse(false);
+    return record.incident().isPresent() && record.ongoing().isEmpty();
+  }
+
+  /** Not a number where there is no procfs. */
+  private static double residentBytes() {
+    try {
+      String status = Files.readString(Path.of("/proc/self/status"));
+      Matcher kibibytes = Pattern.compile("VmRSS:\\s*(\\d+)").matcher(status);
+      return kibibytes.find() ? 1024 * Double.parseDouble(kibibytes.group(1)) : Double.NaN;
+    } catch (IOException e) {
+      return Double.NaN;
+    }
   }
 }

@@ -11,10 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
-/**
- * Logs each transition and each act of a recovery, with cluster, phase, reason and attempt as
- * fields.
- */
+/** Logs each transition and each act, with cluster, phase, reason and attempt as fields. */
 public final class TransitionLog implements TurnListener {
 
   private static final Logger LOG = LoggerFactory.getLogger("dev.requorum.recovery");
@@ -23,52 +20,41 @@ public final class TransitionLog implements TurnListener {
   private record Stage(String incident, String phase, String step, String reason) {
 
     static Stage of(RecoveryRecord record) {
-      return record
-          .incident()
-          .map(
-              incident ->
-                  new Stage(
-                      incident.id(),
-                      incident.phase().word(),
-                      incident.step().map(step -> step.word()).orElse(""),
-                      incident.reason().word()))
-          .orElse(new Stage("", "", "", ""));
+      Optional<Incident> incident = record.incident();
+      return new Stage(
+          incident.map(Incident::id).orElse(""),
+          incident.map(one -> one.phase().word()).orElse(""),
+          incident.flatMap(Incident::step).map(step -> step.word()).orElse(""),
+          incident.map(one -> one.reason().word()).orElse(""));
     }
   }
 
   @Override
-  public void recorded(Observation observation, RecoveryRecord before, Decision decision) {
+  public void recorded(Observation seen, RecoveryRecord before, Decision decision) {
     Stage from = Stage.of(before);
-    Stage to = Stage.of(decision.next());
-    if (!from.equals(to)) {
-      fields(LOG.atInfo(), observation, decision)
-          .addKeyValue("phaseBefore", from.phase())
-          .log("transition: {}", message(decision));
+    if (!from.equals(Stage.of(decision.next()))) {
+      String message = decision.next().incident().map(Incident::message).orElse(decision.message());
+      line(seen, decision).addKeyValue("phaseBefore", from.phase()).log("transition: {}", message);
     }
   }
 
   @Override
-  public void acted(Observation observation, RecoveryRecord before, Decision decision) {
+  public void acted(Observation seen, RecoveryRecord before, Decision decision) {
     if (!(decision.action() instanceof Action.None)) {
-      fields(LOG.atInfo(), observation, decision)
+      line(seen, decision)
           .addKeyValue("action", decision.action().getClass().getSimpleName())
           .log("act: {}", decision.message());
     }
   }
 
-  private static LoggingEventBuilder fields(
-      LoggingEventBuilder line, Observation observation, Decision decision) {
-    Optional<Incident> incident = decision.next().incident();
+  private static LoggingEventBuilder line(Observation seen, Decision decision) {
     Stage stage = Stage.of(decision.next());
-    return line.addKeyValue("cluster", observation.goal().cluster().toString())
+    return LOG.atInfo()
+        .addKeyValue("cluster", seen.goal().cluster().toString())
         .addKeyValue("phase", stage.phase())
         .addKeyValue("step", stage.step())
         .addKeyValue("reason", decision.reason().word())
         .addKeyValue("attempt", decision.next().attempts())
-        .addKeyValue("incident", incident.map(Incident::id).orElse(""));
-  }
-
-  private static String message(Decision decision) {
-    return decision.next().incident().map(Incident::message).orElse(decision.message());
+        .addKeyValue("incident", stage.incident());
   }
 }

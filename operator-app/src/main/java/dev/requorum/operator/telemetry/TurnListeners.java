@@ -9,10 +9,6 @@ import java.util.List;
 /** Calls several listeners, in their order. */
 public record TurnListeners(List<TurnListener> listeners) implements TurnListener {
 
-  public TurnListeners {
-    listeners = List.copyOf(listeners);
-  }
-
   @Override
   public void decided(Observation observation, RecoveryRecord before, Decision decision) {
     listeners.forEach(listener -> listener.decided(observation, before, decision));

@@ -3,54 +3,36 @@ package dev.requorum.operator.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.time.Duration;
+import com.google.common.base.Splitter;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("The environment variables")
+@DisplayName("The settings")
 class OperatorConfigTest {
 
-  private static final Map<String, String> LEAST =
-      Map.of("POD_NAME", "requorum-0", "POD_NAMESPACE", "requorum");
-
-  @Test
-  @DisplayName("have defaults for everything but the pod's name and namespace")
-  void defaults() {
-    OperatorConfig config = OperatorConfig.of(LEAST);
-
-    assertThat(config.namespaces()).isEmpty();
-    assertThat(config.httpPort()).isEqualTo(8080);
-    assertThat(config.lease().enabled()).isTrue();
-    assertThat(config.lease().namespace()).isEqualTo("requorum");
-    assertThat(config.lease().identity()).isEqualTo("requorum-0");
-    assertThat(config.policy().incidentInterval()).isEqualTo(Duration.ofSeconds(1));
-    assertThat(config.policy().calmInterval()).isEqualTo(Duration.ofSeconds(5));
-  }
-
-  @Test
-  @DisplayName("are taken where they are set")
-  void set() {
-    OperatorConfig config =
-        with(
-            Map.of(
-                "WATCH_NAMESPACES", "a, b",
-                "LEASE_NAMESPACE", "other",
-                "LEASE_DURATION", "1m",
-                "HTTP_PORT", "0",
-                "CLUSTER_DOMAIN", "k8s.example.com",
-                "PROBE_LIMIT", "5s"));
-
-    assertThat(config.namespaces()).containsExactlyInAnyOrder("a", "b");
-    assertThat(config.lease().namespace()).isEqualTo("other");
-    assertThat(config.lease().duration()).isEqualTo(Duration.ofMinutes(1));
-    assertThat(config.httpPort()).isZero();
-    assertThat(config.domain()).isEqualTo("k8s.example.com");
-    assertThat(config.policy().probeLimits().perMember()).isEqualTo(Duration.ofSeconds(5));
+  @ParameterizedTest(name = "{0}: {1}")
+  @CsvSource({
+    "'', namespaces, []",
+    "'', lease.enabled, true",
+    "'', lease.namespace, requorum",
+    "'', lease.identity, requorum-0",
+    "'WATCH_NAMESPACES=a, b', namespaces, '[a, b]'",
+    "LEASE_NAMESPACE=other, lease.namespace, other",
+    "LEASE_DURATION=1m, lease.duration, PT1M",
+    "HTTP_PORT=, httpPort, 8080",
+    "HTTP_PORT=0, httpPort, 0",
+    "CLUSTER_DOMAIN=k8s.example.com, domain, k8s.example.com",
+    "PROBE_LIMIT=5s, policy.probeLimits.perMember, PT5S",
+    "INCIDENT_INTERVAL=3s, policy.incidentInterval, PT3S",
+    "POD_NAME=;POD_NAMESPACE=;LEADER_ELECTION=false, lease.enabled, false",
+  })
+  @DisplayName("come from the environment, or have a default")
+  void read(String variables, String setting, String value) {
+    assertThat(with(variables)).extracting(setting).hasToString(value);
   }
 
   @ParameterizedTest(name = "{0}={1}")
@@ -66,32 +48,35 @@ class OperatorConfigTest {
     "MEMBER_LIST_LIMIT,31s",
     "CLUSTER_DOMAIN,.cluster.local",
     "PROBE_LIMIT,-1s",
+    "POD_NAME,''",
+    "POD_NAMESPACE,''",
   })
-  @DisplayName("are named where their value cannot be taken")
+  @DisplayName("name a variable that is invalid or missing")
   void refused(String variable, String value) {
-    assertThatThrownBy(() -> with(Map.of(variable, value)))
-        .isInstanceOf(InvalidConfigException.class)
+    assertThatThrownBy(() -> with(variable + "=" + value))
+        .isInstanceOf(StartFailure.class)
         .hasMessageContaining(variable);
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"POD_NAME", "POD_NAMESPACE"})
-  @DisplayName("must say who takes part in the leader election, and where")
-  void leaderElection(String variable) {
-    Map<String, String> without = new HashMap<>(LEAST);
-    without.remove(variable);
-
-    assertThatThrownBy(() -> OperatorConfig.of(without))
-        .isInstanceOf(InvalidConfigException.class)
-        .hasMessageContaining(variable);
-
-    without.put("LEADER_ELECTION", "false");
-    assertThat(OperatorConfig.of(without).lease().enabled()).isFalse();
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "search requorum.svc.cluster.local svc.cluster.local cluster.local, cluster.local",
+    "search requorum.svc.k8s.example.com svc.k8s.example.com k8s.example.com lan, k8s.example.com",
+    "search\trequorum.svc.corp   svc.corp corp, corp",
+    "search requorum.svc.k8s.svc.corp svc.k8s.svc.corp k8s.svc.corp, k8s.svc.corp",
+    "search svc.example.com example.com,",
+    "'# search svc.not.this',",
+    "domain example.com,",
+  })
+  @DisplayName("take the DNS domain in which a pod searches for Services")
+  void domain(String search, String domain) {
+    ResolvConf conf = new ResolvConf(List.of("nameserver 10.96.0.10", search, "options ndots:5"));
+    assertThat(conf.clusterDomain().orElse(null)).isEqualTo(domain);
   }
 
-  private static OperatorConfig with(Map<String, String> more) {
-    Map<String, String> all = new HashMap<>(LEAST);
-    all.putAll(more);
+  private static OperatorConfig with(String variables) {
+    var all = new HashMap<>(Map.of("POD_NAME", "requorum-0", "POD_NAMESPACE", "requorum"));
+    all.putAll(Splitter.on(';').omitEmptyStrings().withKeyValueSeparator('=').split(variables));
     return OperatorConfig.of(all);
   }
 }

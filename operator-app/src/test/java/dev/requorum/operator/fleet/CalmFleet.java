@@ -1,8 +1,8 @@
 package dev.requorum.operator.fleet;
 
-import dev.requorum.fabric8.controlplane.Manifests;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.world.OperatorWorld;
+import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
@@ -10,13 +10,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
 
 /**
  * Measures what calm clusters of three cost the operator, on a real API server: CPU, memory and
@@ -33,60 +36,47 @@ public final class CalmFleet {
 
   private CalmFleet() {}
 
-  /**
-   * Arguments: how many clusters, how many nodes, seconds to measure, then the operator's Java
-   * options.
-   */
+  /** Arguments: clusters, nodes, seconds to measure, then the Java options of the operator. */
   public static void main(String[] arguments) throws Exception {
     int clusters = Integer.parseInt(arguments[0]);
     int nodes = Integer.parseInt(arguments[1]);
     Duration window = Duration.ofSeconds(Integer.parseInt(arguments[2]));
     List<String> options = List.of(arguments).subList(3, arguments.length);
-    KubernetesClient admin = OperatorWorld.shared().admin();
-    Manifests.createNamespace(admin, NAMESPACE);
-    try (PlayedMembers members = PlayedMembers.ofAll(NAMESPACE);
-        PlayedNode node = new PlayedNode(admin, NAMESPACE)) {
-      node.start();
-      IntStream.range(0, nodes).parallel().forEach(number -> OtherNode.create(admin, number));
-      IntStream.range(0, clusters).parallel().forEach(number -> create(admin, number));
-      Process operator = start(admin.getConfiguration(), options);
-      try {
-        long began = System.nanoTime();
-        await(Duration.ofMinutes(20), 5000, () -> calm(admin) == clusters);
-        if (calm(admin) < clusters) {
-          throw new IllegalStateException(
-              "%d of %d clusters are calm after 20 minutes".formatted(calm(admin), clusters));
-        }
-        say("all are calm after %d s", seconds(began));
-        awaitNoRounds(admin);
-        say("no cluster needs a round any more after %d s", seconds(began));
-        measure(admin, operator, clusters, window);
-        Losses losses = new Losses(admin, members, clusters);
-        losses.oneByOne();
-        losses.manyAtOnce();
-        operator.destroy();
-        operator.waitFor();
-        operator = start(admin.getConfiguration(), options);
-        losses.duringStart();
-      } finally {
-        operator.destroy();
-        operator.waitFor();
-      }
+    OperatorWorld world = OperatorWorld.shared();
+    KubernetesClient admin = world.admin();
+    world.add(null, Namespace.class, NAMESPACE, "");
+    PlayedNode node = new PlayedNode(NAMESPACE);
+    PlayedMembers members = PlayedMembers.ofAll(NAMESPACE);
+    IntStream.range(0, nodes).parallel().forEach(i -> admin.resource(OtherNode.of(i)).create());
+    String spec = "storageSpec: {volumeSizeRequest: 64Mi}";
+    IntStream.range(0, clusters).parallel().forEach(i -> world.create(NAMESPACE, "c-" + i, spec));
+    Process operator = start(admin.getConfiguration(), options);
+    try (node;
+        members) {
+      long began = System.nanoTime();
+      within(20, 5000).until(() -> calm(admin), calm -> calm == clusters);
+      say("all are calm after %d s", seconds(began));
+      awaitNoRounds(admin);
+      say("no cluster needs a round any more after %d s", seconds(began));
+      measure(admin, operator, clusters, window);
+      Losses losses = new Losses(members, clusters);
+      losses.oneByOne();
+      losses.manyAtOnce();
+      operator.destroy();
+      operator.waitFor();
+      operator = start(admin.getConfiguration(), options);
+      losses.duringStart();
+    } finally {
+      operator.destroy();
+      operator.waitFor();
     }
     System.exit(0);
   }
 
   /** The operator's own changes of a cluster's objects cause one more round of that cluster. */
-  private static void awaitNoRounds(KubernetesClient admin) throws InterruptedException {
-    double[] before = {-1};
-    await(
-        Duration.ofMinutes(10),
-        10_000,
-        () -> {
-          double last = before[0];
-          before[0] = requests(admin).getOrDefault("nodes  LIST ", 0.);
-          return before[0] == last;
-        });
+  private static void awaitNoRounds(KubernetesClient admin) {
+    Set<Double> nodeLists = new HashSet<>();
+    within(10, 10_000).until(() -> !nodeLists.add(requests(admin).get("nodes  LIST ")));
   }
 
   private static void measure(
@@ -105,12 +95,8 @@ public final class CalmFleet {
     row(clusters + " calm clusters: CPU", cores, "cores", 0.5, "0.0003 cores");
     double requests = rates.values().stream().mapToDouble(Double::doubleValue).sum();
     row(clusters + " calm clusters: requests to the API server", requests, "a second", 5, "none");
-    row(
-        clusters + " calm clusters: resident memory",
-        residentMegabytes(operator),
-        "MB",
-        512,
-        "68 MB");
+    double memory = residentMegabytes(operator);
+    row(clusters + " calm clusters: resident memory", memory, "MB", 512, "68 MB");
   }
 
   /** The clusters whose last round left nothing to do. */
@@ -122,23 +108,7 @@ public final class CalmFleet {
   }
 
   static boolean has(EtcdCluster cluster, String condition, String status) {
-    return cluster.getStatus() != null
-        && cluster.getStatus().conditions != null
-        && cluster.getStatus().conditions.stream()
-            .anyMatch(one -> condition.equals(one.getType()) && status.equals(one.getStatus()));
-  }
-
-  private static void create(KubernetesClient admin, int number) {
-    OperatorWorld.shared()
-        .create(
-            NAMESPACE,
-            """
-            apiVersion: operator.etcd.io/v1alpha1
-            kind: EtcdCluster
-            metadata: {name: %s}
-            spec: {size: %d, version: v3.6.16, storageSpec: {volumeSizeRequest: 64Mi}}
-            """
-                .formatted(PlayedMembers.name(number), PlayedMembers.SIZE));
+    return cluster.condition(condition).filter(one -> status.equals(one.getStatus())).isPresent();
   }
 
   private static Process start(Config config, List<String> options) throws IOException {
@@ -205,12 +175,9 @@ public final class CalmFleet {
         what, value, unit, goOperator, aim, unit, value <= aim ? "" : ": MISSED");
   }
 
-  static void await(Duration limit, long everyMillis, BooleanSupplier condition)
-      throws InterruptedException {
-    long began = System.nanoTime();
-    while (!condition.getAsBoolean() && System.nanoTime() - began < limit.toNanos()) {
-      Thread.sleep(everyMillis);
-    }
+  static ConditionFactory within(int minutes, long everyMillis) {
+    var wait = Awaitility.await().dontCatchUncaughtExceptions().pollDelay(Duration.ZERO);
+    return wait.atMost(Duration.ofMinutes(minutes)).pollInterval(Duration.ofMillis(everyMillis));
   }
 
   private static long seconds(long sinceNanos) {

@@ -2,8 +2,7 @@ package dev.requorum.operator.fleet;
 
 import dev.requorum.core.RecoveryPolicy;
 import dev.requorum.operator.api.EtcdCluster;
-import io.fabric8.kubernetes.client.KubernetesClient;
-import java.time.Duration;
+import dev.requorum.operator.world.OperatorWorld;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -20,13 +19,12 @@ final class Losses {
   private static final int MANY = 50;
   private static final long LOOK_EVERY_MILLIS = RecoveryPolicy.defaults().calmInterval().toMillis();
 
-  private final KubernetesClient admin;
   private final PlayedMembers members;
   private final int clusters;
   private final Deque<Integer> healthy;
 
-  Losses(KubernetesClient admin, PlayedMembers members, int clusters) {
-    this.admin = admin;
+  Losses(PlayedMembers members, int clusters) {
+
     this.members = members;
     this.clusters = clusters;
     List<Integer> all = new ArrayList<>(IntStream.range(0, clusters).boxed().toList());
@@ -43,17 +41,13 @@ final class Losses {
       seenAfter.addAll(seenAfter(List.of(cluster)));
     }
     Collections.sort(seenAfter);
-    CalmFleet.row(
-        clusters + " calm clusters: a loss among them is seen after (median)",
-        seenAfter.get(seenAfter.size() / 2),
-        "s",
-        5,
-        "never");
+    String what = clusters + " calm clusters: a loss among them is seen after (median)";
+    CalmFleet.row(what, seenAfter.get(seenAfter.size() / 2), "s", 5, "never");
     CalmFleet.say("the losses were seen after %s s", seenAfter);
   }
 
   /** Members that do not answer should not delay what is seen of other clusters. */
-  void manyAtOnce() throws InterruptedException {
+  void manyAtOnce() {
     List<Integer> many = take(MANY);
     many.forEach(members::silence);
     CalmFleet.say("%d that lost power at once were seen after %s s", many.size(), seenAfter(many));
@@ -63,7 +57,7 @@ final class Losses {
   }
 
   /** A new operator looks at all clusters. Until then it does not know which ones are calm. */
-  void duringStart() throws InterruptedException {
+  void duringStart() {
     List<Integer> lost = take(FEW);
     lost.forEach(members::lose);
     CalmFleet.say("losses during a restart of the operator were seen after %s s", seenAfter(lost));
@@ -74,28 +68,23 @@ final class Losses {
   }
 
   /** For each lost cluster, the seconds from now until its status says so. */
-  private List<Double> seenAfter(List<Integer> lost) throws InterruptedException {
+  private List<Double> seenAfter(List<Integer> lost) {
     long began = System.nanoTime();
     List<Integer> unseen = new ArrayList<>(lost);
     List<Double> seconds = new ArrayList<>();
-    CalmFleet.await(
-        Duration.ofMinutes(5),
-        50,
-        () -> {
-          int before = unseen.size();
-          unseen.removeIf(cluster -> !CalmFleet.has(find(cluster), "Available", "True"));
-          double now = Math.round((System.nanoTime() - began) / 1e8) / 10.;
-          seconds.addAll(Collections.nCopies(before - unseen.size(), now));
-          return unseen.isEmpty();
-        });
+    CalmFleet.within(5, 50)
+        .until(
+            () -> {
+              int before = unseen.size();
+              unseen.removeIf(cluster -> !CalmFleet.has(find(cluster), "Available", "True"));
+              double now = Math.round((System.nanoTime() - began) / 1e8) / 10.;
+              seconds.addAll(Collections.nCopies(before - unseen.size(), now));
+              return unseen.isEmpty();
+            });
     return seconds;
   }
 
   private EtcdCluster find(int cluster) {
-    return admin
-        .resources(EtcdCluster.class)
-        .inNamespace(CalmFleet.NAMESPACE)
-        .withName(PlayedMembers.name(cluster))
-        .get();
+    return OperatorWorld.shared().find(CalmFleet.NAMESPACE, PlayedMembers.name(cluster));
   }
 }

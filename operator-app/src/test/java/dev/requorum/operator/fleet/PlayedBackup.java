@@ -1,26 +1,25 @@
 package dev.requorum.operator.fleet;
 
-import dev.requorum.fabric8.controlplane.Await;
-import io.fabric8.kubernetes.api.model.ContainerState;
-import io.fabric8.kubernetes.api.model.ContainerStateBuilder;
-import io.fabric8.kubernetes.api.model.ContainerStatus;
-import io.fabric8.kubernetes.api.model.ContainerStatusBuilder;
-import io.fabric8.kubernetes.api.model.EventBuilder;
+import static dev.requorum.operator.world.OperatorWorld.patchStatus;
+import static dev.requorum.operator.world.TestCluster.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.requorum.operator.world.TestCluster;
+import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.PodStatus;
-import io.fabric8.kubernetes.api.model.PodStatusBuilder;
-import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.dsl.PodResource;
+import io.fabric8.kubernetes.client.dsl.Resource;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Plays the pod that makes the backups of cluster {@code c-0}. */
-public record PlayedBackup(KubernetesClient admin, String namespace) {
+/** Plays the pod that makes the backups of a cluster. */
+public record PlayedBackup(TestCluster cluster) {
 
-  private static final Duration LIMIT = Duration.ofSeconds(15);
+  public static final Duration PROMPTLY = Duration.ofSeconds(15);
+  public static final String SPEC =
+      "storageSpec: {volumeSizeRequest: 64Mi},"
+          + " backup: {every: 30d, destination: {provider: volume, volume: {claimName: b}}}";
 
   private static final String STORED =
       """
@@ -31,117 +30,58 @@ public record PlayedBackup(KubernetesClient admin, String namespace) {
        "notDeleted": ""}
       """;
 
-  /** Waits for a pod other than that of this uid, and returns its own. */
+  /** Waits for a pod with another uid than this one, and returns its uid. */
   public String awaitPod(String before) {
-    Await.until(
-        "another pod makes a backup",
-        LIMIT,
-        () -> other(before).isPresent() ? Optional.empty() : Optional.of("there is none"));
-    return other(before).orElseThrow();
-  }
-
-  private Optional<String> other(String before) {
-    return Optional.ofNullable(pod().get())
-        .map(found -> found.getMetadata().getUid())
-        .filter(uid -> !uid.equals(before));
+    eventually(PROMPTLY, () -> assertThat(uid()).isNotIn("", before));
+    return uid();
   }
 
   public void awaitNoPod() {
-    Await.until(
-        "the pod is deleted", LIMIT, () -> Optional.ofNullable(pod().get()).map(Pod::toString));
+    eventually(PROMPTLY, () -> assertThat(pod().get()).isNull());
   }
 
   /** Its node cannot start it. */
   public void warn(String why) {
-    Pod waiting = pod().require();
-    admin
-        .resource(
-            new EventBuilder()
-                .withNewMetadata()
-                .withNamespace(namespace)
-                .withName(waiting.getMetadata().getUid())
-                .endMetadata()
-                .withNewInvolvedObject()
-                .withKind("Pod")
-                .withNamespace(namespace)
-                .withName(waiting.getMetadata().getName())
-                .withUid(waiting.getMetadata().getUid())
-                .endInvolvedObject()
-                .withType("Warning")
-                .withReason("FailedMount")
-                .withMessage(why)
-                .withLastTimestamp(Instant.now().truncatedTo(ChronoUnit.SECONDS).toString())
-                .build())
-        .create();
+    String event =
+        """
+        type: Warning, reason: FailedMount, message: '%s', lastTimestamp: '%s',
+        involvedObject: {kind: Pod, namespace: %s, name: %s-backup, uid: %s}
+        """
+            .formatted(why, Instant.now(), cluster.namespace(), cluster.name(), uid());
+    cluster.world().add(cluster.namespace(), Event.class, uid(), event);
   }
 
-  /** These containers have begun. */
   public void begin(String... containers) {
-    play(
-        new PodStatusBuilder()
-            .withPhase("Pending")
-            .withInitContainerStatuses(
-                Stream.of(containers)
-                    .map(
-                        name ->
-                            container(
-                                name,
-                                new ContainerStateBuilder().withNewRunning().endRunning().build()))
-                    .toList())
-            .build());
+    var running = Stream.of(containers).map("{name: %s, state: {running: {}}}"::formatted);
+    patchStatus(pod(), "initContainerStatuses: " + running.toList());
   }
 
-  /** It stored a backup up to this revision. */
   public void succeed(long revision) {
-    end(0, STORED.formatted(revision));
+    end("Succeeded", 0, STORED.formatted(revision));
   }
 
   public void fail(String why) {
-    end(1, why);
+    end("Failed", 1, why);
   }
 
-  /** Somebody deletes it. */
   public void delete() {
     pod().withGracePeriod(0).delete();
   }
 
-  private void end(int exitCode, String message) {
-    play(
-        new PodStatusBuilder()
-            .withPhase(exitCode == 0 ? "Succeeded" : "Failed")
-            .withContainerStatuses(
-                container(
-                    "make-backup",
-                    new ContainerStateBuilder()
-                        .withNewTerminated()
-                        .withExitCode(exitCode)
-                        .withMessage(message)
-                        .endTerminated()
-                        .build()))
-            .build());
+  private void end(String phase, int exitCode, String message) {
+    String status =
+        """
+        phase: %s, initContainerStatuses: [],
+        containerStatuses: [{name: make-backup, state: {terminated: {exitCode: %d, message: '%s'}}}]
+        """;
+    patchStatus(pod(), status.formatted(phase, exitCode, message));
   }
 
-  private void play(PodStatus status) {
-    pod()
-        .editStatus(
-            pod -> {
-              pod.setStatus(status);
-              return pod;
-            });
+  private String uid() {
+    return Optional.ofNullable(pod().get()).map(found -> found.getMetadata().getUid()).orElse("");
   }
 
-  private static ContainerStatus container(String name, ContainerState state) {
-    return new ContainerStatusBuilder()
-        .withName(name)
-        .withImage("image")
-        .withImageID("")
-        .withReady(false)
-        .withRestartCount(0)
-        .withState(state)
-        .build();
-  }
-
-  private PodResource pod() {
-    return admin.pods().inNamespace(namespace).withName("c-0-backup");
+  private Resource<Pod> pod() {
+    return cluster.object(Pod.class, "-backup");
   }
 }

@@ -1,150 +1,74 @@
 package dev.requorum.operator.fleet;
 
+import static dev.requorum.operator.world.OperatorWorld.patchStatus;
+
 import dev.requorum.operator.objects.Ownership;
-import io.fabric8.kubernetes.api.model.BindingBuilder;
-import io.fabric8.kubernetes.api.model.ContainerStatusBuilder;
+import dev.requorum.operator.world.OperatorWorld;
+import io.fabric8.kubernetes.api.model.Binding;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.NodeBuilder;
-import io.fabric8.kubernetes.api.model.NodeConditionBuilder;
+import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
-import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.PodBuilder;
-import io.fabric8.kubernetes.api.model.PodConditionBuilder;
-import io.fabric8.kubernetes.api.model.PodIP;
-import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
+import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/**
- * Plays scheduler, volume binder and kubelet of one node, on which the pods of {@link
- * PlayedMembers} run as soon as they are made.
- */
-public final class PlayedNode implements AutoCloseable {
+/** Plays scheduler, volume binder and kubelet of one node. Members run as soon as they are made. */
+public final class PlayedNode implements AutoCloseable, ResourceEventHandler<HasMetadata> {
 
-  private static final int THREADS = 16;
+  private static final String READY = "conditions: [{type: Ready, status: 'True'}]";
+  private static final String RUNNING =
+      """
+      phase: Running, podIP: %1$s, podIPs: [{ip: %1$s}],
+      containerStatuses: [{name: etcd, ready: true, state: {running: {startedAt: '%2$s'}}}],
+      """;
 
-  private final KubernetesClient admin;
+  private final OperatorWorld world = OperatorWorld.shared();
+  private final ExecutorService threads = Executors.newFixedThreadPool(16);
   private final String namespace;
-  private final String name;
-  private final ExecutorService threads = Executors.newFixedThreadPool(THREADS);
+  private final List<SharedIndexInformer<?>> watches;
 
-  public PlayedNode(KubernetesClient admin, String namespace) {
-    this.admin = admin;
+  /** The node is named like the namespace. */
+  public PlayedNode(String namespace) {
     this.namespace = namespace;
-    this.name = "node-of-" + namespace;
+    world.add(null, Node.class, namespace, "status: {%s}".formatted(READY));
+    var members = world.admin().pods().inNamespace(namespace).withLabel(Ownership.CONTROLLER);
+    var claims = world.admin().persistentVolumeClaims().inNamespace(namespace);
+    watches = List.of(members.inform(this), claims.inform(this));
   }
 
-  /** From now on pods run and claims are bound. */
-  public void start() {
-    admin
-        .nodes()
-        .resource(new NodeBuilder().withNewMetadata().withName(name).endMetadata().build())
-        .create();
-    admin
-        .nodes()
-        .withName(name)
-        .editStatus(
-            node ->
-                new NodeBuilder(node)
-                    .editOrNewStatus()
-                    .withConditions(
-                        new NodeConditionBuilder().withType("Ready").withStatus("True").build())
-                    .endStatus()
-                    .build());
-    admin
-        .pods()
-        .inNamespace(namespace)
-        .withLabel(Ownership.CONTROLLER)
-        .inform(new Made<>(this::run));
-    admin.persistentVolumeClaims().inNamespace(namespace).inform(new Made<>(this::bind));
-  }
-
-  private void run(Pod pod) {
+  private void run(HasMetadata pod) {
     String member = pod.getMetadata().getName();
-    admin
-        .bindings()
-        .inNamespace(namespace)
-        .resource(
-            new BindingBuilder()
-                .withNewMetadata()
-                .withName(member)
-                .endMetadata()
-                .withNewTarget()
-                .withKind("Node")
-                .withName(name)
-                .endTarget()
-                .build())
-        .create();
+    world.add(namespace, Binding.class, member, "target: {name: %s}".formatted(namespace));
     String[] parts = member.split("-");
     String ip = PlayedMembers.address(Integer.parseInt(parts[1]), Integer.parseInt(parts[2]));
-    Pod running =
-        new PodBuilder(pod)
-            .editMetadata()
-            .withResourceVersion(null)
-            .endMetadata()
-            .editOrNewStatus()
-            .withPhase("Running")
-            .withPodIP(ip)
-            .withPodIPs(new PodIP(ip))
-            .withConditions(new PodConditionBuilder().withType("Ready").withStatus("True").build())
-            .withContainerStatuses(
-                new ContainerStatusBuilder()
-                    .withName("etcd")
-                    .withImage("etcd")
-                    .withImageID("")
-                    .withReady(true)
-                    .withRestartCount(0)
-                    .withNewState()
-                    .withNewRunning(Instant.now().toString())
-                    .endState()
-                    .build())
-            .endStatus()
-            .build();
-    admin.pods().resource(running).updateStatus();
+    patchStatus(world.admin().resource(pod), RUNNING.formatted(ip, Instant.now()) + READY);
   }
 
   private void bind(PersistentVolumeClaim claim) {
     claim.getSpec().setVolumeName("pv-" + claim.getMetadata().getUid());
     claim.getMetadata().setResourceVersion(null);
-    PersistentVolumeClaim bound = admin.persistentVolumeClaims().resource(claim).update();
-    bound.getStatus().setPhase("Bound");
-    bound.getStatus().setCapacity(bound.getSpec().getResources().getRequests());
-    bound.getMetadata().setResourceVersion(null);
-    admin.persistentVolumeClaims().resource(bound).updateStatus();
+    world.admin().resource(claim).update();
+    patchStatus(world.admin().resource(claim), "phase: Bound, capacity: {storage: 64Mi}");
   }
 
   @Override
-  public void close() {
-    threads.shutdownNow();
+  public void onAdd(HasMetadata made) {
+    threads.execute(
+        made instanceof PersistentVolumeClaim claim ? () -> bind(claim) : () -> run(made));
   }
 
-  private final class Made<T extends HasMetadata> implements ResourceEventHandler<T> {
+  @Override
+  public void onUpdate(HasMetadata before, HasMetadata now) {}
 
-    private final java.util.function.Consumer<T> act;
+  @Override
+  public void onDelete(HasMetadata object, boolean unknown) {}
 
-    Made(java.util.function.Consumer<T> act) {
-      this.act = act;
-    }
-
-    @Override
-    public void onAdd(T object) {
-      threads.execute(
-          () -> {
-            try {
-              act.accept(object);
-            } catch (KubernetesClientException e) {
-              System.err.println("the played node: " + e.getMessage());
-            }
-          });
-    }
-
-    @Override
-    public void onUpdate(T before, T now) {}
-
-    @Override
-    public void onDelete(T object, boolean unknown) {}
+  @Override
+  public void close() {
+    watches.forEach(SharedIndexInformer::close);
+    threads.shutdownNow();
   }
 }

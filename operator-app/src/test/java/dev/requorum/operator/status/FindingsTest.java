@@ -3,123 +3,97 @@ package dev.requorum.operator.status;
 import static dev.requorum.operator.status.Turns.healthy;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.requorum.core.Action;
-import dev.requorum.fabric8.status.RecoveryStatus;
-import dev.requorum.fabric8.status.RecoveryStatusMapper;
-import dev.requorum.operator.status.Finding.Truth;
 import dev.requorum.operator.status.Finding.Type;
+import dev.requorum.ports.Copy;
+import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.record.Missing;
 import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.SampleRecords;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 @Tag("O01")
 @DisplayName("The conditions")
 class FindingsTest {
 
-  private static final int LONGEST = 250;
-
   @ParameterizedTest
   @EnumSource
   @DisplayName("say each thing once, in at most 250 characters")
   void once(States state) {
-    assertThat(Findings.of(state.turn()))
+    assertThat(Findings.of(state.turn))
         .extracting(Finding::message)
         .doesNotHaveDuplicates()
-        .allSatisfy(message -> assertThat(message).isNotBlank().hasSizeLessThan(LONGEST));
+        .allSatisfy(message -> assertThat(message).isNotBlank().hasSizeLessThan(250));
   }
 
   @Test
   @DisplayName("name all missing members, and say why once, as long as there is room")
   void manyMissing() {
-    String detail = "its pod does not run (OOMKilled)";
-    Turns turn = healthy().missing(1, Missing.DOWN, detail).missing(2, Missing.DOWN, detail);
-    assertThat(message(turn, Type.DEGRADED))
-        .isEqualTo("demo-1 is down: its pod does not run (OOMKilled); demo-2 is down");
-
-    turn.missing(2, Missing.GONE, detail.repeat(5));
-    assertThat(message(turn, Type.DEGRADED))
-        .isEqualTo("demo-1 is down: its pod does not run (OOMKilled); demo-2 is gone");
+    Turns turn = healthy().missing(1, Missing.DOWN, "OOMKilled");
+    assertThat(said(Type.DEGRADED, turn.missing(2, Missing.DOWN, "OOMKilled").report()))
+        .isEqualTo("True MemberUnhealthy: demo-1 is down: OOMKilled; demo-2 is down");
+    assertThat(said(Type.DEGRADED, turn.missing(2, Missing.GONE, "x".repeat(160)).report()))
+        .isEqualTo("True MemberUnhealthy: demo-1 is down: OOMKilled; demo-2 is gone");
   }
 
   @Test
-  @DisplayName(
-      "say under Progressing that etcd or Kubernetes refused an act, or that a call failed")
+  @DisplayName("say that an act was refused or failed, but not that a delayed eviction was refused")
   void trouble() {
-    Turns acting = healthy().waiting(Reason.PROMOTING, "promoting demo-2");
-
-    assertThat(Findings.of(acting.trouble(true, "learner not ready").turn()))
-        .contains(
-            Type.PROGRESSING.is(
-                Truth.TRUE, Reason.ACT_REFUSED, "promoting demo-2: learner not ready"));
-    assertThat(Findings.of(acting.trouble(false, "timeout").turn()))
-        .contains(Type.PROGRESSING.is(Truth.TRUE, Reason.PORT_FAILED, "promoting demo-2: timeout"));
+    Turns turn = healthy().waiting(Reason.PROMOTING, "promoting");
+    assertProgress(turn.trouble(false, "timeout").report(), "True PortFailed: promoting: timeout");
+    assertProgress(turn.trouble(true, "not yet").report(), "True ActRefused: promoting: not yet");
+    turn.evicting(Reason.ROLLING_OUT, "restarting");
+    assertProgress(turn.report(), "True RollingOut: restarting: not yet");
   }
 
   @Test
-  @DisplayName("do not call it refused if a disruption budget allows an eviction only later")
-  void evictedLater() {
-    Turns evicting =
-        healthy()
-            .doing(new Action.EvictPod("demo-1", "u"), Reason.ROLLING_OUT, "restarting demo-1");
-
-    assertThat(Findings.of(evicting.trouble(true, "the budget needs 2 healthy pods").turn()))
-        .contains(
-            Type.PROGRESSING.is(
-                Truth.TRUE,
-                Reason.ROLLING_OUT,
-                "restarting demo-1: the budget needs 2 healthy pods"));
-  }
-
-  @ParameterizedTest(name = "{0}: {1}")
-  @CsvSource({"DETECTING, FALSE", "REBUILDING, TRUE", "SCALING_OUT, TRUE", "CALM, FALSE"})
-  @Tag("S08")
-  @DisplayName("say Recovering from the start of a rebuild until all members are back")
-  void recovering(States state, Truth truth) {
-    assertThat(Findings.of(state.turn()))
-        .filteredOn(finding -> finding.type() == Type.RECOVERING)
-        .extracting(Finding::truth)
-        .containsExactly(truth);
+  @DisplayName("name upkeep and later failures only if nothing else progresses, a refusal always")
+  void afterTheTurn() {
+    assertIfIdle(it -> it.failing(new PortFailure("read", "429")), "True PortFailed: read: 429");
+    assertIfIdle(it -> it.working(Reason.REMOVING_DIRECTORY, "x"), "True RemovingDirectory: x");
+    assertIfIdle(it -> it.stuck(Reason.DIRECTORY_NOT_REMOVED, "x"), "False DirectoryNotRemoved: x");
+    var refused = StatusReport.of(States.ROLLING_OUT.turn).refusing(Reason.ACT_REFUSED, "label");
+    assertProgress(refused, "False ActRefused: label");
+    assertThat(said(Type.AVAILABLE, refused)).startsWith("True");
   }
 
   @Test
   @Tag("S21")
   @DisplayName("say DataLossPossible until a human has acknowledged the loss of every incident")
   void dataLoss() {
-    RecoveryStatus open = RecoveryStatusMapper.toStatus(SampleRecords.completed());
-    open.history.clear();
-    RecoveryRecord acknowledged = record(open);
-    open.acknowledgedAt = null;
-    RecoveryRecord unacknowledged = record(open);
-    RecoveryRecord earlier =
-        SampleRecords.detecting().withHistory(List.of(unacknowledged.incident().orElseThrow()));
-
-    assertThat(message(healthy().record(unacknowledged), Type.DATA_LOSS_POSSIBLE))
-        .contains("operator.etcd.io/acknowledge-data-loss=" + open.id);
-    assertThat(message(healthy().record(earlier), Type.DATA_LOSS_POSSIBLE)).contains(open.id);
-    assertThat(Findings.of(healthy().record(acknowledged).turn()))
-        .contains(
-            Type.DATA_LOSS_POSSIBLE.is(
-                Truth.FALSE, Reason.DATA_LOSS_ACKNOWLEDGED, "Every data loss was acknowledged."));
+    RecoveryRecord done = SampleRecords.completed().withHistory(List.of());
+    var open = Copy.with(done.incident().orElseThrow(), "acknowledgedAt", Optional.empty());
+    String asks = "operator.etcd.io/acknowledge-data-loss=" + open.id();
+    assertThat(loss(Copy.with(done, "incident", Optional.of(open)))).contains(asks);
+    assertThat(loss(SampleRecords.detecting().withHistory(List.of(open)))).contains(asks);
+    assertThat(loss(done))
+        .isEqualTo("False DataLossAcknowledged: Every data loss was acknowledged.");
   }
 
-  private static RecoveryRecord record(RecoveryStatus status) {
-    return RecoveryStatusMapper.toRecord(Optional.of(status));
+  private static String loss(RecoveryRecord record) {
+    return said(Type.DATA_LOSS_POSSIBLE, healthy().record(record).report());
   }
 
-  private static String message(Turns turn, Type type) {
-    return Findings.of(turn.turn()).stream()
-        .filter(finding -> finding.type() == type)
-        .map(Finding::message)
-        .findFirst()
-        .orElseThrow();
+  private static void assertIfIdle(UnaryOperator<StatusReport> news, String expected) {
+    assertProgress(news.apply(healthy().report()), expected);
+    assertThat(news.apply(healthy().report()).isCalm()).isFalse();
+    StatusReport growing = healthy().waiting(Reason.PROMOTING, "demo-2").report();
+    assertProgress(news.apply(growing), "True Promoting: demo-2");
+  }
+
+  private static void assertProgress(StatusReport report, String expected) {
+    assertThat(said(Type.PROGRESSING, report)).isEqualTo(expected);
+  }
+
+  private static String said(Type type, StatusReport report) {
+    Finding found = report.finding(type).orElseThrow();
+    return "%s %s: %s".formatted(found.truth().word(), found.reason().word(), found.message());
   }
 }

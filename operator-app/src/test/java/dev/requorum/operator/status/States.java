@@ -2,120 +2,78 @@ package dev.requorum.operator.status;
 
 import static dev.requorum.operator.status.Turns.healthy;
 
-import dev.requorum.core.Action;
 import dev.requorum.core.engine.Turn;
-import dev.requorum.core.internal.account.GrowthWords;
-import dev.requorum.core.internal.account.QuorumWords;
-import dev.requorum.core.internal.account.RebuildWords;
-import dev.requorum.core.internal.account.Words;
-import dev.requorum.fabric8.status.RecoveryStatus;
-import dev.requorum.fabric8.status.RecoveryStatusMapper;
+import dev.requorum.core.quorum.Verdict;
+import dev.requorum.ports.Copy;
 import dev.requorum.ports.Reason;
-import dev.requorum.ports.Vocabulary;
 import dev.requorum.ports.etcd.Alarm;
 import dev.requorum.ports.record.Missing;
 import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.SampleRecords;
-import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
 
-/** The states that a cluster is found in, in the operator's own words. */
+/** The states that a cluster is found in. */
 enum States {
   CALM(healthy()),
-  ADDING_A_MEMBER(
-      healthy()
-          .doing(
-              new Action.RestartPod("demo-1", "uid"),
-              Reason.ADDING_LEARNER,
-              GrowthWords.addingLearner("demo-3"))),
+  ADDING_A_MEMBER(healthy().evicting(Reason.ADDING_LEARNER, "Adding demo-3 as a learner")),
   ONE_MEMBER_DOWN(
       healthy()
-          .missing(1, Missing.DOWN, QuorumWords.podDown("CrashLoopBackOff"))
+          .missing(1, Missing.DOWN, "its pod does not run (CrashLoopBackOff)")
           .waiting(
               Reason.MEMBER_UNHEALTHY,
-              GrowthWords.waitingForMember(
-                  "demo-1", QuorumWords.podDown("CrashLoopBackOff"), Optional.empty()))),
+              "Waiting for member demo-1: its pod does not run (CrashLoopBackOff)")),
   ROLLING_OUT(
       healthy()
-          .missing(1, Missing.DOWN, QuorumWords.podDown(""))
-          .waiting(Reason.ROLLING_OUT, GrowthWords.restarts(List.of("demo-1")))),
+          .missing(1, Missing.DOWN, "its pod does not run")
+          .waiting(Reason.ROLLING_OUT, "Waiting for demo-1 to restart")),
   MEMBER_REPORTS_ERROR(healthy().up(1, "corrupt")),
   DATABASE_FULL(healthy().up(0, full()).up(1, full())),
-  NEVER_STARTED(
-      healthy()
-          .nobodyKnown()
-          .undetermined(QuorumWords.nothingKnown())
-          .podTrouble(1, "ImagePullBackOff: no such tag")
-          .waiting(Reason.NEVER_BOOTSTRAPPED, Words.neverBootstrapped(QuorumWords.nothingKnown()))),
+  NEVER_STARTED(healthy().neverStarted().podTrouble(1, "ImagePullBackOff: no such tag")),
   NEVER_CREATED(
       healthy()
-          .nobodyKnown()
-          .undetermined(QuorumWords.nothingKnown())
-          .refused("exceeded quota: team-a, requested: pods=1, used: pods=8, limited: pods=8")
-          .waiting(Reason.NEVER_BOOTSTRAPPED, Words.neverBootstrapped(QuorumWords.nothingKnown()))),
+          .neverStarted()
+          .refused("exceeded quota: team-a, requested: pods=1, used: pods=8, limited: pods=8")),
   NODES_NOT_READY(
       healthy()
-          .missing(1, Missing.UNREACHABLE, QuorumWords.silentNodes(List.of("node-1")))
-          .missing(2, Missing.UNREACHABLE, QuorumWords.silentNodes(List.of("node-2")))
-          .undetermined(QuorumWords.silentNodes(List.of("node-1")))
+          .missing(1, Missing.UNREACHABLE, "node node-1 does not report")
+          .missing(2, Missing.UNREACHABLE, "node node-2 does not report")
+          .noQuorum(Verdict.UNDETERMINED, "node node-1 does not report")
           .blocked(
               Reason.MEMBER_UNREACHABLE,
-              Words.mayBeAlive(
-                  List.of("demo-1", "demo-2"),
-                  QuorumWords.silentNodes(List.of("node-1", "node-2"))))),
+              "A rebuild could split the cluster, since demo-1, demo-2 may be alive: nodes node-1, node-2 do not report."
+                  + " If certainly off, delete them or taint them with node.kubernetes.io/out-of-service")),
   DETECTING(
-      lost()
-          .record(SampleRecords.detecting())
+      Turns.lost(SampleRecords.detecting())
           .waiting(
               Reason.WAITING_GRACE_PERIOD,
-              Words.observed(
-                  Duration.ofSeconds(41), Duration.ofMinutes(10), QuorumWords.lost(2, 3)))),
+              "The quorum has been lost for 41 of 600 s: " + Turns.LOST)),
   AWAITING_APPROVAL(
-      lost()
-          .record(planned())
+      Turns.lost(planned())
           .blocked(
               Reason.AWAITING_APPROVAL,
-              Words.awaitingApproval(
-                  planned().incident().orElseThrow().plan().orElseThrow(),
-                  2,
-                  false,
-                  Vocabulary.ETCD_CLUSTER))),
+              "The plan waits for approval: Restore from demo-2, last seen at revision 41, losing at least 2 revisions."
+                  + " To approve it, annotate the EtcdCluster with operator.etcd.io/approve-recovery=0123456789abcdef")),
   REBUILDING(
-      lost()
-          .record(SampleRecords.rebuilding())
-          .waiting(Reason.STOPPING, RebuildWords.stopping("demo-2"))),
+      Turns.lost(SampleRecords.rebuilding())
+          .waiting(Reason.STOPPING, "Stopping demo-2, so that its database is whole")),
   SCALING_OUT(
       healthy()
           .without(1)
           .record(SampleRecords.scalingOut())
-          .waiting(Reason.LEARNER_CATCHING_UP, GrowthWords.catchingUp("demo-1", 10, 41)));
+          .waiting(Reason.LEARNER_CATCHING_UP, "Learner demo-1 is at revision 10 of 41"));
 
-  private final Turns turn;
+  final Turn turn;
 
   States(Turns turn) {
-    this.turn = turn;
-  }
-
-  Turn turn() {
-    return turn.turn();
+    this.turn = turn.turn();
   }
 
   private static String full() {
     return new Alarm(Turns.id(1), Alarm.Kind.NOSPACE).toString();
   }
 
-  private static Turns lost() {
-    return healthy()
-        .missing(1, Missing.GONE, QuorumWords.volumeDeleted(false))
-        .missing(2, Missing.DOWN, QuorumWords.podDown(""))
-        .lost();
-  }
-
-  /** A loss that is being observed, with a plan. */
   private static RecoveryRecord planned() {
-    RecoveryStatus status = RecoveryStatusMapper.toStatus(SampleRecords.detecting());
-    status.plan = RecoveryStatusMapper.toStatus(SampleRecords.rebuilding()).plan;
-    return RecoveryStatusMapper.toRecord(Optional.of(status));
+    var plan = SampleRecords.rebuilding().incident().orElseThrow().plan();
+    RecoveryRecord record = SampleRecords.detecting();
+    return Copy.with(record, "incident", record.incident().map(it -> Copy.with(it, "plan", plan)));
   }
 }

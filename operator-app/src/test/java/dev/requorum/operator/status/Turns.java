@@ -4,7 +4,7 @@ import dev.requorum.core.Action;
 import dev.requorum.core.Decision;
 import dev.requorum.core.Observation;
 import dev.requorum.core.engine.Turn;
-import dev.requorum.core.internal.account.QuorumWords;
+import dev.requorum.core.engine.TurnListener;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.core.quorum.Verdict;
 import dev.requorum.core.quorum.Voter;
@@ -41,6 +41,7 @@ import java.util.TreeMap;
 public final class Turns {
 
   static final ClusterRef CLUSTER = new ClusterRef("test", "demo");
+  static final String LOST = "2 of 3 voters are gone or down, so no leader can be elected";
   public static final Instant AT = Instant.parse("2026-01-31T12:00:00Z");
 
   private final List<Voter> voters = new ArrayList<>();
@@ -49,7 +50,7 @@ public final class Turns {
   private final Map<String, String> causes = new TreeMap<>();
   private Verdict verdict = Verdict.QUORATE;
   private Optional<List<Member>> members;
-  private Optional<MemberId> leader = Optional.of(id(0));
+
   private RecoveryRecord record = RecoveryRecord.empty();
   private Action action = Action.none();
   private Reason reason = Reason.AS_DESIRED;
@@ -76,21 +77,15 @@ public final class Turns {
     return new MemberId(0x100 + ordinal);
   }
 
-  Turns lost() {
-    verdict = Verdict.LOST;
-    why = QuorumWords.lost(2, 3);
-    return withoutMemberList();
+  static Turns lost(RecoveryRecord record) {
+    Turns turn = healthy().record(record).missing(1, Missing.GONE, "its volume was deleted");
+    return turn.missing(2, Missing.DOWN, "its pod does not run").noQuorum(Verdict.LOST, LOST);
   }
 
-  Turns undetermined(String because) {
-    verdict = Verdict.UNDETERMINED;
+  Turns noQuorum(Verdict found, String because) {
+    verdict = found;
     why = because;
-    return withoutMemberList();
-  }
-
-  Turns withoutMemberList() {
     members = Optional.empty();
-    leader = verdict == Verdict.QUORATE ? leader : Optional.empty();
     return this;
   }
 
@@ -100,10 +95,13 @@ public final class Turns {
     return this;
   }
 
-  Turns nobodyKnown() {
+  Turns neverStarted() {
     voters.clear();
     answers.clear();
-    return this;
+    noQuorum(Verdict.UNDETERMINED, "no membership is known and no member answers");
+    return waiting(
+        Reason.NEVER_BOOTSTRAPPED,
+        "Waiting until all members are healthy for the first time: " + why);
   }
 
   public Turns up(int ordinal, String... errors) {
@@ -149,23 +147,23 @@ public final class Turns {
     return this;
   }
 
-  Turns record(RecoveryRecord stored) {
+  public Turns record(RecoveryRecord stored) {
     record = stored;
     return this;
   }
 
-  Turns doing(Action act, Reason because, String inWords) {
-    action = act;
+  Turns evicting(Reason because, String inWords) {
+    action = new Action.EvictPod("demo-1", "uid");
+    return waiting(because, inWords);
+  }
+
+  public Turns waiting(Reason because, String inWords) {
     reason = because;
     message = inWords;
     return this;
   }
 
-  public Turns waiting(Reason because, String inWords) {
-    return doing(Action.none(), because, inWords);
-  }
-
-  Turns blocked(Reason because, String inWords) {
+  public Turns blocked(Reason because, String inWords) {
     blocked = true;
     return waiting(because, inWords);
   }
@@ -175,10 +173,21 @@ public final class Turns {
     return this;
   }
 
+  public StatusReport report() {
+    return StatusReport.of(turn());
+  }
+
+  /** Calls a listener as the engine does. */
+  public void tell(TurnListener listener, RecoveryRecord before) {
+    listener.decided(observation(), before, turn().decision());
+    listener.recorded(observation(), before, turn().decision());
+    listener.acted(observation(), before, turn().decision());
+  }
+
   public Turn turn() {
     return new Turn(
         observation(),
-        new Assessment(verdict, voters, members, leader, why),
+        new Assessment(verdict, voters, members, members.map(any -> id(0)), why),
         new Decision(record, action, reason, message, blocked, Duration.ofSeconds(1), List.of()),
         trouble,
         Duration.ofSeconds(1));

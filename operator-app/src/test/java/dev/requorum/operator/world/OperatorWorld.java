@@ -1,11 +1,16 @@
 package dev.requorum.operator.world;
 
-import dev.requorum.fabric8.controlplane.Await;
+import static dev.requorum.operator.world.TestCluster.eventually;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.requorum.fabric8.controlplane.ControlPlane;
-import dev.requorum.fabric8.controlplane.Manifests;
 import dev.requorum.operator.api.EtcdBackup;
 import dev.requorum.operator.api.EtcdCluster;
+import dev.requorum.operator.spec.SampleClusters;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
@@ -13,16 +18,19 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.EditReplacePatchable;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
-import java.util.Set;
+import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
+import org.awaitility.Awaitility;
 
 /**
  * A real API server, with the CustomResourceDefinitions that the build generates and the roles that
@@ -32,33 +40,24 @@ public final class OperatorWorld {
 
   private static final String CRD = "/META-INF/fabric8/%s.operator.etcd.io-v1.yml";
 
-  private static final String SERVICE_ACCOUNT = "system:serviceaccount:requorum:requorum";
-
-  /** The kinds that make up the operator's rights, and what they refer to. */
-  private static final Set<String> RIGHTS =
-      Set.of(
-          "Namespace",
-          "ServiceAccount",
-          "Role",
-          "RoleBinding",
-          "ClusterRole",
-          "ClusterRoleBinding");
-
   private static OperatorWorld shared;
 
-  private final KubernetesClient admin;
+  private final KubernetesClient admin = ControlPlane.shared().admin();
 
-  private OperatorWorld(KubernetesClient admin) {
-    this.admin = admin;
+  private OperatorWorld() {
+    admin.resource(definition("etcdbackups")).create();
+    var clusters = definition("etcdclusters");
+    admin.resource(clusters).update();
+    var withoutSpec = admin.resource(object("default", EtcdCluster.class, "invalid", "")).dryRun();
+    eventually(() -> assertThatThrownBy(withoutSpec::create).hasMessageContaining("code=422"));
+    var backups = admin.resources(EtcdBackup.class).inAnyNamespace();
+    eventually(() -> assertThatCode(backups::list).doesNotThrowAnyException());
+    shipped("Namespace|ServiceAccount|.*Role.*").forEach(right -> admin.resource(right).create());
   }
 
-  /** The one that all tests share. */
   public static synchronized OperatorWorld shared() {
     if (shared == null) {
-      OperatorWorld world = new OperatorWorld(ControlPlane.shared().admin());
-      world.installDefinitions();
-      world.installRoles();
-      shared = world;
+      shared = new OperatorWorld();
     }
     return shared;
   }
@@ -70,10 +69,9 @@ public final class OperatorWorld {
 
   /** A new client with the rights of {@code deploy/install.yaml}, and no others. */
   public KubernetesClient operator() {
-    return as(SERVICE_ACCOUNT);
+    return as("system:serviceaccount:requorum:requorum");
   }
 
-  /** A new client of somebody. */
   public KubernetesClient as(String user) {
     Config config =
         new ConfigBuilder(admin.getConfiguration())
@@ -83,10 +81,9 @@ public final class OperatorWorld {
     return new KubernetesClientBuilder().withConfig(config).build();
   }
 
-  /** A namespace of its own. */
   public String newNamespace() {
     String name = "ns-" + UUID.randomUUID();
-    Manifests.createNamespace(admin, name);
+    add(null, Namespace.class, name, "");
     return name;
   }
 
@@ -99,30 +96,46 @@ public final class OperatorWorld {
     return find(namespace, cluster.getMetadata().getName());
   }
 
-  /** The cluster as the API server has it; null where there is none. */
-  public EtcdCluster find(String namespace, String name) {
-    return admin.resources(EtcdCluster.class).inNamespace(namespace).withName(name).get();
+  /** Creates a cluster with these fields in its spec, as {@link SampleClusters} has it. */
+  public EtcdCluster create(String namespace, String name, String fields) {
+    return create(namespace, SampleClusters.manifest(fields).replaceFirst("demo", name));
   }
 
-  /** Edits an object, again where somebody else, who is at work too, was quicker. */
+  /** Creates an object with these fields, such as {@code data: {a: b}}. */
+  public void add(String namespace, Class<? extends HasMetadata> kind, String name, String fields) {
+    admin.resource(object(namespace, kind, name, fields)).create();
+  }
+
+  private static <T> T object(String namespace, Class<T> kind, String name, String fields) {
+    String yaml = "--- {metadata: {namespace: %s, name: %s}, %s}";
+    return Serialization.unmarshal(yaml.formatted(namespace, name, fields), kind);
+  }
+
+  public EtcdCluster find(String namespace, String name) {
+    return get(EtcdCluster.class, namespace, name);
+  }
+
+  /** Null if there is none. */
+  public <T extends HasMetadata> T get(Class<T> kind, String namespace, String name) {
+    return admin.resources(kind).inNamespace(namespace).withName(name).get();
+  }
+
+  /** Edits an object, and tries again if another client was quicker. */
   public static <T> void edit(EditReplacePatchable<T> object, Consumer<T> change) {
-    Await.until(
-        "the edit is taken",
-        () -> {
-          try {
-            object.edit(
-                seen -> {
-                  change.accept(seen);
-                  return seen;
-                });
-            return Optional.empty();
-          } catch (KubernetesClientException e) {
-            if (e.getCode() != 409) {
-              throw e;
-            }
-            return Optional.of(e.getMessage());
-          }
-        });
+    Awaitility.await()
+        .pollInSameThread()
+        .dontCatchUncaughtExceptions()
+        .ignoreExceptionsMatching(
+            e -> e instanceof KubernetesClientException refused && refused.getCode() == 409)
+        .untilAsserted(() -> object.accept(change));
+  }
+
+  /** Merges these fields into the status, such as {@code phase: Bound}. */
+  public static void patchStatus(Resource<?> object, String fields) {
+    var patch = Serialization.unmarshal("status: {%s}".formatted(fields), Object.class);
+    object
+        .subresource("status")
+        .patch(PatchContext.of(PatchType.JSON_MERGE), Serialization.asJson(patch));
   }
 
   /** The file of the repository, wherever the tests were started. */
@@ -132,60 +145,18 @@ public final class OperatorWorld {
     return root.resolve(path);
   }
 
-  /**
-   * The CustomResourceDefinition that the build generates.
-   *
-   * @param plural of the resource, such as {@code etcdclusters}
-   */
+  /** The definition that the build generates, such as of {@code etcdclusters}. */
   public static CustomResourceDefinition definition(String plural) {
     return Serialization.unmarshal(
         OperatorWorld.class.getResourceAsStream(CRD.formatted(plural)),
         CustomResourceDefinition.class);
   }
 
-  private void installDefinitions() {
-    admin.resource(definition("etcdbackups")).create();
-    CustomResourceDefinition definition = definition("etcdclusters");
-    admin
-        .apiextensions()
-        .v1()
-        .customResourceDefinitions()
-        .withName(definition.getMetadata().getName())
-        .edit(
-            installed -> {
-              installed.setSpec(definition.getSpec());
-              return installed;
-            });
-    Await.until("the definition is enforced", this::notEnforced);
-    Await.until("EtcdBackups are served", this::notServed);
-  }
-
-  private Optional<String> notEnforced() {
-    EtcdCluster nonsense = new EtcdCluster();
-    nonsense.getMetadata().setName("nonsense");
-    nonsense.getMetadata().setNamespace("default");
-    try {
-      admin.resource(nonsense).dryRun().create();
-      return Optional.of("an EtcdCluster without a spec is let in");
-    } catch (KubernetesClientException e) {
-      return e.getCode() == 422 ? Optional.empty() : Optional.of(e.getMessage());
-    }
-  }
-
-  private Optional<String> notServed() {
-    try {
-      admin.resources(EtcdBackup.class).inAnyNamespace().list();
-      return Optional.empty();
-    } catch (KubernetesClientException e) {
-      return Optional.of(e.getMessage());
-    }
-  }
-
-  private void installRoles() {
+  /** The objects in {@code deploy/install.yaml} whose kind matches the pattern. */
+  public List<HasMetadata> shipped(String kinds) {
     try (InputStream manifest = Files.newInputStream(repository("deploy/install.yaml"))) {
-      admin.load(manifest).items().stream()
-          .filter(object -> RIGHTS.contains(object.getKind()))
-          .forEach(object -> admin.resource(object).create());
+      var all = admin.load(manifest).items();
+      return all.stream().filter(object -> object.getKind().matches(kinds)).toList();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

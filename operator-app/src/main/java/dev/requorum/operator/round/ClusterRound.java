@@ -1,0 +1,189 @@
+package dev.requorum.operator.round;
+
+import com.google.common.collect.Comparators;
+import dev.requorum.core.RecoveryPolicy;
+import dev.requorum.core.engine.Turn;
+import dev.requorum.core.internal.account.Words;
+import dev.requorum.operator.api.EtcdCluster;
+import dev.requorum.operator.certificates.Secured;
+import dev.requorum.operator.objects.Ensured;
+import dev.requorum.operator.objects.Refusal;
+import dev.requorum.operator.spec.ClusterRequest;
+import dev.requorum.operator.status.StatusReport;
+import dev.requorum.ports.PortFailure;
+import dev.requorum.ports.Reason;
+import dev.requorum.ports.record.RecoveryRecord;
+import dev.requorum.ports.record.RecoveryRecords.Versioned;
+import dev.requorum.ports.record.UnreadableRecord;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One reconciliation of one cluster. It lines up the subjects: manifest, certificates, objects,
+ * turns of the recovery engine, volumes, backups, database, and status. Everything that touches
+ * membership or recovery happens in the turns.
+ *
+ * <p>If the manifest or the objects are refused, the objects stay as they are, and a cluster that
+ * exists is still recovered.
+ */
+record ClusterRound(
+    Wiring wiring, EtcdCluster cluster, Optional<ClusterRequest> request, Secured secured) {
+
+  private static final int TURNS_AT_ONCE = 10;
+  private static final Duration AT_ONCE = Duration.ofMillis(100);
+  private static final Duration WHILE_WAITING = Duration.ofSeconds(1);
+  private static final Duration WHILE_BUSY = Duration.ofSeconds(2);
+  private static final Duration WHILE_REFUSED = Duration.ofSeconds(30);
+
+  /**
+   * Runs a round, and returns when to run the next one; empty if the cluster was deleted.
+   *
+   * @param seen the cluster as the watches have it
+   * @param whenCalm called if the round left nothing to do
+   */
+  static Optional<Duration> run(
+      Wiring wiring, EtcdCluster seen, BiConsumer<Turn, RecoveryPolicy> whenCalm) {
+    Versioned stored;
+    try {
+      stored = wiring.ports.records().load(seen.ref());
+    } catch (UnreadableRecord e) {
+      return begin(wiring, wiring.client.resource(seen).get()).map(round -> round.withoutRecord(e));
+    }
+    boolean isNewest = stored.version().equals(seen.getMetadata().getResourceVersion());
+    return begin(wiring, isNewest ? seen : wiring.client.resource(seen).get())
+        .map(round -> round.reconcile(stored, whenCalm));
+  }
+
+  /** Every round renews certificates. A refused or paused cluster gets no new CA. */
+  private static Optional<ClusterRound> begin(Wiring wiring, @Nullable EtcdCluster cluster) {
+    if (cluster == null || cluster.isMarkedForDeletion()) {
+      return Optional.empty();
+    }
+
+    boolean followed = wiring.specs.refusal(cluster).isEmpty() && !cluster.paused();
+    Secured secured = wiring.certificates.ensure(cluster, followed);
+    return Optional.of(new ClusterRound(wiring, cluster, wiring.specs.request(cluster), secured));
+  }
+
+  private Duration reconcile(Versioned stored, BiConsumer<Turn, RecoveryPolicy> whenCalm) {
+    RecoveryRecord record = stored.record();
+    if (cluster.paused()) {
+      return paused(record);
+    }
+    Ensured ensured = ensureObjects(record);
+    if (ensured instanceof Ensured.Overtaken) {
+      return AT_ONCE;
+    }
+    if (ensured instanceof Ensured.Waiting waiting) {
+      wiring.status.write(cluster, StatusReport.starting(waiting.why()));
+      return WHILE_WAITING;
+    }
+    if (ensured instanceof Ensured.LeftAlone refused
+        && (request.isEmpty() || !wiring.objects.canBeRecovered(cluster, record))) {
+      return leaveAlone(refused.reason(), refused.why());
+    }
+    RecoveryPolicy policy = request.orElseThrow().policy();
+    return turns(request.get(), stored)
+        .map(turn -> afterTurn(turn, ensured, () -> whenCalm.accept(turn, policy)))
+        .orElse(AT_ONCE);
+  }
+
+  private Ensured ensureObjects(RecoveryRecord record) {
+    Optional<String> invalid = wiring.specs.refusal(cluster);
+    if (invalid.isPresent()) {
+      return new Ensured.LeftAlone(Reason.INVALID_SPEC, invalid.get());
+    }
+    if (!(secured.result() instanceof Ensured.Done)) {
+      return secured.result();
+    }
+    ClusterRequest asked = request.orElseThrow().trusting(secured.trust());
+    return wiring.objects.ensure(
+        asked, record, () -> wiring.engine.holdsTemplate(asked.goal(), asked.policy(), record));
+  }
+
+  /** Runs turns until one has to wait. Empty if another process changed the record. */
+  private Optional<Turn> turns(ClusterRequest asked, Versioned stored) {
+    Optional<Turn> turn = wiring.engine.turn(asked.goal(), asked.policy(), stored);
+    for (int i = 1; i < TURNS_AT_ONCE && turn.filter(ClusterRound::goesOn).isPresent(); i++) {
+      turn = wiring.engine.next(turn.get(), asked.policy());
+    }
+    return turn;
+  }
+
+  private static boolean goesOn(Turn turn) {
+    return turn.trouble().isEmpty() && turn.recheckAfter().compareTo(AT_ONCE) < 0;
+  }
+
+  private Duration afterTurn(Turn turn, Ensured ensured, Runnable whenCalm) {
+    Optional<Refusal> refusal = ensured.refusal();
+    StatusReport report = report(turn, ensured.urls());
+    try {
+      Optional<Refusal> budget = wiring.objects.protect(cluster, turn);
+      boolean leftAlone = ensured instanceof Ensured.LeftAlone;
+      Optional<Refusal> claims =
+          leftAlone ? Optional.empty() : wiring.objects.growClaims(cluster, turn);
+      refusal = refusal.or(() -> budget).or(() -> claims);
+      Aftermath.add(wiring.volumes.tend(cluster, turn), report);
+      refusal.ifPresent(one -> wiring.status.announceRefusal(cluster, one.reason(), one.why()));
+      wiring.status.announce(cluster, report.warnOfPods());
+      tendData(turn, report, refusal.isEmpty());
+    } catch (PortFailure e) {
+      report = report(turn, ensured.urls()).failing(e);
+    }
+    if (refusal.isPresent()) {
+      report.refusing(refusal.get().reason(), refusal.get().why());
+    }
+    wiring.status.write(cluster, report);
+    if (report.isCalm() && ensured.urls().isEmpty()) {
+      whenCalm.run();
+    }
+    return report.isBusy() ? Comparators.min(WHILE_BUSY, turn.recheckAfter()) : turn.recheckAfter();
+  }
+
+  private void tendData(Turn turn, StatusReport report, boolean mayAct) {
+    boolean backingUp = Aftermath.add(wiring.backups.tend(cluster, turn), report);
+    Aftermath.add(wiring.databases.tend(cluster, turn, mayAct && !backingUp), turn, report);
+    wiring.status.announce(cluster, report);
+  }
+
+  /** Makes backups, watches the database, and reports what else would be done. */
+  private Duration paused(RecoveryRecord record) {
+    if (request.isEmpty()) {
+      return leaveAlone(Reason.PAUSED, Words.paused());
+    }
+    wiring.status.announceRefusal(cluster, Reason.PAUSED, Words.paused());
+
+    Turn turn = wiring.engine.paused(request.get().goal(), request.get().policy(), record);
+    StatusReport report = report(turn, Optional.empty());
+    tendData(turn, report, true);
+    Optional<String> pending = wiring.objects.pending(cluster);
+    pending.ifPresent(change -> report.refusing(Reason.PAUSED, Words.paused(change)));
+    wiring.status.write(cluster, report);
+    return turn.recheckAfter();
+  }
+
+  /** Only reports: every change of members or objects needs the record. */
+  private Duration withoutRecord(UnreadableRecord unreadable) {
+    String why = String.valueOf(unreadable.getMessage());
+    if (request.isEmpty()) {
+      return leaveAlone(Reason.RECORD_UNREADABLE, why);
+    }
+
+    Turn turn = wiring.engine.look(request.get().goal(), request.get().policy(), unreadable);
+    wiring.status.write(cluster, report(turn, Optional.empty()));
+    wiring.status.announceRefusal(cluster, Reason.RECORD_UNREADABLE, why);
+    return WHILE_REFUSED;
+  }
+
+  private Duration leaveAlone(Reason reason, String why) {
+    wiring.status.announceRefusal(cluster, reason, why);
+    wiring.status.write(cluster, StatusReport.leftAlone(reason, why));
+    return WHILE_REFUSED;
+  }
+
+  private StatusReport report(Turn turn, Optional<String> urls) {
+    return StatusReport.of(turn, secured.validity().map(Aftermath::finding), urls);
+  }
+}

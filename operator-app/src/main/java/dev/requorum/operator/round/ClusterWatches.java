@@ -1,0 +1,126 @@
+package dev.requorum.operator.round;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.requorum.operator.api.EtcdCluster;
+import dev.requorum.operator.objects.Ownership;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.Status;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import io.javaoperatorsdk.operator.processing.event.source.EventSource;
+import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The watches of the objects of all clusters. They tell that an object has changed, but not how: of
+ * each one they know only name, labels, owners and version, so that thousands fit in memory.
+ */
+public final class ClusterWatches implements AutoCloseable {
+
+  private static final List<Class<? extends HasMetadata>> KINDS =
+      List.of(
+          StatefulSet.class,
+          Pod.class,
+          PersistentVolumeClaim.class,
+          ConfigMap.class,
+          Service.class,
+          PodDisruptionBudget.class);
+
+  private static final long PAGE = 200;
+
+  @JsonIgnoreProperties({"managedFields", "annotations", "finalizers"})
+  private interface Identity {}
+
+  @JsonIgnoreProperties({"spec", "status", "data", "binaryData"})
+  private interface WithoutContent {}
+
+  private final KubernetesClient client;
+  private final Map<Class<?>, InformerEventSource<?, EtcdCluster>> sources =
+      new ConcurrentHashMap<>();
+
+  /** Watches with the address and the rights of the given client. */
+  public ClusterWatches(KubernetesClient client) {
+    JsonMapper.Builder mapper = JsonMapper.builder().addMixIn(ObjectMeta.class, Identity.class);
+    KINDS.forEach(kind -> mapper.addMixIn(kind, WithoutContent.class));
+    KubernetesSerialization json = new KubernetesSerialization(mapper.build(), false);
+    json.registerKubernetesResource(Status.class);
+    KINDS.forEach(json::registerKubernetesResource);
+    this.client =
+        new KubernetesClientBuilder()
+            .withConfig(client.getConfiguration())
+            .withKubernetesSerialization(json)
+            .build();
+  }
+
+  List<EventSource<?, EtcdCluster>> sources(EventSourceContext<EtcdCluster> context) {
+    KINDS.forEach(kind -> sources.put(kind, source(kind, context)));
+    return List.copyOf(sources.values());
+  }
+
+  /** The object of the same kind and name, without its content; empty if there is none. */
+  public Optional<? extends HasMetadata> find(HasMetadata wanted) {
+    return Objects.requireNonNull(sources.get(wanted.getClass()))
+        .get(ResourceID.fromResource(wanted));
+  }
+
+  /** Changes with the manifest, its annotations, and every object of the cluster. */
+  static Set<String> versions(EtcdCluster cluster, Context<EtcdCluster> context) {
+    ObjectMeta manifest = cluster.getMetadata();
+    return Stream.concat(
+            Stream.of(
+                manifest.getUid(), manifest.getGeneration() + " " + manifest.getAnnotations()),
+            KINDS.stream()
+                .flatMap(context::getSecondaryResourcesAsStream)
+                .map(HasMetadata::getMetadata)
+                .map(object -> object.getUid() + " " + object.getResourceVersion()))
+        .collect(Collectors.toUnmodifiableSet());
+  }
+
+  private <R extends HasMetadata> InformerEventSource<R, EtcdCluster> source(
+      Class<R> kind, EventSourceContext<EtcdCluster> context) {
+    return new InformerEventSource<>(
+        InformerEventSourceConfiguration.from(kind, EtcdCluster.class)
+            .withName(kind.getSimpleName())
+            .withKubernetesClient(client)
+            .withLabelSelector(Ownership.APP + "," + Ownership.CONTROLLER)
+            .withNamespacesInheritedFromController()
+            .withInformerListLimit(PAGE)
+            .withSecondaryToPrimaryMapper(ClusterWatches::clusterOf)
+            .build(),
+        context);
+  }
+
+  private static Set<ResourceID> clusterOf(HasMetadata object) {
+    Map<String, String> labels =
+        Objects.requireNonNullElse(object.getMetadata().getLabels(), Map.of());
+    String name = labels.get(Ownership.APP);
+    return name != null && name.equals(labels.get(Ownership.CONTROLLER))
+        ? Set.of(new ResourceID(name, object.getMetadata().getNamespace()))
+        : Set.of();
+  }
+
+  @Override
+  public void close() {
+    client.close();
+  }
+}

@@ -1,0 +1,99 @@
+package dev.requorum.operator.round;
+
+import dev.requorum.core.engine.Ports;
+import dev.requorum.core.engine.RecoveryEngine;
+import dev.requorum.core.engine.TurnListener;
+import dev.requorum.fabric8.Fabric8Announcer;
+import dev.requorum.fabric8.Fabric8RecoveryRecords;
+import dev.requorum.fabric8.Fabric8Restoration;
+import dev.requorum.fabric8.Fabric8Workload;
+import dev.requorum.jetcd.EtcdChannels;
+import dev.requorum.jetcd.JetcdDefragmenter;
+import dev.requorum.jetcd.JetcdMemberProbe;
+import dev.requorum.jetcd.JetcdMembership;
+import dev.requorum.operator.backup.BackupRequests;
+import dev.requorum.operator.backup.Backups;
+import dev.requorum.operator.backup.StoredBackups;
+import dev.requorum.operator.certificates.ClusterCertificates;
+import dev.requorum.operator.config.OperatorConfig;
+import dev.requorum.operator.database.Databases;
+import dev.requorum.operator.objects.BackupPods;
+import dev.requorum.operator.objects.ClusterObjects;
+import dev.requorum.operator.objects.MemberDomains;
+import dev.requorum.operator.spec.SpecReader;
+import dev.requorum.operator.status.StatusWriter;
+import dev.requorum.operator.telemetry.OperatorMetrics;
+import dev.requorum.operator.telemetry.TransitionLog;
+import dev.requorum.operator.telemetry.TurnListeners;
+import dev.requorum.operator.volumes.RemovalJobs;
+import dev.requorum.operator.volumes.VolumeUpkeep;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/** Creates what all rounds share: the recovery engine, and the door of each subject. */
+public final class Wiring implements AutoCloseable {
+
+  public final BackupRequests requests;
+  final KubernetesClient client;
+  final SpecReader specs;
+  final ClusterCertificates certificates;
+  final ClusterObjects objects;
+  final VolumeUpkeep volumes;
+  final Backups backups;
+  final Databases databases;
+  final Ports ports;
+  final RecoveryEngine engine;
+  final StatusWriter status;
+  final OperatorMetrics metrics;
+  private final EtcdChannels channels;
+
+  /**
+   * @param image of the operator, for the pods that copy and remove data
+   * @param watched finds the object of the same kind and name in the watches
+   * @param listener called after the log and the metrics
+   */
+  public Wiring(
+      OperatorConfig config,
+      KubernetesClient client,
+      String image,
+      Function<HasMetadata, Optional<? extends HasMetadata>> watched,
+      TurnListener listener,
+      UnaryOperator<Ports> decorate) {
+    this.client = client;
+    InstantSource clock = InstantSource.system();
+    MemberDomains domains = new MemberDomains(client, config.domain());
+    specs = new SpecReader(config.policy(), config.imageRegistry(), domains);
+    objects = new ClusterObjects(client, clock, config.caOverlap(), image, watched::apply);
+    certificates = new ClusterCertificates(client, clock, config.caOverlap(), domains);
+    metrics = new OperatorMetrics(clock, certificates::end);
+    channels = new EtcdChannels(certificates);
+    RebuildsFirst rebuildsFirst = new RebuildsFirst(new JetcdMembership(channels));
+    ports =
+        decorate.apply(
+            new Ports(
+                new Fabric8Workload(client),
+                metrics.timed(new JetcdMemberProbe(channels)),
+                rebuildsFirst,
+                new Fabric8Restoration(client, image, new StoredBackups(client, image)),
+                new Fabric8RecoveryRecords(client),
+                new Fabric8Announcer(client, config.lease().identity()),
+                clock));
+    List<TurnListener> listeners = List.of(new TransitionLog(), metrics, rebuildsFirst, listener);
+    engine = new RecoveryEngine(ports, new TurnListeners(listeners));
+    volumes = new VolumeUpkeep(ports.restoration(), new RemovalJobs(client, image));
+    requests = new BackupRequests(client);
+    backups = new Backups(new BackupPods(client, image, certificates), requests, clock);
+    databases = new Databases(ports.membership(), new JetcdDefragmenter(channels)::start);
+    status = new StatusWriter(client, ports.announcer(), clock);
+  }
+
+  @Override
+  public void close() {
+    channels.close();
+  }
+}

@@ -1,0 +1,85 @@
+package dev.requorum.operator.status;
+
+import dev.requorum.core.engine.Turn;
+import dev.requorum.core.internal.account.Words;
+import dev.requorum.core.quorum.Voter;
+import dev.requorum.ports.Reason;
+import dev.requorum.ports.etcd.Alarm;
+import dev.requorum.ports.kubernetes.PodView;
+import dev.requorum.ports.kubernetes.WorkloadView;
+import dev.requorum.ports.record.Missing;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Puts into words what a turn found wrong with members. Each text is empty if nothing is. */
+record MemberTroubles(Turn turn) {
+
+  /** Missing members are named without details where those would make a message longer. */
+  private static final int ROOM = 180;
+
+  static List<PodView> unstartedPods(WorkloadView workload) {
+    return workload.pods().value().orElse(List.of()).stream()
+        .filter(pod -> pod.lastingTrouble().isPresent())
+        .toList();
+  }
+
+  /** Names the pods that do not start or cannot be created, in one clause for each cause. */
+  String unstarted() {
+    WorkloadView workload = turn.observation().workload();
+    Set<String> names = new TreeSet<>(workload.causes().keySet());
+    unstartedPods(workload).forEach(pod -> names.add(pod.name()));
+    List<String> clauses = new ArrayList<>();
+    for (String cause : names.stream().map(workload::whyDown).distinct().toList()) {
+      var pods = names.stream().filter(name -> workload.whyDown(name).equals(cause)).toList();
+      String verb = pods.size() == 1 ? "does" : "do";
+      clauses.add("%s %s not start: %s".formatted(Words.names(pods), verb, cause));
+    }
+    return String.join("; ", clauses);
+  }
+
+  /** Names the voters that do not answer. It adds why, if that fits and was not said before. */
+  String missing(String said) {
+    boolean saidUnreachable = turn.decision().reason() == Reason.MEMBER_UNREACHABLE;
+    StringBuilder text = new StringBuilder();
+    for (Voter voter : turn.assessment().missing()) {
+      Missing kind = voter.whyMissing().orElseThrow().kind();
+      text.append(text.isEmpty() ? "" : "; ").append(voter.name());
+      text.append(
+          switch (kind) {
+            case GONE -> " is gone";
+            case DOWN -> " is down";
+            case UNREACHABLE -> " does not answer, but may be alive";
+          });
+      String why = voter.detail();
+      boolean isSaid =
+          (said + text).contains(why) || (kind == Missing.UNREACHABLE && saidUnreachable);
+      if (!isSaid && text.length() + why.length() <= ROOM) {
+        text.append(": ").append(why);
+      }
+    }
+    return text.toString();
+  }
+
+  String errors() {
+    List<String> clauses = new ArrayList<>();
+    turn.assessment().alarms().forEach(alarm -> clauses.add(inWords(alarm)));
+    for (Voter voter : turn.assessment().voters()) {
+      voter.status().stream()
+          .flatMap(status -> status.errors().stream())
+          .filter(error -> Alarm.of(error).isEmpty())
+          .forEach(error -> clauses.add(voter.name() + " reports: " + error));
+    }
+    return String.join("; ", clauses);
+  }
+
+  private String inWords(Alarm alarm) {
+    String member =
+        turn.assessment().voter(alarm.member()).map(Voter::name).orElse("member " + alarm.member());
+    return switch (alarm.kind()) {
+      case NOSPACE -> member + " has alarm NOSPACE: its database is full";
+      case CORRUPT -> member + " has alarm CORRUPT: its data is not that of the others";
+    };
+  }
+}

@@ -1,0 +1,105 @@
+package dev.requorum.operator.status;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.requorum.fabric8.status.RecoveryStatusMapper;
+import dev.requorum.operator.api.EtcdCluster;
+import dev.requorum.operator.api.TlsSpec;
+import dev.requorum.operator.spec.SampleClusters;
+import dev.requorum.operator.world.OperatorWorld;
+import dev.requorum.ports.Reason;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@DisplayName("What people read of a cluster")
+class ExplainCommandTest {
+
+  private final EtcdCluster cluster = SampleClusters.cluster("");
+  private final ByteArrayOutputStream err = new ByteArrayOutputStream();
+
+  /** Of later states, only the conditions that differ from those of the first one. */
+  @Test
+  @Tag("O01")
+  @Tag("S08")
+  @DisplayName("in each state, in the conditions and from kubectl requorum explain, is states.txt")
+  void states() throws IOException {
+    StringBuilder page = new StringBuilder();
+    for (States state : States.values()) {
+      page.append("== %s%n".formatted(state));
+      for (Finding one : Findings.of(state.turn)) {
+        if (state == States.CALM || !Findings.of(States.CALM.turn).contains(one)) {
+          page.append("%s=%s ".formatted(one.type().word(), one.truth().word()));
+          page.append("%s: %s%n".formatted(one.reason().word(), one.message()));
+        }
+      }
+      page.append("%n%s%n".formatted(explain(StatusReport.of(state.turn))));
+    }
+    Path now = Files.writeString(OperatorWorld.repository("operator-app/target/states.txt"), page);
+    assertThat(OperatorWorld.repository("operator-app/src/test/resources/states.txt"))
+        .as("read %s aloud; if it is right, copy it", now)
+        .hasSameTextualContentAs(now);
+  }
+
+  @Test
+  @DisplayName("says so if no operator has observed the cluster")
+  void unobserved() {
+    assertThat(explain(Serialization.asJson(cluster), 0))
+        .contains("no operator has observed this cluster yet", "watches namespace test");
+  }
+
+  @Test
+  @DisplayName("says that a certificate has expired, and how to free a full database over TLS")
+  void tls() {
+    cluster.getSpec().tls = new TlsSpec();
+    var expired = Finding.Type.CERTIFICATES_VALID.is(false, Reason.CERTIFICATE_EXPIRED, "100 %");
+    assertThat(explain(StatusReport.of(States.DATABASE_FULL.turn).set(expired)))
+        .contains("TLS        100 %", "To do      The operator renews them")
+        .contains(
+            "etcdctl --endpoints=https://localhost:2379 --cacert=/etc/etcd-certs/server/ca.crt");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "{", "just words", "{\"status\": {\"conditions\": 1}}"})
+  @DisplayName("is one line if the input is not an EtcdCluster")
+  void noCluster(String input) {
+    assertThat(explain(input, 1)).isEmpty();
+    assertThat(err.toString(UTF_8)).startsWith("explain: ").hasLineCount(1);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  @DisplayName("of a reason is its row in docs/reasons.md, which makes sense by itself")
+  void reasons(Reason reason) throws IOException {
+    assertThat(Files.readString(OperatorWorld.repository("docs/reasons.md")))
+        .containsPattern("\n\\| `%s` \\| [^|]+ \\| [^|]*\\|\n".formatted(reason.word()));
+    assertThat(ExplainCommand.toDo(reason.word()))
+        .doesNotContain("`", "*", "](", "see above", "see below");
+  }
+
+  private String explain(StatusReport report) {
+    cluster.getMetadata().setNamespace("etcd");
+    cluster.setStatus(new NextStatus(cluster, report, Turns.AT).make());
+    cluster.getStatus().recovery = RecoveryStatusMapper.toStatus(report.turn.get().record());
+    return explain(Serialization.asJson(cluster), 0);
+  }
+
+  private String explain(String input, int exitCode) {
+    var in = new ByteArrayInputStream(input.getBytes(UTF_8));
+    var out = new ByteArrayOutputStream();
+    assertThat(ExplainCommand.run(in, new PrintStream(out), new PrintStream(err)))
+        .isEqualTo(exitCode);
+    return out.toString(UTF_8);
+  }
+}
