@@ -1,161 +1,155 @@
 package dev.requorum.e2e.bench;
 
-import dev.requorum.e2e.bench.SteadyWriter.Writes;
+import com.google.common.util.concurrent.Uninterruptibles;
+import dev.requorum.e2e.clients.Member;
 import dev.requorum.e2e.scenario.LocalSite;
 import dev.requorum.e2e.scenario.TestCluster;
+import dev.requorum.e2e.world.BackupBucket;
 import dev.requorum.e2e.world.World;
-import dev.requorum.e2e.world.WorldOptions;
-import java.io.IOException;
+import dev.requorum.e2e.world.WorldProcess;
+import dev.requorum.fabric8.controlplane.Await;
+import dev.requorum.fabric8.controlplane.Binaries;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.dsl.PodResource;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.ToLongFunction;
 
 /**
- * {@code make bench}: backups of a large cluster by the operator and by hand, turn by turn, while a
- * client writes, its defragmentation, and recoveries of small clusters that lost all their disks.
- * Runs inside a local world.
+ * {@code make bench}: recoveries of clusters that lost all disks; then backups of a large cluster
+ * by hand and by the operator in turn, while a client writes; then its defragmentation.
  */
 public final class BackupBench {
-
-  private static final String NAMESPACE = "bench";
+  private static final int RUNS = Setup.number("RUNS", 3);
+  private static final int MEBIBYTES = Setup.number("BACKUP_MIB", 1024);
   private static final Duration CALM = Duration.ofSeconds(10);
 
-  private final BenchSettings settings;
-  private final int mebibytes;
-  private final RecoveryRun recovery;
-  private final List<Timing> allDisksLost = new ArrayList<>();
-  private final List<Writes> calm = new ArrayList<>();
-  private final List<BackupCost> byHand = new ArrayList<>();
-  private final List<BackupCost> ours = new ArrayList<>();
-  private final List<Long> megabytes = new ArrayList<>();
+  /** gzip packs as fast as it can, as the operator does. */
+  private static final String BY_HAND =
+      """
+      cd "$(mktemp -d -p /run)"
+      "$ETCDCTL" --endpoints="http://$MEMBER:2379" snapshot save snapshot.db
+      gzip --fast snapshot.db
+      curl -fsS --aws-sigv4 aws:amz:us-east-1:s3 --user "$KEYS" \\
+        -H "x-amz-content-sha256: UNSIGNED-PAYLOAD" -T snapshot.db.gz "$BUCKET/by-hand.db.gz"
+      rm snapshot.db.gz
+      """;
 
-  private BackupBench(BenchSettings settings, int mebibytes) {
-    this.settings = settings;
-    this.mebibytes = mebibytes;
-    this.recovery = new RecoveryRun(settings.version());
+  private final LargeCluster large;
+  private final BackupBucket bucket;
+  private final Figure byHand = new Figure("s");
+  private final Figure ours = new Figure("s");
+  private final Figure memory = new Figure("MB");
+  private final Figure slowBefore = new Figure("ms");
+  private final Figure slowMeanwhile = new Figure("ms");
+  private final Figure refused = new Figure("writes");
+  private final Figure growth = new Figure("%");
+
+  private BackupBench(LargeCluster large, BackupBucket bucket) {
+    this.large = large;
+    this.bucket = bucket;
   }
 
-  /**
-   * @param args none; {@code $RUNS} (default 3), {@code $BACKUP_MIB} (default 1024) and {@code
-   *     $ETCD_VERSION} set it
-   */
-  public static void main(String[] args) throws IOException, InterruptedException {
-    new BackupBench(BenchSettings.of(3), BenchSettings.number("BACKUP_MIB", 1024)).run();
+  public static void main(String[] args) {
+    try (LocalSite site = LocalSite.in(World.start())) {
+      String namespace = site.createNamespace("bench");
+      site.operator(namespace);
+      BackupBucket bucket = new BackupBucket(site.world(), namespace, false);
+      RecoveryTimes times = new RecoveryTimes();
+      for (int i = 1; i <= RUNS; i++) {
+        times.loseAllDisks(new TestCluster(site, namespace, "lost-" + i), bucket);
+      }
+      times.writesBack.print("all disks lost: writes accepted again", "", 15);
+      times.allVoters.print("all disks lost: three voters again", "", 25);
+
+      LargeCluster large =
+          new LargeCluster(new TestCluster(site, namespace, "large"), site.world());
+      large.cluster().startWith(large.manifest(), 3);
+      new BackupBench(large, bucket).run();
+      large.measureDefragmentation();
+    }
     System.exit(0);
   }
 
-  private void run() throws IOException, InterruptedException {
-    try (LocalSite site = LocalSite.in(World.start(WorldOptions.defaults()))) {
-      String namespace = site.createNamespace(NAMESPACE);
-      site.operator(namespace);
-      try (BackupBucket bucket = BackupBucket.open(site, namespace)) {
-        for (int i = 1; i <= settings.runs(); i++) {
-          loseAllDisks(new TestCluster(site, namespace, "lost-" + i), bucket);
-        }
-        TestCluster cluster = new TestCluster(site, namespace, "large");
-        cluster.startWith(roomy(cluster), 3);
-        LargeCluster large = new LargeCluster(cluster, site.world());
-        backUp(large, bucket);
-        rows().forEach(System.out::println);
-        System.out.println(new DefragmentationRun(large).row());
-      }
-    }
-  }
-
-  private String roomy(TestCluster cluster) {
-    return recovery.manifest(cluster.name(), 3).replace("64Mi", "8Gi");
-  }
-
-  private void loseAllDisks(TestCluster cluster, BackupBucket bucket) {
-    cluster.startWith(recovery.manifest(cluster.name(), 3) + bucket.backup(), 3);
-    cluster.put(0, "key", "value");
-    BackupBucket.await(cluster, 2);
-    allDisksLost.add(recovery.ofAllDisks(cluster));
-    System.out.println("all disks lost: " + allDisksLost.get(allDisksLost.size() - 1));
-  }
-
-  private void backUp(LargeCluster cluster, BackupBucket bucket) throws InterruptedException {
-    KubernetesText.write(cluster.leader(), mebibytes);
-    try (SteadyWriter writer = new SteadyWriter(List.of(cluster.leader()))) {
-      for (int i = 1; i <= settings.runs(); i++) {
+  private void run() {
+    Member leader = new Member(large.address(large.leader()));
+    KubernetesText.write(leader, MEBIBYTES);
+    try (SteadyWriter writer = new SteadyWriter(List.of(leader))) {
+      for (int i = 1; i <= RUNS; i++) {
         writer.take();
-        TimeUnit.MILLISECONDS.sleep(CALM.toMillis());
-        calm.add(writer.take());
-        String source = cluster.follower();
-        byHand.add(BackupCost.of(cluster, writer, () -> bucket.byHand(source, settings.version())));
-        ours.add(byOperator(cluster, writer, bucket));
-        System.out.printf(
-            "backup %d of %d: by hand %s; by the operator %s%n",
-            i, settings.runs(), byHand.get(i - 1), ours.get(i - 1));
+        Uninterruptibles.sleepUninterruptibly(CALM);
+        slowBefore.add(writer.take().percentile99());
+        backUpByHand();
+        backUpByOperator(writer);
+        System.out.printf("up to backup %d: by hand %s, by the operator %s%n", i, byHand, ours);
       }
     }
+    String backup = "backup of %d MiB".formatted(MEBIBYTES);
+    ours.printRatio(backup, "by hand", byHand, 1.5);
+    memory.print(backup + ": memory, without the page cache", "", 200);
+    slowMeanwhile.printRatio(backup + ": 99th percentile of writes", "before", slowBefore, 2);
+    refused.printWorst(backup + ": refused writes", 0);
+    growth.printWorst(backup + ": growth of the database", 10);
   }
 
-  private BackupCost byOperator(LargeCluster large, SteadyWriter writer, BackupBucket bucket) {
-    TestCluster cluster = large.cluster();
-    String manifest = roomy(cluster);
-    try (BackupPodWatch pod =
-        new BackupPodWatch(
-            cluster, large.world().pod(cluster.namespace(), cluster.name() + "-backup"))) {
-      cluster.apply(manifest + bucket.backup());
-      pod.awaitCreation();
-      BackupCost cost = BackupCost.of(large, writer, pod::awaitEnd);
-      cluster.apply(manifest);
-      megabytes.add(pod.megabytes());
-      System.out.println("its containers ended after so many milliseconds: " + pod);
-      return cost;
+  private void backUpByHand() {
+    Map<String, String> environment =
+        Map.of(
+            "ETCDCTL", Binaries.path("etcdctl-" + Setup.VERSION).toString(),
+            "MEMBER", large.address(large.leader() + 1),
+            "BUCKET", bucket.url(),
+            "KEYS", BackupBucket.ACCESS_KEY + ":" + BackupBucket.SECRET_KEY);
+    Instant start = Instant.now();
+    WorldProcess shell =
+        large.world().startProcess("by-hand", List.of("sh", "-euc", BY_HAND), environment);
+    if (shell.awaitEnd(Setup.LIMIT) != 0) {
+      throw new IllegalStateException("no backup by hand:\n" + shell.log());
     }
+    byHand.addSeconds(start, Instant.now());
   }
 
-  private List<Row> rows() {
-    String backup = "backup of %d MiB".formatted(mebibytes);
-    long most = Row.median(megabytes);
-    long refused = ours.stream().mapToLong(cost -> cost.writes().refused()).sum();
-    double growth = ours.stream().mapToDouble(BackupCost::growth).max().orElseThrow();
-    return List.of(
-        Row.ratio(
-            backup, all(ours, BackupCost::millis), "by hand", all(byHand, BackupCost::millis), 1.5),
-        new Row(
-            backup + ": memory, without the page cache",
-            most + " MB",
-            "",
-            Row.verdict("200 MB", most <= 200)),
-        slowWrites(backup),
-        new Row(backup + ": refused writes", refused + "", "", Row.verdict("0", refused == 0)),
-        new Row(
-            backup + ": growth of the database",
-            String.format(Locale.ROOT, "%.1f %%", growth),
-            "",
-            Row.verdict("10 %", growth < 10)),
-        Row.atMost(
-            "all disks lost: writes accepted again",
-            all(allDisksLost, Timing::writesBack),
-            15_000,
-            ""),
-        Row.atMost(
-            "all disks lost: three voters again",
-            all(allDisksLost, Timing::allVoters),
-            25_000,
-            ""));
+  /** Counts from the creation of the pod to the end of its container. */
+  private void backUpByOperator(SteadyWriter writer) {
+    TestCluster cluster = large.cluster();
+    String name = cluster.name() + "-backup";
+    PodResource pod = cluster.client().pods().inNamespace(cluster.namespace()).withName(name);
+    List<Long> before = large.databases();
+    pod.waitUntilCondition(Objects::isNull, Setup.LIMIT.toSeconds(), TimeUnit.SECONDS);
+    CompletableFuture<?> stored = pod.informOnCondition(BackupBench::hasSucceeded);
+    cluster.apply(large.manifest() + bucket.backup("2m"));
+    pod.waitUntilCondition(Objects::nonNull, Setup.LIMIT.toSeconds(), TimeUnit.SECONDS);
+    Instant start = Instant.now();
+    writer.take();
+    List<Long> bytes = new ArrayList<>();
+    Await.until(
+        "the backup is stored",
+        Setup.LIMIT,
+        () -> {
+          bytes.add(large.world().pod(cluster.namespace(), name).anonymousBytes());
+          return stored.isDone();
+        },
+        cluster::describe);
+    stored.join();
+    ours.addSeconds(start, Instant.now());
+    SteadyWriter.Writes writes = writer.take();
+    slowMeanwhile.add(writes.percentile99());
+    refused.add(writes.refused());
+    memory.add(Collections.max(bytes) / 1e6);
+    List<Long> after = large.databases();
+    TestCluster.ordinals(3).forEach(i -> growth.add(100.0 * after.get(i) / before.get(i) - 100));
+    cluster.apply(large.manifest());
   }
 
-  private Row slowWrites(String backup) {
-    double before = Row.median(all(calm, Writes::slow)) / 1e3;
-    double meanwhile = Row.median(all(ours, cost -> cost.writes().slow())) / 1e3;
-    double byHandMeanwhile = Row.median(all(byHand, cost -> cost.writes().slow())) / 1e3;
-    return new Row(
-        backup + ": 99th percentile of writes meanwhile",
-        String.format(Locale.ROOT, "%.1f ms", meanwhile),
-        String.format(Locale.ROOT, "before: %.1f ms, by hand: %.1f ms", before, byHandMeanwhile),
-        Row.verdict(
-            String.format(Locale.ROOT, "ratio 2.0 (%.2f)", meanwhile / before),
-            meanwhile <= 2 * before));
-  }
-
-  private static <T> List<Long> all(List<T> runs, ToLongFunction<T> figure) {
-    return runs.stream().map(figure::applyAsLong).toList();
+  private static boolean hasSucceeded(List<Pod> pods) {
+    return pods.stream()
+        .flatMap(pod -> pod.getStatus().getContainerStatuses().stream())
+        .map(container -> container.getState().getTerminated())
+        .anyMatch(end -> end != null && end.getExitCode() == 0);
   }
 }

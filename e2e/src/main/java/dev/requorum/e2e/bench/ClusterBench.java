@@ -1,108 +1,98 @@
 package dev.requorum.e2e.bench;
 
 import dev.requorum.e2e.scenario.ClusterSite;
+import dev.requorum.e2e.scenario.OperatorDeployment;
 import dev.requorum.e2e.scenario.OperatorHandle;
 import dev.requorum.e2e.scenario.Site;
 import dev.requorum.e2e.scenario.TestCluster;
-import java.util.ArrayList;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /**
- * {@code make bench CLUSTER=1}: recoveries on the cluster that {@code $KUBECONFIG} names, by the
- * operator that is installed there: one left alone, one whose operator's pod is deleted in the
- * middle, and many at once.
+ * {@code make bench CLUSTER=1}: recoveries on the cluster that {@code $KUBECONFIG} names: one that
+ * is left alone, one whose operator is replaced in the middle, and many at once.
  */
 public final class ClusterBench {
+  private static final List<Integer> LOST = List.of(0, 2);
+  private static final String NEVER = "etcd-operator: never";
 
-  private static final String NAMESPACE = "bench";
+  private final Site site;
+  private final String namespace;
+  private final RecoveryTimes leftAlone = new RecoveryTimes();
+  private final RecoveryTimes restarted = new RecoveryTimes();
+  private final RecoveryTimes amongMany = new RecoveryTimes();
+  private final Figure allWhole = new Figure("s");
+  private final GrowthTimes growth = new GrowthTimes();
 
-  /** The phases in which a restart is one in the middle. */
-  private static final Set<String> MIDDLE = Set.of("Rebuilding", "ScalingOut");
-
-  private final BenchSettings settings;
-  private final List<Timing> leftAlone = new ArrayList<>();
-  private final List<Timing> restarted = new ArrayList<>();
-  private final List<String> restartedIn = new ArrayList<>();
-  private final GrowthRun growth;
-  private final ManyRun many;
-
-  private ClusterBench(BenchSettings settings) {
-    this.settings = settings;
-    this.growth = new GrowthRun(settings.version());
-    this.many = new ManyRun(settings.version());
+  private ClusterBench(Site site) {
+    this.site = site;
+    this.namespace = site.createNamespace("bench");
   }
 
-  /**
-   * @param args none; {@code $RUNS} (default 3) and {@code $ETCD_VERSION} set it
-   */
   public static void main(String[] args) {
-    new ClusterBench(BenchSettings.of(3)).run();
+    int runs = Setup.number("RUNS", 3);
+    try (Site site = ClusterSite.open()) {
+      new ClusterBench(site).run(runs);
+    }
     System.exit(0);
   }
 
-  private void run() {
-    try (Site site = ClusterSite.open()) {
-      String namespace = site.createNamespace(NAMESPACE);
-      try (OperatorHandle operator = site.operator(namespace)) {
-        RecoveryRun run = new RecoveryRun(settings.version());
-        for (int i = 1; i <= settings.runs(); i++) {
-          recover(site, namespace, operator, i);
-          growth.of(new TestCluster(site, namespace, "growth-" + i));
-          many.of(site, namespace, "many-" + i);
-        }
-        new TestCluster(site, namespace, "looked-at").startWith(run.manifest("looked-at", 3), 3);
-        OperatorFootprint footprint = new OperatorFootprint(site.client());
-        for (int i = 1; i <= settings.runs(); i++) {
-          footprint.measure();
-          System.out.printf("start %d of %d: %s%n", i, settings.runs(), footprint);
-        }
-        print(footprint);
+  private void run(int runs) {
+    try (OperatorHandle operator = site.operator(namespace)) {
+      // Each run has its own names: a cluster would take over the volumes of an earlier one.
+      for (int i = 1; i <= runs; i++) {
+        leftAlone.loseMajority(cluster("run-" + i), () -> {});
+        TestCluster cluster = cluster("restart-" + i);
+        restarted.loseMajority(cluster, () -> replaceInTheMiddle(operator, cluster));
+        growth.measure(cluster("growth-" + i));
+        measureMany("many-" + i);
       }
-      site.deleteNamespace(namespace);
+      leftAlone.writesBack.print("writes accepted again, real Kubernetes", NEVER, 5);
+      leftAlone.allVoters.print("three voters again, real Kubernetes", NEVER, 12);
+      restarted.allVoters.print("the same, operator restarted, real Kubernetes", NEVER, 27);
+      amongMany.writesBack.print("writes accepted again while 12 other clusters grow", NEVER, 10);
+      allWhole.print(
+          "12 clusters lose their majority at once: all whole, with 5 s of grace period",
+          NEVER,
+          60);
+      growth.print();
+      TestCluster lookedAt = cluster("looked-at");
+      lookedAt.startWith(Setup.manifest(lookedAt, 3), 3);
+      new OperatorFootprint(new OperatorDeployment(site.client())).print(runs);
     }
+    site.deleteNamespace(namespace);
   }
 
-  private void recover(Site site, String namespace, OperatorHandle operator, int i) {
-    RecoveryRun run = new RecoveryRun(settings.version());
-    leftAlone.add(run.of(new TestCluster(site, namespace, "run-" + i), () -> {}));
-    TestCluster cluster = new TestCluster(site, namespace, "restart-" + i);
-    restarted.add(run.of(cluster, () -> restart(cluster, operator)));
-    System.out.printf(
-        "run %d of %d: %s, with an operator's restart in phase %s %s%n",
-        i, settings.runs(), leftAlone.get(i - 1), restartedIn.get(i - 1), restarted.get(i - 1));
-  }
-
-  /** Deletes the operator's pod where the recovery is not over yet; otherwise this run is none. */
-  private void restart(TestCluster cluster, OperatorHandle operator) {
-    String phase = cluster.phase();
-    if (!MIDDLE.contains(phase)) {
-      throw new IllegalStateException(
-          "the recovery of %s was in phase %s already when its operator was to be restarted, not in one of %s"
-              .formatted(cluster.name(), phase, MIDDLE));
+  private static void replaceInTheMiddle(OperatorHandle operator, TestCluster cluster) {
+    if (!Set.of("Rebuilding", "ScalingOut").contains(cluster.phase())) {
+      throw new IllegalStateException("too late to replace the operator: " + cluster.describe());
     }
-    restartedIn.add(phase);
     operator.replace();
   }
 
-  private void print(OperatorFootprint footprint) {
-    List<Row> rows = new ArrayList<>();
-    rows.add(row("writes accepted again", leftAlone, Timing::writesBack, 5_000));
-    rows.add(row("three voters again", leftAlone, Timing::allVoters, 12_000));
-    rows.add(row("the same, operator restarted", restarted, Timing::allVoters, 27_000));
-    rows.addAll(many.rows());
-    rows.addAll(growth.rows());
-    rows.addAll(footprint.rows());
-    rows.forEach(System.out::println);
+  /** One cluster recovers while twelve grow. Then the twelve lose their majority at once. */
+  private void measureMany(String name) {
+    List<TestCluster> many = IntStream.range(0, 12).mapToObj(i -> cluster(name + "-" + i)).toList();
+    many.forEach(one -> one.apply(Setup.manifest(one, 1)));
+    many.forEach(one -> one.awaitHealthy(1, Setup.LIMIT));
+    amongMany.loseMajority(
+        cluster(name + "-other"), () -> many.forEach(one -> one.apply(Setup.manifest(one, 3))));
+    many.forEach(one -> one.awaitHealthy(3, Setup.LIMIT));
+
+    List<String> lost = many.stream().flatMap(one -> one.pods(LOST).stream()).toList();
+    site.holdDown(namespace, lost);
+    Instant start = Instant.now();
+    many.forEach(one -> one.deleteClaims(LOST));
+    many.forEach(one -> one.awaitPhase(Setup.LIMIT, "Rebuilding", "ScalingOut"));
+    site.release(namespace, lost);
+    many.forEach(one -> one.awaitPhase(Setup.LIMIT, "Completed"));
+    allWhole.addSeconds(start, Instant.now());
+    many.forEach(TestCluster::delete);
   }
 
-  private static Row row(
-      String what, List<Timing> runs, Function<Timing, Long> figure, long aimMillis) {
-    return Row.atMost(
-        what + ", real Kubernetes",
-        runs.stream().map(figure).toList(),
-        aimMillis,
-        "etcd-operator: never");
+  private TestCluster cluster(String name) {
+    return new TestCluster(site, namespace, name);
   }
 }

@@ -2,8 +2,8 @@ package dev.requorum.e2e.bench;
 
 import dev.requorum.e2e.clients.Member;
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.Random;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 /**
@@ -11,10 +11,6 @@ import java.util.stream.IntStream;
  * smaller.
  */
 final class KubernetesText {
-
-  private static final int AT_ONCE = 4;
-  private static final int SHORTEST = 2_000;
-  private static final int LONGEST = 100_000;
 
   private static final String OBJECT =
       """
@@ -28,50 +24,33 @@ final class KubernetesText {
       "name":"web","ready":true,"containerID":"containerd://%12$s%13$s%14$s%15$s"}]}}
       """;
 
-  private final Random random;
+  private KubernetesText() {}
 
-  private KubernetesText(int seed) {
-    this.random = new Random(seed);
-  }
-
-  /** Writes so much through a member, with several clients at once. */
+  /** Writes a quarter under each of the prefixes {@code /registry/pods/0} to {@code 3}. */
   static void write(Member member, int mebibytes) {
-    long each = ((long) mebibytes << 20) / AT_ONCE;
-    CompletableFuture.allOf(
-            IntStream.range(0, AT_ONCE)
-                .mapToObj(
-                    client ->
-                        CompletableFuture.runAsync(
-                            () -> new KubernetesText(client).write(member, client, each)))
-                .toArray(CompletableFuture[]::new))
-        .join();
+    long bytes = ((long) mebibytes << 20) / 4;
+    IntStream.range(0, 4).parallel().forEach(quarter -> write(member, quarter, bytes));
   }
 
-  private void write(Member member, int client, long bytes) {
+  private static void write(Member member, int quarter, long bytes) {
+    Random random = new Random(quarter);
     long written = 0;
     for (int i = 0; written < bytes; i++) {
-      byte[] value = value();
-      if (member.put("/registry/pods/%d-%d".formatted(client, i), value)) {
+      byte[] value = value(random);
+      if (member.put("/registry/pods/%d-%d".formatted(quarter, i), value)) {
         written += value.length;
       }
     }
   }
 
-  private byte[] value() {
-    int length = random.nextInt(SHORTEST, LONGEST);
-    StringBuilder text = new StringBuilder(length + OBJECT.length());
+  private static byte[] value(Random random) {
+    int length = random.nextInt(2_000, 100_000);
+    StringBuilder text = new StringBuilder();
     while (text.length() < length) {
-      text.append(object());
+      Object[] details = random.longs(15).mapToObj(HexFormat.of()::toHexDigits).toArray();
+      details[1] = random.nextInt(500);
+      text.append(OBJECT.formatted(details));
     }
     return text.toString().getBytes(StandardCharsets.US_ASCII);
-  }
-
-  private String object() {
-    Object[] details = new Object[15];
-    for (int i = 0; i < details.length; i++) {
-      details[i] = "%016x".formatted(random.nextLong());
-    }
-    details[1] = random.nextInt(500);
-    return OBJECT.formatted(details);
   }
 }

@@ -1,56 +1,73 @@
 package dev.requorum.e2e.bench;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.requorum.e2e.clients.Member;
 import dev.requorum.e2e.scenario.TestCluster;
 import dev.requorum.e2e.world.World;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import dev.requorum.fabric8.controlplane.Await;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 
 /** A cluster of three with much data, as its clients and etcdctl see it. */
 record LargeCluster(TestCluster cluster, World world) {
+  private static final List<Integer> ALL = List.of(0, 1, 2);
 
-  private static final ObjectMapper JSON = new ObjectMapper();
-
-  Member leader() {
-    return new Member(address(true));
+  String manifest() {
+    return Setup.manifest(cluster, 3).replace("64Mi", "8Gi");
   }
 
-  /** All members, beginning with this one. */
-  List<Member> membersFrom(int first) {
-    return TestCluster.ordinals(3).stream()
-        .map(next -> world.pod(cluster.namespace(), cluster.pod((first + next) % 3)))
-        .map(pod -> new Member(pod.address()))
-        .toList();
+  int leader() {
+    return ALL.stream().filter(i -> cluster.memberStatus(i).leads()).findFirst().orElseThrow();
   }
 
-  /** The client URL of a member that does not lead. */
-  String follower() {
-    return "http://%s:2379".formatted(address(false));
-  }
-
-  private String address(boolean leads) {
-    int found =
-        TestCluster.ordinals(3).stream()
-            .filter(ordinal -> cluster.memberStatus(ordinal).leads() == leads)
-            .findFirst()
-            .orElseThrow();
-    return world.pod(cluster.namespace(), cluster.pod(found)).address();
+  /** Ordinals wrap around. */
+  String address(int ordinal) {
+    return world.pod(cluster.namespace(), cluster.pod(ordinal % 3)).address();
   }
 
   /** The size of each member's database, in bytes. */
   List<Long> databases() {
-    return TestCluster.ordinals(3).stream().map(this::database).toList();
+    return ALL.stream()
+        .map(ordinal -> cluster.etcdctl(ordinal, "endpoint", "status", "-w", "json"))
+        .map(json -> Long.valueOf(json.replaceAll("(?s).*\"dbSize\":(\\d+).*", "$1")))
+        .toList();
   }
 
-  private long database(int ordinal) {
-    try {
-      JsonNode answer = JSON.readTree(cluster.etcdctl(ordinal, "endpoint", "status", "-w", "json"));
-      return answer.path(0).path("Status").path("dbSize").asLong();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+  /**
+   * Deletes three quarters of the data, and lets the operator defragment while three clients write.
+   * Each client tries another member first.
+   */
+  void measureDefragmentation() {
+    long before = mebibytes();
+    cluster.patch("{\"spec\": {\"upkeep\": {\"enabled\": false}}}");
+    cluster.etcdctl(0, "del", "/registry/pods/1", "/registry/pods/4", "--command-timeout=1m");
+    String revision = String.valueOf(cluster.memberStatus(0).revision());
+    cluster.etcdctl(0, "compact", "--physical", "--command-timeout=5m", revision);
+    List<Member> members = ALL.stream().map(ordinal -> new Member(address(ordinal))).toList();
+    try (SteadyWriter writer = new SteadyWriter(members)) {
+      Instant start = Instant.now();
+      cluster.patch("{\"spec\": {\"upkeep\": null}}");
+      Await.until("the upkeep begins", Setup.LIMIT, () -> !cluster.isHealthy(3), cluster::describe);
+      Await.until(
+          "all databases are small",
+          Setup.LIMIT,
+          () -> cluster.isHealthy(3) && mebibytes() < before / 2,
+          cluster::describe);
+      SteadyWriter.Writes writes = writer.take();
+      long slow = writes.millis().stream().filter(took -> took > 1000).count();
+      Figure.printRow(
+          "defragmentation from %d to %d MiB in %d s: failed writes"
+              .formatted(before, mebibytes(), Duration.between(start, Instant.now()).toSeconds()),
+          "%d of %d".formatted(writes.refused(), writes.millis().size()),
+          "%d took over a second, the longest %.0f ms"
+              .formatted(slow, Collections.max(writes.millis())),
+          "0",
+          writes.refused() == 0);
     }
+  }
+
+  private long mebibytes() {
+    return Collections.max(databases()) >> 20;
   }
 }

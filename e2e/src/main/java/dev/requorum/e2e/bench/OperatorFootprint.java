@@ -1,118 +1,64 @@
 package dev.requorum.e2e.bench;
 
+import static dev.requorum.e2e.scenario.OperatorDeployment.NAME;
+import static dev.requorum.e2e.scenario.OperatorDeployment.NAMESPACE;
+
 import dev.requorum.e2e.scenario.OperatorDeployment;
-import dev.requorum.e2e.world.Await;
-import io.fabric8.kubernetes.client.KubernetesClient;
+import dev.requorum.fabric8.controlplane.Await;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Locale;
-import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.DoubleStream;
 
 /**
- * What the installed operator takes: the time from the start of its process, Java's own start
- * included, to its first decision on a cluster, and the memory that is resident when it has looked
- * at one several times. Both by its own {@code /metrics}, which is asked through the API server.
- *
- * <p>Nobody else holds the Lease when it starts. There has to be an EtcdCluster for it to look at;
- * while this measures, nobody looks after the clusters for some seconds at a time.
+ * Restarts the installed operator with a free Lease, and reads from its metrics how soon it decided
+ * and how much memory it has after three turns. An EtcdCluster must exist.
  */
-final class OperatorFootprint {
+record OperatorFootprint(OperatorDeployment deployment) {
 
-  private static final int PORT = 8080;
-  private static final int LOOKS = 3;
-  private static final Duration LIMIT = Duration.ofSeconds(240);
-
-  private final KubernetesClient client;
-  private final OperatorDeployment deployment;
-  private final List<Long> firstTurnMillis = new ArrayList<>();
-  private final List<Long> residentBytes = new ArrayList<>();
-
-  OperatorFootprint(KubernetesClient client) {
-    this.client = client;
-    this.deployment = new OperatorDeployment(client);
+  void print(int runs) {
+    Figure firstTurn = new Figure("s");
+    Figure memory = new Figure("MB");
+    for (int i = 0; i < runs; i++) {
+      restart();
+      Await.until(
+          "three turns",
+          Setup.LIMIT,
+          () -> metric("requorum_turns_total").sum() >= 3,
+          this::scrape);
+      firstTurn.add(metric("requorum_first_turn_seconds").findFirst().orElseThrow());
+      memory.add(metric("process_resident_memory_bytes").findFirst().orElseThrow() / 1e6);
+    }
+    firstTurn.print("operator's start to its first decision", "", 2);
+    memory.print("operator's resident memory, one cluster", "etcd-operator: 60 MB", 150);
   }
 
-  /** Starts the operator's pod anew and takes its figures. */
-  void measure() {
+  private void restart() {
     try {
       deployment.scale(0);
-      Await.until(
-          "no pod of the operator is left",
-          LIMIT,
-          () -> deployment.pods().isEmpty(),
-          deployment::pods);
-      client
-          .leases()
-          .inNamespace(OperatorDeployment.NAMESPACE)
-          .withName(OperatorDeployment.NAME)
-          .delete();
+      Await.until("no operator", Setup.LIMIT, () -> deployment.pods().isEmpty(), deployment::pods);
+      deployment.client().leases().inNamespace(NAMESPACE).withName(NAME).delete();
     } finally {
       deployment.scale(1);
     }
-    String metrics =
-        Await.untilPresent(
-            "%d looks by the operator's new process at a cluster".formatted(LOOKS),
-            LIMIT,
-            () -> scrape().filter(text -> turns(text) >= LOOKS),
-            () -> scrape().orElse("no metrics"));
-    firstTurnMillis.add(Math.round(value(metrics, "requorum_first_turn_seconds") * 1e3));
-    residentBytes.add(Math.round(value(metrics, "process_resident_memory_bytes")));
   }
 
-  /** The last run's figures. */
-  @Override
-  public String toString() {
-    int last = firstTurnMillis.size() - 1;
-    return String.format(
-        Locale.ROOT,
-        "first decision after %.1f s, %.0f MB resident",
-        firstTurnMillis.get(last) / 1e3,
-        residentBytes.get(last) / 1e6);
+  private DoubleStream metric(String name) {
+    Matcher lines = Pattern.compile("(?m)^" + name + "(?:\\{.*})? (\\S+)$").matcher(scrape());
+    return lines.results().mapToDouble(line -> Double.parseDouble(line.group(1)));
   }
 
-  List<Row> rows() {
-    long megabytes = Math.round(Row.median(residentBytes) / 1e6);
-    return List.of(
-        Row.atMost("operator's start to its first decision", firstTurnMillis, 2_000, ""),
-        new Row(
-            "operator's resident memory, one cluster",
-            megabytes + " MB",
-            "etcd-operator: 60 MB",
-            Row.verdict("150 MB", megabytes <= 150)));
-  }
-
-  private Optional<String> scrape() {
+  private String scrape() {
+    String path = "/api/v1/namespaces/%s/pods/%s:8080/proxy/metrics";
     try {
       return deployment.pods().stream()
           .findFirst()
           .map(
               pod ->
-                  "/api/v1/namespaces/%s/pods/%s:%d/proxy/metrics"
-                      .formatted(OperatorDeployment.NAMESPACE, pod.getMetadata().getName(), PORT))
-          .map(client::raw);
+                  deployment.client().raw(path.formatted(NAMESPACE, pod.getMetadata().getName())))
+          .orElse("no pod");
     } catch (KubernetesClientException notYet) {
-      return Optional.empty();
+      return notYet.toString();
     }
-  }
-
-  private static double turns(String metrics) {
-    return values(metrics, "requorum_turns_total").stream().mapToDouble(Double::doubleValue).sum();
-  }
-
-  private static double value(String metrics, String name) {
-    return values(metrics, name).stream()
-        .findFirst()
-        .orElseThrow(() -> new IllegalStateException("the operator does not tell " + name));
-  }
-
-  private static List<Double> values(String metrics, String name) {
-    return Pattern.compile("(?m)^%s(?:\\{.*})? (\\S+)$".formatted(name))
-        .matcher(metrics)
-        .results()
-        .map(match -> Double.valueOf(match.group(1)))
-        .toList();
   }
 }

@@ -1,66 +1,61 @@
 package dev.requorum.e2e.bench;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import dev.requorum.e2e.clients.Member;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 
 /**
- * Writes small values one after the other, and takes the time of each. It tries its members in
- * order until one accepts.
+ * Writes small values and times each, with one client for each member. A client goes on to the next
+ * members if its own does not accept a write within a second.
  */
 final class SteadyWriter implements AutoCloseable {
-
-  private static final long PAUSE_MILLIS = 5;
+  private static final Duration PAUSE = Duration.ofMillis(5);
   private static final byte[] VALUE = "x".repeat(200).getBytes(StandardCharsets.US_ASCII);
 
-  private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
-  private final List<Member> members;
-  private List<Long> micros = new ArrayList<>();
+  private List<Double> millis = new ArrayList<>();
   private int refused;
+  private volatile boolean closed;
 
-  /**
-   * The writes of some time.
-   *
-   * @param micros how long each took, in microseconds
-   * @param refused how many failed, or took longer than a second
-   */
-  record Writes(List<Long> micros, int refused) {
-
-    /** The 99th percentile. */
-    long slow() {
-      return micros.stream().sorted().skip(micros.size() * 99L / 100).findFirst().orElseThrow();
+  record Writes(List<Double> millis, int refused) {
+    double percentile99() {
+      return millis.stream().sorted().toList().get(millis.size() * 99 / 100);
     }
   }
 
   SteadyWriter(List<Member> members) {
-    this.members = members;
-    clock.scheduleWithFixedDelay(this::write, 0, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
-  }
-
-  private void write() {
-    long start = System.nanoTime();
-    boolean accepted = members.stream().anyMatch(member -> member.put("steady", VALUE));
-    long took = (System.nanoTime() - start) / 1_000;
-    synchronized (this) {
-      micros.add(took);
-      refused += accepted ? 0 : 1;
+    for (int first = 0; first < members.size(); first++) {
+      List<Member> inOrder = new ArrayList<>(members);
+      Collections.rotate(inOrder, -first);
+      new Thread(() -> write(inOrder)).start();
     }
   }
 
-  /** Those since this was last asked. */
+  private void write(List<Member> members) {
+    while (!closed) {
+      long start = System.nanoTime();
+      boolean accepted = members.stream().anyMatch(member -> member.put("steady", VALUE));
+      synchronized (this) {
+        millis.add((System.nanoTime() - start) / 1e6);
+        refused += accepted ? 0 : 1;
+      }
+      Uninterruptibles.sleepUninterruptibly(PAUSE);
+    }
+  }
+
+  /** Returns the writes since the last call. */
   synchronized Writes take() {
-    Writes writes = new Writes(micros, refused);
-    micros = new ArrayList<>();
+    Writes writes = new Writes(millis, refused);
+    millis = new ArrayList<>();
     refused = 0;
     return writes;
   }
 
   @Override
   public void close() {
-    clock.shutdown();
+    closed = true;
   }
 }

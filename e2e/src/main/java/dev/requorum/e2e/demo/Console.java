@@ -2,10 +2,11 @@ package dev.requorum.e2e.demo;
 
 import dev.requorum.e2e.scenario.Timeline;
 import dev.requorum.ports.Reason;
-import java.io.PrintStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -29,16 +30,15 @@ final class Console {
           .map(Reason::word)
           .collect(Collectors.toUnmodifiableSet());
 
-  private final PrintStream out;
-  private final boolean coloured;
-  private final Instant start;
-  private Instant lastLine;
+  private static final Duration SILENCE = Duration.ofSeconds(15);
 
-  Console(PrintStream out, boolean coloured, Instant start) {
-    this.out = out;
-    this.coloured = coloured;
-    this.start = start;
-    this.lastLine = start;
+  private final boolean coloured = System.getenv("DEMO_COLOUR") != null;
+  private final Instant start = Instant.now();
+  private Instant lastLine = start;
+  private String awaited = "the control plane";
+
+  Console() {
+    remind();
   }
 
   /** Something that the demo does. */
@@ -46,11 +46,16 @@ final class Console {
     line(Instant.now(), "demo", what);
   }
 
-  /** Something that the demo waits for; printed only after so long a silence. */
-  synchronized void waiting(String what, Duration silence) {
-    if (Duration.between(lastLine, Instant.now()).compareTo(silence) >= 0) {
-      step("Still waiting for " + what);
+  /** Something that the demo waits for. It is printed only after a long silence. */
+  synchronized void waitFor(String what) {
+    awaited = what;
+  }
+
+  private synchronized void remind() {
+    if (lastLine.plus(SILENCE).isBefore(Instant.now())) {
+      step("Still waiting for " + awaited);
     }
+    CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, Runnable::run).execute(this::remind);
   }
 
   /** Something that the operator recorded. */
@@ -60,26 +65,19 @@ final class Console {
     }
   }
 
-  /** What went wrong, in one line. */
   synchronized void failure(String text) {
-    out.println(paint("\u001b[31;1m", text));
+    System.out.println(paint("\u001b[31;1m", text));
   }
 
-  /** A line by itself. */
   synchronized void headline(String text) {
-    out.println();
-    out.println(paint("\u001b[1m", text));
-  }
-
-  /** More about the headline. */
-  synchronized void detail(String text) {
-    out.println(text);
+    System.out.println();
+    System.out.println(paint("\u001b[1m", text));
   }
 
   private void line(Instant at, String phase, String text) {
     lastLine = Instant.now();
     String time = "%6.1f s".formatted(Duration.between(start, at).toMillis() / 1000.0);
-    out.printf(
+    System.out.printf(
         "%s  %s  %s%n", paint(DIM, time), paint(colour(phase), "%-10s".formatted(phase)), text);
   }
 

@@ -1,0 +1,2 @@
+/** {@code make demo}, which starts at {@link Demo}. */
+package dev.requorum.e2e.demo;
