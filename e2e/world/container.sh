@@ -2,17 +2,16 @@
 # Becomes a container's process, in a mount namespace (the caller made it) and with a root file system of its own: what is
 # mounted there, /proc, a few of /dev, an empty /tmp and the world's hosts file. The environment is handed on as it is.
 #
-#   container.sh TOOLS ROOT [SOURCE TARGET]... -- [SOURCE TARGET]... -- COMMAND...
+#   container.sh TOOLS [SOURCE TARGET]... -- [SOURCE TARGET]... -- COMMAND...
 #
 # TOOLS     the PATH for this script's own commands
-# ROOT      an empty directory
 # SOURCE    a file, directory or symbolic link to be seen at the path TARGET: before the first "--" the image's, which cannot be
 #           written to from within, then the volumes'
 set -eu
 image_path=$PATH
 PATH=$1
-root=$2
-shift 2
+root=/run/world/root
+shift
 mount -t tmpfs -o mode=755 tmpfs "$root"
 mkdir -p "$root/proc" "$root/tmp"
 mount --rbind /proc "$root/proc"
@@ -23,12 +22,14 @@ place() {
     mkdir -p "$root$2"
     mount --rbind "$1" "$root$2"
   else
-    mkdir -p "$root${2%/*}"
+    [ -d "$root${2%/*}" ] || mkdir -p "$root${2%/*}"
     : >"$root$2"
     mount --bind "$1" "$root$2"
   fi
 }
-for device in null zero random urandom fd stdin stdout stderr; do
+mkdir "$root/dev"
+cp -P /dev/fd /dev/stdin /dev/stdout /dev/stderr "$root/dev"
+for device in null zero random urandom; do
   place "/dev/$device" "/dev/$device"
 done
 while [ "$1" != -- ]; do

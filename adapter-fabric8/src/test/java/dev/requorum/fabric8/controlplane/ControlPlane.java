@@ -1,8 +1,13 @@
 package dev.requorum.fabric8.controlplane;
 
 import com.google.common.base.Suppliers;
+import io.fabric8.kubernetes.api.model.rbac.ClusterRoleBindingBuilder;
+import io.fabric8.kubernetes.api.model.rbac.ClusterRoleBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.http.BasicBuilder;
+import io.fabric8.kubernetes.client.http.HttpRequest;
+import io.fabric8.kubernetes.client.http.Interceptor;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -22,7 +27,7 @@ public final class ControlPlane {
   private static final Supplier<ControlPlane> SHARED = Suppliers.memoize(ControlPlane::new);
 
   private final Map<String, KubernetesClient> clients = new ConcurrentHashMap<>();
-  private final ApiServer server;
+  private final ControlPlaneLauncher server;
   private final KubernetesClient admin;
   private final Daemon controllers;
 
@@ -33,7 +38,7 @@ public final class ControlPlane {
   private ControlPlane() {
     try {
       server =
-          new ApiServer(
+          new ControlPlaneLauncher(
               "127.0.0.1",
               List.of(),
               Optional.empty(),
@@ -47,7 +52,7 @@ public final class ControlPlane {
     admin = new KubernetesClientBuilder().withConfig(server.admin().build()).build();
     admin.load(ControlPlane.class.getResourceAsStream("/etcdcluster-crd.yaml")).create();
     admin.load(ControlPlane.class.getResourceAsStream("/adapter-role.yaml")).create();
-    Roles.bind(admin, OPERATOR, ROLE);
+    bind(OPERATOR, ROLE);
     Await.until(
         "EtcdClusters are served",
         Duration.ofMinutes(2),
@@ -78,7 +83,10 @@ public final class ControlPlane {
     return clients.computeIfAbsent(
         "without-" + resource.replace('/', '-'),
         user -> {
-          Roles.bindWithout(admin, user, ROLE, resource);
+          ClusterRoleBuilder role = admin.rbac().clusterRoles().withName(ROLE).get().edit();
+          role.removeMatchingFromRules(rule -> rule.getResources().contains(resource));
+          admin.resource(role.withNewMetadata().withName(user).endMetadata().build()).create();
+          bind(user, user);
           return as(user).build();
         });
   }
@@ -94,5 +102,21 @@ public final class ControlPlane {
   private KubernetesClientBuilder as(String user) {
     return new KubernetesClientBuilder()
         .withConfig(server.admin().withImpersonateUsername(user).build());
+  }
+
+  private void bind(String user, String role) {
+    var binding = new ClusterRoleBindingBuilder().withNewMetadata().withName(user).endMetadata();
+    binding.addNewSubject().withKind("User").withName(user).endSubject();
+    binding.withNewRoleRef("rbac.authorization.k8s.io", "ClusterRole", role);
+    admin.resource(binding.build()).create();
+  }
+
+  private record Overtaking(Runnable writer) implements Interceptor {
+    @Override
+    public void before(BasicBuilder builder, HttpRequest request, RequestTags tags) {
+      if ("PATCH".equals(request.method()) || "DELETE".equals(request.method())) {
+        writer.run();
+      }
+    }
   }
 }

@@ -1,60 +1,51 @@
 package dev.requorum.e2e.world;
 
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
 /** Runs a short command to its end. */
-final class Command {
+public final class Command {
   private Command() {}
 
-  /**
-   * Runs the command, with the text as its standard input, and returns what it printed on its
-   * standard output.
-   *
-   * @throws WorldException when it can't be run, or ends with another status than 0; with what it
-   *     printed on its standard error
-   */
-  static String run(String input, List<String> command) {
+  public static String run(String... command) {
+    return run(List.of(command));
+  }
+
+  /** Returns its standard output. If it fails, a WorldException has its standard error. */
+  public static String run(List<String> command) {
     try {
       Path errors = Files.createTempFile("command", ".err");
       try {
-        return run(input, command, errors);
+        Process process = new ProcessBuilder(command).redirectError(errors.toFile()).start();
+        process.getOutputStream().close();
+        byte[] output = process.getInputStream().readAllBytes();
+        if (process.onExit().join().exitValue() != 0) {
+          throw new WorldException(
+              "%s ended with status %d: %s"
+                  .formatted(command, process.exitValue(), Layout.read(errors).strip()));
+        }
+        return new String(output, StandardCharsets.UTF_8);
       } finally {
         Files.delete(errors);
       }
     } catch (IOException e) {
-      throw new WorldException("can't run '%s'".formatted(String.join(" ", command)), e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new WorldException("interrupted in '%s'".formatted(String.join(" ", command)), e);
+      throw new WorldException("cannot run " + command, e);
     }
   }
 
-  static String run(String... command) {
-    return run("", List.of(command));
+  static void shell(String script) {
+    run("sh", "-ec", script);
   }
 
-  private static String run(String input, List<String> command, Path errors)
-      throws IOException, InterruptedException {
-    Process process = new ProcessBuilder(command).redirectError(errors.toFile()).start();
-    try (OutputStream standardInput = process.getOutputStream()) {
-      standardInput.write(input.getBytes(StandardCharsets.UTF_8));
+  static boolean succeeds(String script) {
+    try {
+      shell(script);
+      return true;
+    } catch (WorldException failed) {
+      return false;
     }
-    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    int status = process.waitFor();
-    if (status != 0) {
-      throw new WorldException(
-          "'%s' ended with status %d: %s (given: %s)"
-              .formatted(
-                  String.join(" ", command),
-                  status,
-                  Files.readString(errors).strip(),
-                  input.strip()));
-    }
-    return output;
   }
 }

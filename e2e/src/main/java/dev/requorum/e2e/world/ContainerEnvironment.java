@@ -1,125 +1,122 @@
 package dev.requorum.e2e.world;
 
-import io.fabric8.kubernetes.api.model.ConfigMapEnvSource;
-import io.fabric8.kubernetes.api.model.ConfigMapKeySelector;
+import com.google.common.base.Strings;
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvFromSource;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.EnvVarSource;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretEnvSource;
 import io.fabric8.kubernetes.api.model.SecretKeySelector;
-import java.util.LinkedHashMap;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
-/** A container's environment as Kubernetes defines it: the image's, then envFrom, then env. */
+/** The variables of a pod's containers. What is missing is reported in the words of a kubelet. */
 final class ContainerEnvironment {
-  private static final String IMAGE_PATH =
-      "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
   private static final Pattern REFERENCE = Pattern.compile("\\$\\$|\\$\\(([^)]+)\\)");
-  private static final Pattern KEYED_FIELD =
-      Pattern.compile("metadata\\.(labels|annotations)\\['(.+)']");
 
-  private final Pod pod;
-  private final String podAddress;
-  private final Settings configMaps;
-  private final Settings secrets;
+  private final WorldNode node;
+  private final KubernetesClient client;
+  private final ObjectMeta pod;
+  private final Map<String, Map<String, String>> lastRead = new HashMap<>();
 
-  ContainerEnvironment(Pod pod, String podAddress, Settings configMaps, Settings secrets) {
-    this.pod = pod;
-    this.podAddress = podAddress;
-    this.configMaps = configMaps;
-    this.secrets = secrets;
+  ContainerEnvironment(WorldNode node, Pod pod) {
+    this.node = node;
+    this.client = node.world.client();
+    this.pod = pod.getMetadata();
   }
 
-  /** The variables for one start of the container; ConfigMaps and Secrets are read anew. */
-  Map<String, String> variables(Container container) throws CannotStartException {
-    Map<String, String> variables = new LinkedHashMap<>();
-    variables.put("PATH", IMAGE_PATH);
-    variables.put("HOSTNAME", pod.getMetadata().getName());
-    for (EnvFromSource source : container.getEnvFrom()) {
-      addAll(source, variables);
-    }
-    for (EnvVar variable : container.getEnv()) {
-      Optional<String> value =
-          variable.getValueFrom() == null
-              ? Optional.of(
-                  expand(variable.getValue() == null ? "" : variable.getValue(), variables))
-              : valueFrom(variable.getName(), variable.getValueFrom());
-      value.ifPresent(found -> variables.put(variable.getName(), found));
-    }
-    return variables;
-  }
-
-  /** Replaces $(NAME) by the variable's value where there is one, and $$ by $. */
+  /** Replaces $(NAME) by the value of the variable if there is one, and $$ by $. */
   static String expand(String text, Map<String, String> variables) {
     return REFERENCE
         .matcher(text)
         .replaceAll(
-            found -> {
-              String name = found.group(1);
-              String replacement = name == null ? "$" : variables.getOrDefault(name, found.group());
-              return Matcher.quoteReplacement(replacement);
-            });
+            found ->
+                Matcher.quoteReplacement(
+                    found.group(1) == null
+                        ? "$"
+                        : variables.getOrDefault(found.group(1), found.group())));
   }
 
-  private void addAll(EnvFromSource source, Map<String, String> variables)
-      throws CannotStartException {
-    ConfigMapEnvSource configMap = source.getConfigMapRef();
-    SecretEnvSource secret = source.getSecretRef();
-    Map<String, String> data =
-        configMap != null
-            ? configMaps.all(configMap.getName(), configMap.getOptional())
-            : secrets.all(secret.getName(), secret.getOptional());
-    String prefix = source.getPrefix() == null ? "" : source.getPrefix();
-    data.forEach((key, value) -> variables.put(prefix + key, value));
+  /** Reads ConfigMaps and Secrets for each start. A node that is cut off uses what it read last. */
+  Map<String, String> of(Container container, String address) {
+    if (node.isConnected()) {
+      lastRead.put(container.getName(), read(container, address));
+    }
+    return Optional.ofNullable(lastRead.get(container.getName()))
+        .orElseThrow(() -> new CannotStartException("the API server does not answer"));
   }
 
-  private Optional<String> valueFrom(String variable, EnvVarSource source)
-      throws CannotStartException {
-    if (source.getFieldRef() != null) {
-      return Optional.of(field(source.getFieldRef().getFieldPath()));
+  private Map<String, String> read(Container container, String address) {
+    Map<String, String> variables = new HashMap<>();
+    variables.put("PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin");
+    variables.put("HOSTNAME", pod.getName());
+    for (EnvFromSource source : container.getEnvFrom()) {
+      SecretEnvSource secret = source.getSecretRef();
+      var data =
+          secret == null
+              ? configMap(source.getConfigMapRef().getName())
+              : secret(secret.getName(), secret.getOptional());
+      data.forEach(
+          (key, value) -> variables.put(Strings.nullToEmpty(source.getPrefix()) + key, value));
     }
-    if (source.getConfigMapKeyRef() != null) {
-      ConfigMapKeySelector selector = source.getConfigMapKeyRef();
-      return configMaps.value(selector.getName(), selector.getKey(), selector.getOptional());
+    for (EnvVar variable : container.getEnv()) {
+      EnvVarSource source = variable.getValueFrom();
+      String name = variable.getName();
+      if (source == null) {
+        variables.put(name, expand(Strings.nullToEmpty(variable.getValue()), variables));
+      } else if (source.getFieldRef() != null) {
+        variables.put(name, field(source.getFieldRef().getFieldPath(), address));
+      } else if (source.getSecretKeyRef() != null) {
+        secretKey(source.getSecretKeyRef()).ifPresent(value -> variables.put(name, value));
+      } else {
+        throw new CannotStartException("the local world does not know " + source);
+      }
     }
-    if (source.getSecretKeyRef() != null) {
-      SecretKeySelector selector = source.getSecretKeyRef();
-      return secrets.value(selector.getName(), selector.getKey(), selector.getOptional());
-    }
-    throw CannotStartException.badConfiguration(
-        "env %s: this world's nodes know fieldRef, configMapKeyRef and secretKeyRef only"
-            .formatted(variable));
+    return variables;
   }
 
-  private String field(String path) throws CannotStartException {
-    Matcher keyed = KEYED_FIELD.matcher(path);
-    if (keyed.matches()) {
-      Map<String, String> entries =
-          keyed.group(1).equals("labels")
-              ? pod.getMetadata().getLabels()
-              : pod.getMetadata().getAnnotations();
-      return entries.getOrDefault(keyed.group(2), "");
+  private String field(String path, String address) {
+    return switch (path) {
+      case "metadata.name" -> pod.getName();
+      case "metadata.namespace" -> pod.getNamespace();
+      case "status.podIP" -> address;
+      default -> throw new CannotStartException("the local world does not know " + path);
+    };
+  }
+
+  private Map<String, String> configMap(String name) {
+    ConfigMap found = client.configMaps().inNamespace(pod.getNamespace()).withName(name).get();
+    if (found == null) {
+      throw new CannotStartException("configmap \"%s\" not found".formatted(name));
     }
-    switch (path) {
-      case "metadata.name":
-        return pod.getMetadata().getName();
-      case "metadata.namespace":
-        return pod.getMetadata().getNamespace();
-      case "metadata.uid":
-        return pod.getMetadata().getUid();
-      case "spec.nodeName":
-        return pod.getSpec().getNodeName();
-      case "status.podIP":
-      case "status.podIPs":
-        return podAddress;
-      default:
-        throw CannotStartException.badConfiguration(
-            "this world's nodes do not know the field " + path);
+    return found.getData();
+  }
+
+  private Map<String, String> secret(String name, @Nullable Boolean optional) {
+    Secret found = client.secrets().inNamespace(pod.getNamespace()).withName(name).get();
+    if (found == null && !Objects.equals(optional, true)) {
+      throw new CannotStartException("secret \"%s\" not found".formatted(name));
     }
+    return found == null ? Map.of() : SecretVolume.decode(found);
+  }
+
+  private Optional<String> secretKey(SecretKeySelector key) {
+    String value = secret(key.getName(), key.getOptional()).get(key.getKey());
+    if (value == null && !Objects.equals(key.getOptional(), true)) {
+      throw new CannotStartException(
+          "couldn't find key %s in Secret %s/%s"
+              .formatted(key.getKey(), pod.getNamespace(), key.getName()));
+    }
+    return Optional.ofNullable(value);
   }
 }

@@ -1,149 +1,116 @@
 package dev.requorum.e2e.world;
 
-import java.nio.file.Path;
-import java.util.ArrayList;
+import com.google.common.collect.Sets;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /**
- * The world's network: each host is a network namespace with one address, and all are joined by a
- * router, which is the network namespace that this JVM runs in.
- *
- * <p>A cut is a rule in the router by which packets between two addresses vanish, in both
- * directions and without an answer, as on a broken line. Nothing is ever cut from this JVM's own
- * address, {@link #ROUTER}.
+ * The network of a world. Each host is a network namespace with one address. The namespace of this
+ * JVM routes between them, and is never cut off. A cut drops packets there without an answer.
  */
 final class Network {
+  /** As in first-process.sh. */
   static final String ROUTER = "10.9.0.1";
 
-  private record Host(String name, String link) {}
-
-  private final Map<String, Host> hostsByAddress = new HashMap<>();
-  private final Cuts cuts = new Cuts();
-  private Set<String> drops = Set.of();
-  private int links;
-
-  /** Makes this JVM's network namespace the router. */
-  Network() {
-    ipBatch(
-        List.of(
-            "address add %s/32 dev lo".formatted(ROUTER),
-            // The rules of the cuts must come before the delivery to local addresses.
-            "rule add pref 32000 lookup local",
-            "rule del pref 0"));
-    // A packet is taken in though an answer to it would vanish: so a cut can be one-way.
-    Command.run(
-        "sh",
-        "-c",
-        "echo 1 >/proc/sys/net/ipv4/ip_forward && echo 0 >/proc/sys/net/ipv4/conf/all/rp_filter"
-            + " && echo 0 >/proc/sys/net/ipv4/conf/default/rp_filter");
+  /** The namespace and the router's end of its link have the name of the host. */
+  record Host(String name, String address, List<Party> parties) {
+    List<String> command(List<String> command) {
+      return Stream.concat(Stream.of("nsenter", "--net=/run/netns/" + name, "--"), command.stream())
+          .toList();
+    }
   }
 
-  /** The start of a command that is to run in that host's network. */
-  static List<String> entering(String host) {
-    return List.of("nsenter", "--net=" + Path.of("/run/netns", host), "--");
+  /** One direction. It names parties, so it also holds for hosts that come later. */
+  record Cut(Party from, Party to, boolean mutual) {
+    static Set<Cut> between(Party one, Party other) {
+      return Set.of(new Cut(one, other, true), new Cut(other, one, true));
+    }
   }
 
-  /** Makes a host. Cuts that concern one of the parties are in force before it has its address. */
-  synchronized void add(String name, String address, Set<Party> parties) {
-    String link = "v" + ++links;
-    Command.run("ip", "netns", "add", name);
-    hostsByAddress.put(address, new Host(name, link));
-    cuts.occupy(address, parties);
-    enforceCuts();
-    ipBatch(
-        List.of(
-            "link add %s type veth peer name eth0 netns %s".formatted(link, name),
-            "link set %s up".formatted(link),
-            "route add %s dev %s src %s".formatted(address, link, ROUTER)));
-    ipBatch(
-        List.of(
-            "address add %s/32 dev eth0".formatted(address),
-            "link set lo up",
-            "link set eth0 up",
-            "route add %s dev eth0".formatted(ROUTER),
-            "route add default via %s src %s".formatted(ROUTER, address)),
-        "-n",
-        name);
-  }
+  private final Map<String, Host> hostsByAddress = new ConcurrentHashMap<>();
+  private final Map<Party, String> lastAddresses = new HashMap<>();
+  private final Set<Cut> cuts = ConcurrentHashMap.newKeySet();
+  private Set<String> rules = Set.of();
+  private int count = 1;
 
   /**
-   * Gives the API server's host a further address, at which this JVM speaks to it on the party's
-   * behalf alone.
+   * Adds a host. It gets the last address of its first party if that is free, because Go programs
+   * keep what they read in /etc/hosts for five seconds.
    */
-  synchronized void addDoor(String address, String apiServerAddress, Party guest) {
-    Host host = hostsByAddress.get(apiServerAddress);
-    ipBatch(List.of("address add %s/32 dev eth0".formatted(address)), "-n", host.name());
-    ipBatch(List.of("route add %s dev %s src %s".formatted(address, host.link(), ROUTER)));
-    cuts.door(address, guest);
-    enforceCuts();
-  }
-
-  /** Removes a host, whose processes must have ended. Nothing happens when it isn't there. */
-  synchronized void remove(String address) {
-    Host host = hostsByAddress.remove(address);
-    if (host != null) {
-      ipBatch(List.of("link del " + host.link(), "netns del " + host.name()));
-      cuts.vacate(address);
-      enforceCuts();
+  synchronized Host add(Party... parties) {
+    count++;
+    String address = lastAddresses.get(parties[0]);
+    if (address == null || hostsByAddress.containsKey(address)) {
+      address = "10.9.%d.%d".formatted(count / 256, count % 256);
+      lastAddresses.put(parties[0], address);
     }
+    Host host = new Host("host-" + count, address, List.of(parties));
+    hostsByAddress.put(address, host);
+    enforceCuts();
+    Command.shell(
+        """
+        ip -batch - <<END
+          netns add %1$s
+          link add %1$s up type veth peer name eth0 netns %1$s
+          route add %2$s dev %1$s src %3$s
+        END
+        nsenter --net=/run/netns/%1$s ip -batch - <<END
+          address add %2$s/32 dev eth0
+          link set lo up
+          link set eth0 up
+          route add %3$s dev eth0
+          route add default via %3$s src %2$s
+        END
+        """
+            .formatted(host.name(), address, ROUTER));
+    return host;
   }
 
-  synchronized void cut(Party one, Party other) {
-    cuts.cut(one, other);
+  /** Its processes must have ended. */
+  void remove(Host host) {
+    Command.shell("ip link del %1$s; ip netns del %1$s".formatted(host.name()));
+    hostsByAddress.remove(host.address());
     enforceCuts();
   }
 
-  synchronized void heal(Party one, Party other) {
-    cuts.heal(one, other);
+  List<Host> hostsOf(Party party) {
+    return hostsByAddress.values().stream().filter(host -> host.parties().contains(party)).toList();
+  }
+
+  void cut(Set<Cut> directions) {
+    cuts.addAll(directions);
     enforceCuts();
   }
 
-  synchronized void cutOneWay(Party from, Party to) {
-    cuts.cutOneWay(from, to);
+  void heal(Set<Cut> directions) {
+    cuts.removeAll(directions);
     enforceCuts();
   }
 
-  synchronized void healOneWay(Party from, Party to) {
-    cuts.healOneWay(from, to);
-    enforceCuts();
+  boolean isCut(Party one, Party other) {
+    return cuts.containsAll(Cut.between(one, other));
   }
 
-  /** Of all hosts that the party is at now. */
-  synchronized List<Link> linksOf(Party party) {
-    return cuts.addressesOf(party).stream()
-        .map(hostsByAddress::get)
-        .filter(Objects::nonNull)
-        .map(host -> new Link(host.name(), host.link()))
-        .toList();
-  }
-
-  private void enforceCuts() {
-    Set<String> wanted = cuts.drops();
-    List<String> changes = new ArrayList<>();
-    for (String drop : wanted) {
-      if (!drops.contains(drop)) {
-        changes.add("rule add pref 100 %s blackhole".formatted(drop));
+  private synchronized void enforceCuts() {
+    Set<String> wanted = new HashSet<>();
+    for (Cut cut : cuts) {
+      for (Host from : hostsOf(cut.from())) {
+        for (Host to : hostsOf(cut.to())) {
+          wanted.add("pref 100 from %s to %s blackhole\n".formatted(from.address(), to.address()));
+        }
       }
     }
-    for (String drop : drops) {
-      if (!wanted.contains(drop)) {
-        changes.add("rule del pref 100 %s blackhole".formatted(drop));
-      }
-    }
+    StringBuilder changes = new StringBuilder();
+    Sets.difference(wanted, rules).forEach(rule -> changes.append("rule add ").append(rule));
+    Sets.difference(rules, wanted).forEach(rule -> changes.append("rule del ").append(rule));
     if (!changes.isEmpty()) {
-      ipBatch(changes);
+      Command.shell("ip -batch - <<END\n" + changes + "END");
     }
-    drops = wanted;
-  }
-
-  private static void ipBatch(List<String> commands, String... options) {
-    List<String> command = new ArrayList<>(List.of("ip"));
-    command.addAll(List.of(options));
-    command.addAll(List.of("-batch", "-"));
-    Command.run(String.join("\n", commands) + "\n", command);
+    rules = wanted;
   }
 }

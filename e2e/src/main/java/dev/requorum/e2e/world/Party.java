@@ -1,58 +1,25 @@
 package dev.requorum.e2e.world;
 
-import java.util.Objects;
 
-/**
- * Somebody on a world's network, who can be cut off from somebody else.
- *
- * @param kind what it is
- * @param name its name; for a pod namespace/name
- */
-public record Party(Kind kind, String name) {
-  /** What a party is. */
-  public enum Kind {
-    /** A pod, in all its incarnations. */
-    POD,
-    /** A node with its pods. */
-    NODE,
-    /** A process that is no pod. */
-    PROCESS,
-    /** The Kubernetes API server. */
-    API_SERVER,
-    /** All that are not the other party. */
-    EVERYBODY_ELSE
-  }
+/** A party on the network of a world, which can be cut off from another one. */
+public record Party(String kind, String name) {
 
-  public Party {
-    Objects.requireNonNull(kind, "kind");
-    Objects.requireNonNull(name, "name");
-  }
-
-  /** A pod, in all its incarnations. */
+  /** All pods of that name, now and later. */
   public static Party pod(String namespace, String name) {
-    return new Party(Kind.POD, namespace + "/" + name);
+    return new Party("pod", namespace + "/" + name);
   }
 
-  /** A node: itself (as seen by the API server) and all pods on it, now and later. */
+  /** A node and all pods on it, now and later. */
   public static Party node(String name) {
-    return new Party(Kind.NODE, name);
+    return new Party("node", name);
   }
 
-  /** A process started with {@link World#startProcess}, in all its runs. */
+  /** All runs of a process of {@link World#startProcess}. */
   public static Party process(String name) {
-    return new Party(Kind.PROCESS, name);
+    return new Party("process", name);
   }
 
-  /** The Kubernetes API server. */
   public static Party apiServer() {
-    return new Party(Kind.API_SERVER, "");
-  }
-
-  /**
-   * All others. Two pods of the same node are not cut from each other when their node is cut from
-   * all others.
-   */
-  public static Party everybodyElse() {
-    return new Party(Kind.EVERYBODY_ELSE, "");
+    return process("kube-apiserver");
   }
 }

@@ -1,152 +1,191 @@
 package dev.requorum.e2e.world;
 
+import com.google.common.collect.Comparators;
+import com.google.common.collect.Lists;
 import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodStatus;
+import io.fabric8.kubernetes.api.model.PodStatusBuilder;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 
 /**
- * The life of one pod on a node, in a thread of its own: its init containers one after the other,
- * then its container, each started again as its restart policy says, until the node tells it to
- * stop. Native sidecars run beside them.
+ * Runs one pod: its init containers in order, then its container. Native sidecars run beside them,
+ * and end last. Each step looks at the processes, starts or ends what is due, and notes the status.
  */
 final class PodWorker {
-  private static final Duration PREDECESSOR_LIMIT = Duration.ofMinutes(2);
-
-  private final NodeServices services;
+  final Party party;
+  final PodSandbox sandbox;
+  final Instant startTime = Instant.now();
+  private final WorldNode node;
   private final Pod pod;
-  private final String key;
-  private final PodControl control;
-  private final Consumer<PodReport> changed;
-  private volatile Optional<PodReport> report = Optional.empty();
-  private volatile Optional<PodHost> host = Optional.empty();
-  private volatile Optional<ContainerRuns> runs = Optional.empty();
+  private final Loop loop = new Loop();
+
+  /** The last one is the main container. */
+  private final List<PodContainer> containers = new ArrayList<>();
+
+  private final PodContainer main;
+  private final AtomicReference<Instant> killAt = new AtomicReference<>(Instant.MAX);
+  private List<ContainerStatus> noted = List.of();
+  private Instant readinessChanged = startTime;
+  private volatile Optional<PodStatus> status = Optional.empty();
+  private volatile boolean ready;
+  private volatile boolean stopping;
   private volatile boolean ended;
 
-  /**
-   * @param changed is told of each change of the pod's state
-   */
-  PodWorker(NodeServices services, Pod pod, Consumer<PodReport> changed) {
-    this.services = services;
+  /** Starts the pod, unless it runs only once and a reboot has interrupted it. */
+  PodWorker(WorldNode node, Pod pod, boolean interrupted) {
+    this.node = node;
     this.pod = pod;
-    this.key = PodHost.key(pod);
-    this.changed = changed;
-    this.control = new PodControl(() -> services.registry().isHeld(key));
+    this.party = partyOf(pod);
+    this.sandbox = new PodSandbox(node, pod);
+    String policy = pod.getSpec().getRestartPolicy();
+    for (Container init : pod.getSpec().getInitContainers()) {
+      String usual = policy.equals("Never") ? policy : "OnFailure";
+      add(init, Objects.requireNonNullElse(init.getRestartPolicy(), usual));
+    }
+    main = add(pod.getSpec().getContainers().get(0), policy);
+    if (interrupted) {
+      main.lostInReboot(pod.getStatus().getContainerStatuses());
+    }
+    loop.start(party.name(), Duration.ofMillis(250), this::step);
   }
 
-  /**
-   * Starts the pod.
-   *
-   * @param afterwards run once, when all of its processes have ended and it is off the network
-   */
-  void start(Consumer<PodWorker> afterwards) {
-    Optional<PodWorker> predecessor =
-        services.registry().latest(key).filter(other -> other.services == services);
-    services.registry().add(key, this);
-    Thread thread = new Thread(() -> live(predecessor, afterwards), "pod " + key);
-    thread.setDaemon(true);
-    thread.start();
+  static Party partyOf(Pod pod) {
+    return Party.pod(pod.getMetadata().getNamespace(), pod.getMetadata().getName());
   }
 
-  PodControl control() {
-    return control;
+  private PodContainer add(Container spec, String restartPolicy) {
+    var container = new PodContainer(spec, restartPolicy, sandbox, node.world.backOff, loop::wake);
+    containers.add(container);
+    return container;
   }
 
-  Pod pod() {
-    return pod;
+  /** Sends SIGTERM now, and SIGKILL after that time. A later call can only shorten it. */
+  void stop(Duration grace) {
+    killAfter(grace);
+    stopping = true;
+    loop.wake();
   }
 
-  /** Empty until the pod is on the network. */
-  Optional<PodReport> report() {
-    return report;
+  private void killAfter(Duration grace) {
+    killAt.accumulateAndGet(Instant.now().plus(grace), Comparators::min);
   }
 
-  /** The running process of the pod's container, if it runs. */
+  synchronized void killProcesses() {
+    processes().forEach(WorldProcess::kill);
+  }
+
+  Stream<WorldProcess> processes() {
+    return containers.stream().flatMap(container -> container.process().stream());
+  }
+
   Optional<WorldProcess> process() {
-    return runs.flatMap(ContainerRuns::process);
+    return main.process();
   }
 
   /** Empty until the pod is on the network. */
-  Optional<PodHost> host() {
-    return host;
+  Optional<PodStatus> status() {
+    return status;
   }
 
-  boolean awaitEnd(Duration limit) {
-    return control.await(() -> ended, limit);
+  boolean isReady() {
+    return ready;
   }
 
-  private void live(Optional<PodWorker> predecessor, Consumer<PodWorker> afterwards) {
-    try {
-      // The node knows that the earlier pod of this name is to go, and its address should be free
-      // again.
-      predecessor.ifPresent(earlier -> earlier.awaitEnd(PREDECESSOR_LIMIT));
-      PodHost joined = PodHost.join(services, pod);
-      host = Optional.of(joined);
-      report = Optional.of(new PodReport(pod, joined.address(), changed));
-      runContainers(joined, report.get());
-      report.get().stop();
-    } finally {
-      host.ifPresent(PodHost::leave);
-      services.registry().remove(key, this);
+  boolean hasStarted() {
+    return containers.get(0).hasStarted();
+  }
+
+  /** Whether it was stopped, and has left the network. */
+  boolean hasEnded() {
+    return ended;
+  }
+
+  private synchronized void step() {
+    containers.forEach(PodContainer::observe);
+    if (stopping || isFinished()) {
+      endContainers();
+    } else {
+      startContainers();
+      sandbox.volumes.refresh();
+    }
+    if (stopping && containers.stream().noneMatch(PodContainer::isRunning)) {
+      loop.stop();
+      main.settle();
+      sandbox.close();
+      noteStatus();
       ended = true;
-      control.lookAgain();
-      afterwards.accept(this);
+      node.podChanged();
+    } else if (!noted.equals(containers.stream().map(PodContainer::status).toList())) {
+      noteStatus();
+      node.podChanged();
     }
   }
 
-  private void runContainers(PodHost joined, PodReport state) {
-    RestartPolicy policy = RestartPolicy.of(pod);
-    if (policy == RestartPolicy.NEVER && services.registry().hasBegun(pod.getMetadata().getUid())) {
-      state.container(ContainerReport::lost);
-      control.await(control::isStopping);
-      return;
-    }
-    Sidecars sidecars = new Sidecars(control);
-    try {
-      if (initialize(joined, state, sidecars)) {
-        Container container = pod.getSpec().getContainers().get(0);
-        ContainerRuns main = runs(joined, container, control, state::container);
-        runs = Optional.of(main);
-        main.runAll(policy);
-      }
-    } finally {
-      sidecars.end(Duration.ofSeconds(pod.getSpec().getTerminationGracePeriodSeconds()));
-    }
-    control.await(control::isStopping);
-  }
-
-  /** Returns whether all init containers have done their part. */
-  private boolean initialize(PodHost joined, PodReport state, Sidecars sidecars) {
-    List<Container> init = pod.getSpec().getInitContainers();
-    for (int i = 0; i < init.size(); i++) {
-      int index = i;
-      RestartPolicy policy = RestartPolicy.of(init.get(i), pod);
-      boolean sidecar = policy == RestartPolicy.ALWAYS;
-      ContainerRuns runs =
-          runs(
-              joined,
-              init.get(i),
-              sidecar ? sidecars.control() : control,
-              change -> state.initContainer(index, change));
-      if (sidecar) {
-        sidecars.start(runs);
-      } else if (!runs.runAll(policy)) {
-        return false;
+  private void startContainers() {
+    for (PodContainer container : containers) {
+      container.startIfDue(node.world.held.contains(party));
+      if (!(isSidecar(container) ? container.hasStarted() : container.hasSucceeded())) {
+        return;
       }
     }
-    return true;
   }
 
-  private ContainerRuns runs(
-      PodHost joined,
-      Container container,
-      PodControl its,
-      Consumer<Consumer<ContainerReport>> changes) {
-    CrashLoopBackOff backOff =
-        new CrashLoopBackOff(
-            services.options().initialBackOff(), services.options().maximalBackOff());
-    return new ContainerRuns(container, joined, its, backOff, changes);
+  private void endContainers() {
+    killAfter(Duration.ofSeconds(pod.getSpec().getTerminationGracePeriodSeconds()));
+    if (Instant.now().isBefore(killAt.get())) {
+      Lists.reverse(containers).stream()
+          .filter(PodContainer::isRunning)
+          .findFirst()
+          .ifPresent(PodContainer::terminate);
+    } else {
+      killProcesses();
+    }
+  }
+
+  private boolean isSidecar(PodContainer container) {
+    return container != main && container.restartPolicy.equals("Always");
+  }
+
+  private boolean isFinished() {
+    return main.isFinished()
+        || containers.stream().anyMatch(one -> one.isFinished() && !one.hasSucceeded());
+  }
+
+  private String phase() {
+    if ((stopping || isFinished()) && containers.stream().noneMatch(PodContainer::isRunning)) {
+      return main.hasSucceeded() ? "Succeeded" : "Failed";
+    }
+    return main.hasStarted() ? "Running" : "Pending";
+  }
+
+  private void noteStatus() {
+    noted = containers.stream().map(PodContainer::status).toList();
+    if (ready != main.status().getReady()) {
+      ready = main.status().getReady();
+      readinessChanged = Instant.now();
+    }
+    status =
+        Optional.of(
+            new PodStatusBuilder()
+                .withPhase(phase())
+                .withStartTime(WorldApi.timestamp(startTime))
+                .withPodIP(sandbox.host().address())
+                .addNewCondition()
+                .withType("Ready")
+                .withStatus(ready ? "True" : "False")
+                .withLastTransitionTime(WorldApi.timestamp(readinessChanged))
+                .endCondition()
+                .withInitContainerStatuses(noted.subList(0, noted.size() - 1))
+                .withContainerStatuses(main.status())
+                .build());
   }
 }

@@ -1,157 +1,118 @@
 package dev.requorum.e2e.world;
 
-import io.fabric8.kubernetes.api.model.Binding;
+import com.google.common.base.Strings;
 import io.fabric8.kubernetes.api.model.BindingBuilder;
 import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Volume;
-import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
-import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
-import java.time.Duration;
-import java.util.Collection;
+import io.fabric8.kubernetes.client.readiness.Readiness;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.stream.Stream;
 
-/** Binds pods to nodes, as soon as their claims are bound to volumes. */
-final class Scheduler implements ResourceEventHandler<Pod>, AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(Scheduler.class);
-  private static final Duration RETRY = Duration.ofMillis(200);
-  private static final Duration IDLE = Duration.ofMinutes(1);
-  private static final String UNSCHEDULABLE =
-      """
-      {"status": {"conditions": [{"type": "PodScheduled", "status": "False",
-        "reason": "Unschedulable", "message": "no node is as the pod wants it"}]}}
-      """;
+/**
+ * Binds a pod as soon as its claims are bound: to the node with the fewest pods of the same owner,
+ * then with the fewest pods. It looks at nodeSelector and volumes, and avoids all tainted nodes.
+ */
+final class Scheduler {
+  private static final Map<String, String> UNSCHEDULABLE =
+      Map.of(
+          "type",
+          "PodScheduled",
+          "status",
+          "False",
+          "reason",
+          "Unschedulable",
+          "message",
+          "no node fits the pod");
 
-  private final KubernetesClient client;
-  private final SharedIndexInformer<Pod> pending;
-  private final Signal signal = new Signal();
-  private volatile boolean changed;
-  private volatile boolean closed;
+  private final WorldApi api;
+  private final Disks disks;
 
-  Scheduler(KubernetesClient client) {
-    this.client = client;
-    this.pending = client.pods().inAnyNamespace().withField("spec.nodeName", "").inform(this, 0);
-    Thread thread = new Thread(this::run, "scheduler");
-    thread.setDaemon(true);
-    thread.start();
+  /** The cache shows a binding only later. */
+  private final Map<String, String> nodeByUid = new HashMap<>();
+
+  Scheduler(WorldApi api, Disks disks) {
+    this.api = api;
+    this.disks = disks;
   }
 
-  private void run() {
-    while (!closed) {
-      changed = false;
-      List<Pod> pods = pending.getStore().list();
-      for (Pod pod : pods) {
-        try {
-          place(pod);
-        } catch (KubernetesClientException e) {
-          LOG.info("can't place {} yet: {}", PodHost.key(pod), e.getMessage());
-        }
+  void placeAll() {
+    for (Pod pod : api.pods.getStore().list()) {
+      if (nodeOf(pod).isEmpty() && !pod.isMarkedForDeletion()) {
+        api.unlessGone(() -> volumes(pod).ifPresent(volumes -> place(pod, volumes)));
       }
-      signal.await(() -> closed || changed, pods.isEmpty() ? IDLE : RETRY);
     }
   }
 
-  private void place(Pod pod) {
-    List<Optional<PersistentVolume>> volumes = volumes(pod);
-    if (pod.getMetadata().getDeletionTimestamp() == null
-        && volumes.stream().allMatch(Optional::isPresent)) {
-      place(pod, volumes.stream().flatMap(Optional::stream).toList());
-    }
+  static boolean takesPods(Node node) {
+    return Readiness.isNodeReady(node) && node.getSpec().getTaints().isEmpty();
+  }
+
+  private String nodeOf(Pod pod) {
+    return nodeByUid.getOrDefault(
+        pod.getMetadata().getUid(), Strings.nullToEmpty(pod.getSpec().getNodeName()));
+  }
+
+  /** Empty until all claims of the pod are bound. */
+  private Optional<List<PersistentVolume>> volumes(Pod pod) {
+    var claims =
+        pod.getSpec().getVolumes().stream()
+            .map(Volume::getPersistentVolumeClaim)
+            .filter(Objects::nonNull)
+            .toList();
+    List<PersistentVolume> bound =
+        claims.stream()
+            .flatMap(
+                one -> disks.claim(pod.getMetadata().getNamespace(), one.getClaimName()).stream())
+            .filter(one -> !one.isMarkedForDeletion() && "Bound".equals(one.getStatus().getPhase()))
+            .flatMap(one -> disks.volume(one).stream())
+            .toList();
+    return bound.size() == claims.size() ? Optional.of(bound) : Optional.empty();
   }
 
   private void place(Pod pod, List<PersistentVolume> volumes) {
-    List<Node> nodes =
-        client.nodes().list().getItems().stream()
-            .filter(node -> volumes.stream().allMatch(each -> LocalVolumes.isWithin(each, node)))
-            .toList();
-    Collection<Pod> placed = client.pods().inAnyNamespace().list().getItems();
-    Placement.choose(pod, nodes, placed)
-        .ifPresentOrElse(
-            node -> {
-              volumes.forEach(volume -> LocalVolumes.settle(client, volume, node));
-              bind(pod, node);
-            },
-            () -> tellUnschedulable(pod));
-  }
-
-  /** Binding it takes that back. */
-  private void tellUnschedulable(Pod pod) {
-    if (pod.getStatus().getConditions().isEmpty()) {
-      client
-          .resource(pod)
-          .subresource("status")
-          .patch(PatchContext.of(PatchType.STRATEGIC_MERGE), UNSCHEDULABLE);
+    var selector = pod.getSpec().getNodeSelector().entrySet();
+    Optional<String> chosen =
+        api.nodes.getStore().list().stream()
+            .filter(Scheduler::takesPods)
+            .filter(node -> node.getMetadata().getLabels().entrySet().containsAll(selector))
+            .filter(node -> volumes.stream().allMatch(volume -> Disks.isReachable(volume, node)))
+            .map(node -> node.getMetadata().getName())
+            .min(
+                Comparator.comparing((String node) -> siblingsOn(node, pod))
+                    .thenComparing(node -> podsOn(node).count())
+                    .thenComparing(Comparator.naturalOrder()));
+    if (chosen.isPresent()) {
+      volumes.forEach(volume -> disks.tie(volume, chosen.get()));
+      bind(pod.getMetadata(), chosen.get());
+    } else if (pod.getStatus().getConditions().isEmpty()) {
+      api.patchStatus(pod, Map.of("conditions", List.of(UNSCHEDULABLE)));
     }
   }
 
-  /** The volumes that the pod's claims are bound to; empty for a claim that is not. */
-  private List<Optional<PersistentVolume>> volumes(Pod pod) {
-    return pod.getSpec().getVolumes().stream()
-        .map(Volume::getPersistentVolumeClaim)
-        .filter(Objects::nonNull)
-        .map(source -> volume(pod, source.getClaimName()))
-        .toList();
+  private Stream<Pod> podsOn(String node) {
+    return api.pods.getStore().list().stream().filter(pod -> nodeOf(pod).equals(node));
   }
 
-  private Optional<PersistentVolume> volume(Pod pod, String name) {
-    PersistentVolumeClaim claim =
-        client
-            .persistentVolumeClaims()
-            .inNamespace(pod.getMetadata().getNamespace())
-            .withName(name)
-            .get();
-    return Optional.ofNullable(claim)
-        .filter(found -> found.getMetadata().getDeletionTimestamp() == null)
-        .filter(found -> "Bound".equals(found.getStatus().getPhase()))
-        .map(found -> client.persistentVolumes().withName(found.getSpec().getVolumeName()).get());
+  private long siblingsOn(String node, Pod pod) {
+    var owners = pod.getMetadata().getOwnerReferences();
+    return podsOn(node)
+        .filter(one -> one.getMetadata().getOwnerReferences().equals(owners))
+        .count();
   }
 
-  private void bind(Pod pod, String node) {
-    Binding binding =
-        new BindingBuilder()
-            .withNewMetadata()
-            .withName(pod.getMetadata().getName())
-            .withUid(pod.getMetadata().getUid())
-            .endMetadata()
-            .withNewTarget()
-            .withApiVersion("v1")
-            .withKind("Node")
-            .withName(node)
-            .endTarget()
-            .build();
-    client.bindings().inNamespace(pod.getMetadata().getNamespace()).resource(binding).create();
-  }
-
-  @Override
-  public void onAdd(Pod pod) {
-    changed = true;
-    signal.raise();
-  }
-
-  @Override
-  public void onUpdate(Pod before, Pod now) {
-    onAdd(now);
-  }
-
-  @Override
-  public void onDelete(Pod pod, boolean finalStateUnknown) {
-    // Bound or gone: nothing to do for it.
-  }
-
-  @Override
-  public void close() {
-    closed = true;
-    signal.raise();
-    pending.close();
+  private void bind(ObjectMeta pod, String node) {
+    BindingBuilder binding = new BindingBuilder();
+    binding.withNewMetadata().withName(pod.getName()).withUid(pod.getUid()).endMetadata();
+    binding.withNewTarget().withKind("Node").withName(node).endTarget();
+    api.client.bindings().inNamespace(pod.getNamespace()).resource(binding.build()).create();
+    nodeByUid.put(pod.getUid(), node);
   }
 }

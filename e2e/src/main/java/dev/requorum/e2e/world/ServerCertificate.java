@@ -1,102 +1,61 @@
 package dev.requorum.e2e.world;
 
+import com.google.common.collect.Lists;
 import java.io.IOException;
-import java.io.InputStream;
+import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.Key;
-import java.security.KeyStore;
-import java.security.cert.CertificateFactory;
-import java.util.ArrayList;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Date;
 import java.util.List;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
+import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.asn1.x509.BasicConstraints;
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.GeneralName;
+import org.bouncycastle.asn1.x509.GeneralNames;
+import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
+import org.bouncycastle.openssl.jcajce.JcaPKCS8Generator;
+import org.bouncycastle.operator.OperatorCreationException;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
-/**
- * What a server proves itself with.
- *
- * @param certificate a PEM file
- * @param key a PEM file with its private key
- */
+/** The PEM files of a server's certificate, which is its own authority. */
 public record ServerCertificate(Path certificate, Path key) {
 
-  /**
-   * Makes one that is its own authority: NAME.crt and NAME.key.
-   *
-   * @param directory where the files go, which exists
-   * @param addresses at which the server is reached, besides localhost
-   */
+  /** Writes NAME.crt and NAME.key, for localhost and these IP addresses. */
+  @SuppressWarnings("JavaUtilDate") // BouncyCastle takes no Instant.
   public static ServerCertificate make(Path directory, String name, List<String> addresses) {
-    ServerCertificate made =
-        new ServerCertificate(directory.resolve(name + ".crt"), directory.resolve(name + ".key"));
-    Path store = directory.resolve(name + ".p12");
-    String password = Credentials.randomToken();
+    List<GeneralName> names = Lists.newArrayList(new GeneralName(GeneralName.dNSName, "localhost"));
+    addresses.forEach(address -> names.add(new GeneralName(GeneralName.iPAddress, address)));
+    X500Name subject = new X500Name("CN=" + name);
+    Date end = Date.from(Instant.now().plus(Duration.ofDays(30)));
     try {
-      makeStore(store, password, name, addresses);
-      KeyStore keys = KeyStore.getInstance("PKCS12");
-      try (InputStream stored = Files.newInputStream(store)) {
-        keys.load(stored, password.toCharArray());
-      }
-      Key key = keys.getKey(name, password.toCharArray());
-      Credentials.write(made.key, Credentials.pem("PRIVATE KEY", key.getEncoded()));
-      Credentials.write(
-          made.certificate, Credentials.pem("CERTIFICATE", keys.getCertificate(name).getEncoded()));
-      return made;
-    } catch (GeneralSecurityException | IOException e) {
-      throw new WorldException("can't make the certificate " + made.certificate, e);
+      KeyPair keys = KeyPairGenerator.getInstance("EC").generateKeyPair();
+      var certificate =
+          new JcaX509v3CertificateBuilder(
+                  subject, BigInteger.ONE, new Date(), end, subject, keys.getPublic())
+              .addExtension(Extension.basicConstraints, false, new BasicConstraints(true))
+              .addExtension(
+                  Extension.subjectAlternativeName,
+                  false,
+                  new GeneralNames(names.toArray(GeneralName[]::new)))
+              .build(new JcaContentSignerBuilder("SHA256withECDSA").build(keys.getPrivate()));
+      return new ServerCertificate(
+          write(directory.resolve(name + ".crt"), certificate),
+          write(directory.resolve(name + ".key"), new JcaPKCS8Generator(keys.getPrivate(), null)));
+    } catch (GeneralSecurityException | OperatorCreationException | IOException e) {
+      throw new WorldException("cannot make certificate " + name, e);
     }
   }
 
-  private static void makeStore(Path store, String password, String name, List<String> addresses) {
-    List<String> names = new ArrayList<>(List.of("DNS:localhost"));
-    addresses.forEach(address -> names.add("IP:" + address));
-    Path passwordFile = store.resolveSibling(name + ".password");
-    Credentials.write(passwordFile, password);
-    Command.run(
-        "",
-        List.of(
-            Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
-            "-J-XX:TieredStopAtLevel=1",
-            "-J-XX:-UsePerfData",
-            "-genkeypair",
-            "-alias",
-            name,
-            "-keyalg",
-            "EC",
-            "-groupname",
-            "secp256r1",
-            "-dname",
-            "CN=" + name,
-            "-ext",
-            "SAN=" + String.join(",", names),
-            "-ext",
-            "BC=ca:true",
-            "-validity",
-            "30",
-            "-storetype",
-            "PKCS12",
-            "-keystore",
-            store.toString(),
-            "-storepass:file",
-            passwordFile.toString()));
-  }
-
-  /** For a client that trusts this certificate alone. */
-  public SSLContext trust() {
-    try (InputStream pem = Files.newInputStream(certificate)) {
-      KeyStore trusted = KeyStore.getInstance("PKCS12");
-      trusted.load(null, null);
-      trusted.setCertificateEntry(
-          "server", CertificateFactory.getInstance("X.509").generateCertificate(pem));
-      TrustManagerFactory managers =
-          TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-      managers.init(trusted);
-      SSLContext context = SSLContext.getInstance("TLS");
-      context.init(null, managers.getTrustManagers(), null);
-      return context;
-    } catch (GeneralSecurityException | IOException e) {
-      throw new WorldException("can't read the certificate " + certificate, e);
+  private static Path write(Path file, Object content) throws IOException {
+    try (JcaPEMWriter pem = new JcaPEMWriter(Files.newBufferedWriter(file))) {
+      pem.writeObject(content);
     }
+    return file;
   }
 }

@@ -1,300 +1,190 @@
 package dev.requorum.e2e.world;
 
+import com.google.common.base.Suppliers;
+import com.google.common.collect.Lists;
+import dev.requorum.fabric8.controlplane.Await;
 import io.fabric8.kubernetes.api.model.authentication.TokenRequest;
 import io.fabric8.kubernetes.api.model.authentication.TokenRequestBuilder;
-import io.fabric8.kubernetes.api.model.storage.StorageClassBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
-/** A local world: a Kubernetes control plane, nodes, and a network that can be cut anywhere. */
+/**
+ * A local world: a Kubernetes control plane, three nodes, and a network that can be cut anywhere. A
+ * JVM can have one, if {@code e2e/world/bin/java} has started it.
+ */
 public final class World implements AutoCloseable {
-  private static final Duration NODES_LIMIT = Duration.ofSeconds(60);
+  private static final Supplier<World> SHARED =
+      Suppliers.memoize(() -> start(new BackOff(Duration.ofSeconds(1), Duration.ofSeconds(4))));
 
-  /** So long that it means a broken API server, however busy the machine. */
-  private static final Duration CLIENT_LIMIT = Duration.ofSeconds(60);
-
-  /** A node that is cut off finds out soon that it is heard again. */
-  private static final Duration NODE_CLIENT_LIMIT = Duration.ofSeconds(5);
-
-  private static final long TOKEN_SECONDS = 24L * 60 * 60;
-
-  private final WorldOptions options;
-  private final Network network = new Network();
-  private final Addresses addresses = new Addresses();
-  private final PodRegistry pods = new PodRegistry();
-  private final Map<String, WorldNode> nodes = new LinkedHashMap<>();
+  final Network network = new Network();
+  final Set<Party> held = ConcurrentHashMap.newKeySet();
+  final BackOff backOff;
+  final WorldApi api;
+  final Disks disks;
+  private final List<Loop> loops = new ArrayList<>();
+  private final List<WorldNode> nodes;
   private final Map<String, WorldProcess> processes = new HashMap<>();
-  private final ControlPlane controlPlane;
-  private final KubernetesClient client;
-  private final ClusterNames names;
-  private final Scheduler scheduler;
 
-  private World(WorldOptions options) {
-    this.options = options;
-    Map<Party, String> doors = new LinkedHashMap<>();
-    for (int i = 1; i <= options.nodes(); i++) {
-      doors.put(Party.node("node-" + i), "10.9.255." + i);
-    }
-    controlPlane = ControlPlane.start(options, network, doors);
-    client = controlPlane.adminClient(ControlPlane.ADDRESS, CLIENT_LIMIT);
-    doors.forEach((party, door) -> nodes.put(party.name(), node(party.name(), door)));
-    controlPlane.awaitReady(client);
-    controlPlane.startControllers();
-    nodes.values().forEach(WorldNode::revive);
-    createStorageClass("standard", true);
-    createStorageClass(LocalVolumes.STORAGE_CLASS, false);
-    names = new ClusterNames(client, new HostsFile(Layout.HOSTS));
-    scheduler = new Scheduler(client);
-    controlPlane.awaitControllers(client);
+  private World(BackOff backOff) throws IOException {
+    this.backOff = backOff;
+    api = new WorldApi(network.add(Party.apiServer()));
+    disks = new Disks(api.client);
+    nodes = Stream.of("node-1", "node-2", "node-3").map(name -> new WorldNode(this, name)).toList();
+    new ClusterNames().follow(api.client, newLoop());
+    Loop scheduling = newLoop();
+    scheduling.wakeOnChanges(api.pods);
+    scheduling.start("scheduler", Duration.ofMillis(200), new Scheduler(api, disks)::placeAll);
     Await.until(
-        "all nodes are ready", NODES_LIMIT, this::areNodesReady, () -> client.nodes().list());
+        "the controllers let all nodes take pods",
+        Duration.ofMinutes(2),
+        () ->
+            api.nodes.getStore().list().stream().filter(Scheduler::takesPods).count()
+                == nodes.size(),
+        () -> Layout.read(Layout.LOGS.resolve("kube-controller-manager.log")));
   }
 
-  /**
-   * Starts a world in the namespaces that this JVM was started in, and returns when its nodes are
-   * ready. There can be one per JVM.
-   *
-   * @throws WorldException when the JVM was not started with {@code e2e/world/bin/java}, a binary
-   *     is missing, or the control plane does not come up; the message says which
-   */
-  public static World start(WorldOptions options) {
-    Layout.scripts();
-    return new World(options);
+  /** The world of tests and hunts, which restarts containers after 1 to 4 s. */
+  public static World shared() {
+    return SHARED.get();
   }
 
+  /** Starts a world that restarts containers as late as a kubelet does. */
   public static World start() {
-    return start(WorldOptions.defaults());
+    return start(new BackOff(Duration.ofSeconds(10), Duration.ofMinutes(5)));
   }
 
-  private static World shared;
+  public static World start(WorldOptions options) {
+    return start(new BackOff(options.initialBackOff(), options.maximalBackOff()));
+  }
 
-  /** The world of tests and hunts, with a back-off from 1 s to 4 s. */
-  public static synchronized World shared() {
-    if (shared == null) {
-      shared =
-          start(WorldOptions.defaults().withBackOff(Duration.ofSeconds(1), Duration.ofSeconds(4)));
+  private static World start(BackOff backOff) {
+    if (System.getenv("REQUORUM_WORLD") == null || !Files.isDirectory(Layout.ROOT)) {
+      throw new WorldException("start this JVM with e2e/world/bin/java instead of java");
     }
-    return shared;
+    try {
+      return new World(backOff);
+    } catch (IOException e) {
+      throw new WorldException("cannot start the control plane", e);
+    }
   }
 
-  /** Starts a class of this JVM's class path. */
-  public WorldProcess startMain(String name, String mainClass, Map<String, String> environment) {
-    return startJava(
-        name,
-        List.of(
-            "-Xmx96m",
-            "-XX:+UseSerialGC",
-            "-XX:TieredStopAtLevel=1",
-            "-cp",
-            System.getProperty("java.class.path"),
-            mainClass),
-        environment);
+  /** A loop that stops when the world is closed. */
+  Loop newLoop() {
+    Loop loop = new Loop();
+    loops.add(loop);
+    return loop;
   }
 
-  private WorldNode node(String name, String door) {
-    return new WorldNode(
-        name,
-        network,
-        connection -> new NodeServices(name, options, network, addresses, pods, connection),
-        () -> controlPlane.adminClient(door, NODE_CLIENT_LIMIT));
-  }
-
-  private void createStorageClass(String name, boolean isDefault) {
-    client
-        .storage()
-        .v1()
-        .storageClasses()
-        .resource(
-            new StorageClassBuilder()
-                .withNewMetadata()
-                .withName(name)
-                .addToAnnotations(
-                    "storageclass.kubernetes.io/is-default-class", String.valueOf(isDefault))
-                .endMetadata()
-                .withProvisioner("kubernetes.io/host-path")
-                .withReclaimPolicy("Delete")
-                .withVolumeBindingMode("Immediate")
-                .build())
-        .create();
-  }
-
-  private boolean areNodesReady() {
-    Set<String> ready =
-        client.nodes().list().getItems().stream()
-            .filter(NodeRegistration::isReady)
-            .filter(node -> node.getSpec().getTaints().isEmpty())
-            .map(node -> node.getMetadata().getName())
-            .collect(Collectors.toSet());
-    return ready.containsAll(nodes.keySet());
-  }
-
-  /**
-   * A client of the API server with all rights, which no cut concerns. It is closed with the world.
-   */
+  /** A client with all rights, which is never cut off. */
   public KubernetesClient client() {
-    return client;
+    return api.client;
   }
 
-  /**
-   * Writes a kubeconfig with which a process of this world is that ServiceAccount, for a day.
-   *
-   * @return the file, which only this world's processes can read
-   */
+  /** Writes a kubeconfig of that ServiceAccount, which is valid for a day. */
   public Path kubeconfigFor(String namespace, String serviceAccount) {
     TokenRequest request =
-        new TokenRequestBuilder()
-            .withNewSpec()
-            .withExpirationSeconds(TOKEN_SECONDS)
-            .endSpec()
-            .build();
-    String token =
-        client
-            .serviceAccounts()
-            .inNamespace(namespace)
-            .withName(serviceAccount)
-            .tokenRequest(request)
-            .getStatus()
-            .getToken();
-    Path file = Layout.CREDENTIALS.resolve("%s_%s.kubeconfig".formatted(namespace, serviceAccount));
-    Credentials.write(file, controlPlane.kubeconfig(namespace, token));
-    return file;
+        new TokenRequestBuilder().withNewSpec().withExpirationSeconds(86_400L).endSpec().build();
+    var account = api.client.serviceAccounts().inNamespace(namespace).withName(serviceAccount);
+    return api.server.kubeconfig(namespace, account.tokenRequest(request).getStatus().getToken());
   }
 
-  /** This JVM's own address on the world's network, which no cut concerns. */
+  /** The address of this JVM, which is never cut off. */
   public String address() {
     return Network.ROUTER;
   }
 
-  /** The address of a process that was started. */
   public String addressOf(String process) {
-    return addresses.of("process/" + process);
+    return network.hostsOf(Party.process(process)).get(0).address();
   }
 
-  /** All nodes, in the order of their names. */
-  public List<WorldNode> nodes() {
-    return List.copyOf(nodes.values());
-  }
-
-  /**
-   * The node of that name.
-   *
-   * @throws WorldException when there is none
-   */
   public WorldNode node(String name) {
-    WorldNode node = nodes.get(name);
-    if (node == null) {
-      throw new WorldException("no node %s, there are %s".formatted(name, nodes.keySet()));
-    }
-    return node;
+    return nodes.stream().filter(node -> node.name.equals(name)).findFirst().orElseThrow();
   }
 
-  /** A handle on the pods of that name, whether there is one now or not. */
   public WorldPod pod(String namespace, String name) {
-    return new WorldPod(namespace, name, pods, options);
+    return new WorldPod(this, Party.pod(namespace, name));
   }
 
-  /**
-   * The directory that a claim's data is in.
-   *
-   * @throws WorldException when there is no such claim, or it is not bound to a volume of this
-   *     world
-   */
+  /** There can be several, if a node has not heard that its pod was deleted. */
+  Stream<PodWorker> workersOf(Party pod) {
+    return nodes.stream().flatMap(WorldNode::livePods).filter(worker -> worker.party.equals(pod));
+  }
+
   public Path volumeDirectory(String namespace, String claim) {
-    return Optional.ofNullable(
-            client.persistentVolumeClaims().inNamespace(namespace).withName(claim).get())
-        .map(found -> found.getSpec().getVolumeName())
-        .map(volume -> client.persistentVolumes().withName(volume).get())
-        .flatMap(PodVolumes::directory)
-        .orElseThrow(
-            () ->
-                new WorldException(
-                    "no volume is bound to claim %s/%s".formatted(namespace, claim)));
+    return disks
+        .directory(namespace, claim)
+        .orElseThrow(() -> new WorldException("claim " + claim + " is not bound"));
   }
 
-  /** From now on no packet passes between the two, in either direction; nobody is told. */
+  /** Drops all packets between the two, without an answer. */
   public void cut(Party one, Party other) {
-    network.cut(one, other);
+    network.cut(Network.Cut.between(one, other));
   }
 
-  /** Mends what {@link #cut} did to the two, and nothing else. */
   public void heal(Party one, Party other) {
-    network.heal(one, other);
+    network.heal(Network.Cut.between(one, other));
   }
 
-  /** From now on what goes from the one to the other vanishes; the other way it passes. */
   public void cutOneWay(Party from, Party to) {
-    network.cutOneWay(from, to);
+    network.cut(Set.of(new Network.Cut(from, to, false)));
   }
 
-  /** Mends what {@link #cutOneWay} did to the two, in this direction. */
   public void healOneWay(Party from, Party to) {
-    network.healOneWay(from, to);
+    network.heal(Set.of(new Network.Cut(from, to, false)));
   }
 
-  /** The lines of the party as it is now: a pod that comes later has one of its own. */
+  /** The links that the party has now. A later pod has another one. */
   public List<Link> links(Party party) {
-    return network.linksOf(party);
+    return network.hostsOf(party).stream().map(host -> new Link(host.name())).toList();
   }
 
-  /**
-   * Starts a process on a host of its own, {@code Party.process(name)}, which keeps its address
-   * from one run to the next.
-   *
-   * @param command an absolute path, or the name of a program on the PATH, and its arguments
-   * @param environment what its environment has besides PATH
-   * @throws WorldException when a process of that name still runs
-   */
+  /** Starts a process on its own host, which keeps its address from one run to the next. */
   public synchronized WorldProcess startProcess(
       String name, List<String> command, Map<String, String> environment) {
     WorldProcess earlier = processes.get(name);
-    if (earlier == null) {
-      network.add(name, addresses.take("process/" + name), Set.of(Party.process(name)));
-    } else if (earlier.isAlive()) {
-      throw new WorldException("the process %s still runs".formatted(name));
+    if (earlier != null && earlier.isAlive()) {
+      throw new WorldException("process " + name + " still runs");
     }
-    List<String> entered = new ArrayList<>(Network.entering(name));
-    entered.addAll(command);
-    Map<String, String> variables = new HashMap<>(environment);
-    variables.putIfAbsent("PATH", System.getenv("PATH"));
-    WorldProcess started =
-        WorldProcess.start(entered, variables, options.logDirectory().resolve(name + ".log"));
+    Party party = Party.process(name);
+    Network.Host host = earlier == null ? network.add(party) : network.hostsOf(party).get(0);
+    var started =
+        new WorldProcess(host.command(command), environment, Layout.LOGS.resolve(name + ".log"));
     processes.put(name, started);
     return started;
   }
 
-  /**
-   * Starts a Java program on a host of its own, as {@link #startProcess} does, with this JVM's java
-   * and such settings that it leaves nothing behind outside of the world.
-   *
-   * @param arguments java's own arguments: options, class path, main class and so on
-   */
+  /** Starts Java with these arguments. It leaves no files outside of the world. */
   public WorldProcess startJava(
       String name, List<String> arguments, Map<String, String> environment) {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    List<String> command = Lists.newArrayList(System.getProperty("java.home") + "/bin/java");
     command.add("-XX:-UsePerfData");
     command.add("-Djava.io.tmpdir=" + System.getProperty("java.io.tmpdir"));
     command.addAll(arguments);
     return startProcess(name, command, environment);
   }
 
-  /** Ends all processes of the world. No other can be started in this JVM. */
+  /** Starts a class of this JVM's class path, such as an operator. */
+  public WorldProcess startMain(String name, String mainClass, Map<String, String> environment) {
+    return startJava(name, List.of("@" + OwnClasses.options(), "-Xmx96m", mainClass), environment);
+  }
+
+  /** Ends pods and processes. The control plane ends with the JVM. */
   @Override
   public synchronized void close() {
+    loops.forEach(Loop::stop);
     processes.values().forEach(WorldProcess::kill);
-    scheduler.close();
-    names.close();
-    nodes.values().forEach(WorldNode::kill);
-    client.close();
-    controlPlane.close();
+    nodes.forEach(WorldNode::kill);
+    api.client.close();
   }
 }

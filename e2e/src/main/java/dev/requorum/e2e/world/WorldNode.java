@@ -1,68 +1,178 @@
 package dev.requorum.e2e.world;
 
-import io.fabric8.kubernetes.client.KubernetesClient;
+import com.google.common.collect.Maps;
+import dev.requorum.fabric8.controlplane.Await;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.NodeBuilder;
+import io.fabric8.kubernetes.api.model.NodeCondition;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodStatus;
+import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
+import io.fabric8.kubernetes.client.readiness.Readiness;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.function.Supplier;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
-/** A node of the world. */
+/**
+ * A node with its kubelet. While it is cut off from the API server, it neither reports nor learns
+ * of changes, and its pods go on. Afterwards it catches up.
+ */
 public final class WorldNode {
-  private final String name;
-  private final Network network;
-  private final Function<NodeConnection, NodeServices> services;
-  private final Supplier<KubernetesClient> connect;
-  private Optional<NodeAgent> agent = Optional.empty();
+  private static final Duration PERIOD = Duration.ofSeconds(1);
 
-  WorldNode(
-      String name,
-      Network network,
-      Function<NodeConnection, NodeServices> services,
-      Supplier<KubernetesClient> connect) {
+  final World world;
+  final String name;
+  private final WorldApi api;
+  private final Loop assigning;
+  private final Loop reporting;
+
+  /** By the uid of the pod, like the following. */
+  private final Map<String, PodWorker> workers = new ConcurrentHashMap<>();
+
+  private final Map<String, PodStatus> reported = new ConcurrentHashMap<>();
+
+  /** Pods that had started a container when the node lost its power. */
+  private final Set<String> interrupted = new HashSet<>();
+
+  private volatile boolean on = true;
+
+  WorldNode(World world, String name) {
+    this.world = world;
     this.name = name;
-    this.network = network;
-    this.services = services;
-    this.connect = connect;
+    this.api = world.api;
+    this.assigning = world.newLoop();
+    this.reporting = world.newLoop();
+    assigning.wakeOnChanges(api.pods);
+    // Three threads, so that a slow request delays neither a heartbeat nor the end of a process.
+    world.newLoop().start(name + " heartbeat", PERIOD, this::beat);
+    assigning.start(name + " pods", PERIOD, this::assign);
+    reporting.start(
+        name + " status", PERIOD, () -> pods().forEach(pod -> api.unlessGone(() -> report(pod))));
   }
 
-  public String name() {
-    return name;
-  }
-
-  /** The node as a party to a cut. */
-  public Party party() {
-    return Party.node(name);
-  }
-
-  /**
-   * The node loses its power: when this returns its processes are dead. The API server finds out
-   * for itself.
-   */
+  /** Cuts the power: all its processes are dead when this returns. The API server is not told. */
   public synchronized void kill() {
-    agent.ifPresent(NodeAgent::kill);
-    agent = Optional.empty();
+    on = false;
+    workers.values().forEach(worker -> worker.stop(Duration.ZERO));
+    Await.until(
+        "the pods of " + name + " end",
+        Duration.ofSeconds(30),
+        () -> livePods().findAny().isEmpty(),
+        workers::keySet);
+    interrupted.addAll(Maps.filterValues(workers, PodWorker::hasStarted).keySet());
+    workers.clear();
   }
 
-  /**
-   * The node boots, and starts again those of its pods that the API server still has. Nothing
-   * happens when it runs.
-   */
+  /** Boots, and starts the pods that the API server still has. */
   public synchronized void revive() {
-    if (agent.isEmpty()) {
-      agent = Optional.of(new NodeAgent(services.apply(new NodeConnection(connect))));
-      agent.get().start();
+    on = true;
+  }
+
+  boolean isConnected() {
+    return on && !world.network.isCut(Party.node(name), Party.apiServer());
+  }
+
+  Stream<PodWorker> livePods() {
+    return workers.values().stream().filter(worker -> !worker.hasEnded());
+  }
+
+  void podChanged() {
+    assigning.wake();
+  }
+
+  private List<Pod> pods() {
+    return api.pods.getStore().list().stream()
+        .filter(pod -> name.equals(pod.getSpec().getNodeName()))
+        .toList();
+  }
+
+  private void beat() {
+    if (!isConnected()) {
+      return;
     }
+    Node node = api.nodes.getStore().getByKey(name);
+    if (node == null || !Readiness.isNodeReady(node)) {
+      register();
+    }
+    LeaseBuilder lease = new LeaseBuilder().withNewMetadata().withName(name).endMetadata();
+    lease.withNewSpec().withRenewTime(ZonedDateTime.now(ZoneOffset.UTC)).endSpec();
+    api.client.resource(lease.build()).inNamespace("kube-node-lease").serverSideApply();
   }
 
-  /**
-   * Cuts the node, with its pods, off from everybody else: its processes go on, but nobody hears of
-   * it.
-   */
-  public void cutOff() {
-    network.cut(party(), Party.everybodyElse());
+  private void register() {
+    var labels = Map.of("kubernetes.io/hostname", name, "kubernetes.io/os", "linux");
+    NodeBuilder node = new NodeBuilder();
+    node.withNewMetadata().withName(name).addToLabels(labels).endMetadata();
+    String now = WorldApi.timestamp(Instant.now());
+    var ready =
+        new NodeCondition(now, now, "a node of the local world", "KubeletReady", "True", "Ready");
+    api.patchStatus(
+        api.client.resource(node.build()).serverSideApply(), Map.of("conditions", List.of(ready)));
   }
 
-  /** Mends what {@link #cutOff} did. */
-  public void heal() {
-    network.heal(party(), Party.everybodyElse());
+  /** Starts and stops workers. It makes no request. */
+  private synchronized void assign() {
+    if (!isConnected()) {
+      return;
+    }
+    Map<String, Pod> pods = Maps.uniqueIndex(pods(), pod -> pod.getMetadata().getUid());
+    workers.forEach(
+        (uid, worker) -> {
+          Pod pod = pods.get(uid);
+          if (pod == null && worker.hasEnded()) {
+            workers.remove(uid);
+            reported.remove(uid);
+          } else if (pod == null) {
+            worker.stop(Duration.ZERO);
+          } else if (pod.isMarkedForDeletion()) {
+            worker.stop(Duration.ofSeconds(pod.getMetadata().getDeletionGracePeriodSeconds()));
+          }
+        });
+    pods.forEach(
+        (uid, pod) -> {
+          if (!workers.containsKey(uid) && mayStart(pod)) {
+            workers.put(uid, new PodWorker(this, pod, interrupted.contains(uid)));
+          }
+        });
+    reporting.wake();
+  }
+
+  /** An earlier pod of the same name ends first, so that its address is free. */
+  private boolean mayStart(Pod pod) {
+    return !pod.isMarkedForDeletion()
+        && !Set.of("Succeeded", "Failed").contains(pod.getStatus().getPhase())
+        && livePods().noneMatch(worker -> worker.party.equals(PodWorker.partyOf(pod)));
+  }
+
+  private void report(Pod pod) {
+    ObjectMeta meta = pod.getMetadata();
+    PodWorker worker = workers.get(meta.getUid());
+    boolean ended = worker == null || worker.hasEnded();
+    Optional<PodStatus> status = Optional.ofNullable(worker).flatMap(PodWorker::status);
+    if (!isConnected()) {
+      return;
+    }
+    // Kubernetes marks the pods of a silent node as not ready, so an unchanged status may be news.
+    if (status.isPresent()
+        && (!status.get().equals(reported.get(meta.getUid()))
+            || worker.isReady() != Readiness.isPodReady(pod))) {
+      api.patchStatus(pod, status.get());
+      reported.put(meta.getUid(), status.get());
+    }
+    if (ended && pod.isMarkedForDeletion() && meta.getDeletionGracePeriodSeconds() > 0) {
+      api.client.raw(
+          "/api/v1/namespaces/%s/pods/%s".formatted(meta.getNamespace(), meta.getName()),
+          "DELETE",
+          Map.of("gracePeriodSeconds", 0, "preconditions", Map.of("uid", meta.getUid())));
+    }
   }
 }

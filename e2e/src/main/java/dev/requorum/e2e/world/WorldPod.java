@@ -1,168 +1,98 @@
 package dev.requorum.e2e.world;
 
+import com.google.common.collect.Lists;
+import dev.requorum.fabric8.controlplane.Binaries;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * What can be done to a pod behind Kubernetes' back. It goes by the pod's name, so it outlives the
- * pod; where two pods of that name run, it is about the one that was started last.
+ * Acts on a pod without telling Kubernetes. It goes by name, so it outlives the pod. If two pods of
+ * that name run, it means the later one. Calls that need a running pod throw a WorldException.
  */
-public final class WorldPod {
-  private final String namespace;
-  private final String name;
-  private final PodRegistry registry;
-  private final WorldOptions options;
+public record WorldPod(World world, Party party) {
 
-  WorldPod(String namespace, String name, PodRegistry registry, WorldOptions options) {
-    this.namespace = namespace;
-    this.name = name;
-    this.registry = registry;
-    this.options = options;
-  }
-
-  public String namespace() {
-    return namespace;
-  }
-
-  public String name() {
-    return name;
-  }
-
-  /** The pod as a party to a cut. */
-  public Party party() {
-    return Party.pod(namespace, name);
-  }
-
-  /** The process of its container, if it runs now. */
+  /** The process of its container, if that runs now. */
   public Optional<WorldProcess> process() {
-    return registry.latest(key()).flatMap(PodWorker::process);
+    return latest().flatMap(PodWorker::process);
   }
 
-  /**
-   * Ends its process at once (SIGKILL); its node starts it again. Nothing happens when it doesn't
-   * run.
-   */
+  /** Its node starts the process again. */
   public void kill() {
     process().ifPresent(WorldProcess::kill);
   }
 
-  /** Stops its process where it is (SIGSTOP). Its sockets stay open and go on taking in data. */
+  /** Its sockets stay open, and go on taking in data. */
   public void pause() {
-    process().ifPresent(WorldProcess::pause);
+    process().ifPresent(process -> Command.shell("kill -STOP " + process.pid()));
   }
 
   public void resume() {
-    process().ifPresent(WorldProcess::resume);
+    process().ifPresent(process -> Command.shell("kill -CONT " + process.pid()));
   }
 
-  /**
-   * Holds back each fsync and fdatasync of its process, where it runs: not those of a successor.
-   *
-   * @throws WorldException where there is no strace; see {@link SlowDisk#isAvailable}
-   */
   public Optional<SlowDisk> slowDisk(Duration delay) {
-    return process().map(running -> SlowDisk.of(running, delay, options));
+    return process().map(process -> new SlowDisk(process, delay));
   }
 
-  /**
-   * Ends its process at once and keeps it, and those of its successors, from being started. Its
-   * volume stays.
-   */
+  /** Kills its processes, and lets no pod of this name start one until {@link #release}. */
   public void hold() {
-    registry.hold(key());
-    kill();
+    world.held.add(party);
+    world.workersOf(party).forEach(PodWorker::killProcesses);
   }
 
-  /** Lets its process be started again. */
   public void release() {
-    registry.release(key());
+    world.held.remove(party);
   }
 
-  /**
-   * Its address, which it has from before its first container starts.
-   *
-   * @throws WorldException when no node runs a pod of that name
-   */
   public String address() {
-    return host().address();
+    return sandbox().host().address();
   }
 
-  /** The memory of all its processes, without the page cache, in bytes; 0 if none runs. */
+  /** The memory of all its processes, without the page cache. */
   public long anonymousBytes() {
-    return registry
-        .latest(key())
-        .flatMap(PodWorker::host)
-        .map(host -> HostMemory.anonymousBytes(host.name()))
-        .orElse(0L);
+    return world
+        .workersOf(party)
+        .flatMap(PodWorker::processes)
+        .mapToLong(WorldProcess::anonymousBytes)
+        .sum();
   }
 
-  /**
-   * Runs a command to its end in the pod's network, where the pod's cuts are its own, and returns
-   * what it printed.
-   *
-   * @throws WorldException when the command fails, with what it said, or no node runs a pod of that
-   *     name
-   */
-  public String runInNetwork(List<String> command) {
-    List<String> entered = new ArrayList<>(Network.entering(host().name()));
-    entered.addAll(command);
-    return Command.run("", entered);
-  }
-
-  /**
-   * Runs a command to its end in the pod's running container, with its root file system but outside
-   * of its network, and returns what it printed.
-   *
-   * @throws WorldException when the command fails, with what it said, or the container doesn't run
-   */
+  /** Runs a command with the files of the container, but outside of its network. */
   public String runInContainer(List<String> command) {
-    WorldProcess running =
-        process().orElseThrow(() -> new WorldException("pod %s doesn't run".formatted(key())));
-    List<String> entered = new ArrayList<>(List.of("nsenter", "--target", running.id()));
-    entered.addAll(List.of("--mount", "--root", "--wd=/", "--"));
-    entered.addAll(command);
-    return Command.run("", entered);
+    long pid = process().orElseThrow(this::notRunning).pid();
+    Stream<String> enter =
+        Stream.of("nsenter", "--target=" + pid, "--mount", "--root", "--wd=/", "--");
+    return Command.run(Stream.concat(enter, command.stream()).toList());
   }
 
-  /**
-   * Runs etcdctl against this member alone and returns what it printed. It comes from outside of
-   * the world's cuts, so it reaches a member that is cut off too.
-   *
-   * @throws WorldException when etcdctl fails, with what it said
-   */
+  /** Asks only this member, even if it is cut off. Over TLS, it uses the member's certificate. */
   public String etcdctl(String... arguments) {
-    List<String> command = new ArrayList<>();
-    command.add(options.binaries().newest("etcdctl").toString());
-    command.addAll(
-        host()
-            .volumes()
-            .flatMap(volumes -> volumes.directory("server-secret"))
-            .map(this::overTls)
-            .orElseGet(() -> List.of("--endpoints=http://%s:2379".formatted(address()))));
+    Optional<Path> tls = sandbox().volumes.directory("server-secret");
+    List<String> command = Lists.newArrayList(Binaries.path("etcdctl").toString());
+    command.add(
+        "--endpoints=%s://%s:2379".formatted(tls.isPresent() ? "https" : "http", address()));
+    if (tls.isPresent()) {
+      command.add("--insecure-skip-tls-verify");
+      command.add("--cert=" + tls.get().resolve("tls.crt"));
+      command.add("--key=" + tls.get().resolve("tls.key"));
+    }
     command.addAll(List.of(arguments));
-    return Command.run("", command);
+    return Command.run(command);
   }
 
-  /** With the member's own certificate, and without a look at the name in it. */
-  private List<String> overTls(Path certificates) {
-    return List.of(
-        "--endpoints=https://%s:2379".formatted(address()),
-        "--insecure-skip-tls-verify",
-        "--cert=" + certificates.resolve("tls.crt"),
-        "--key=" + certificates.resolve("tls.key"));
+  private Optional<PodWorker> latest() {
+    return world.workersOf(party).max(Comparator.comparing(worker -> worker.startTime));
   }
 
-  private PodHost host() {
-    return registry
-        .latest(key())
-        .flatMap(PodWorker::host)
-        .orElseThrow(() -> new WorldException("no node runs a pod " + key()));
+  private PodSandbox sandbox() {
+    return latest().orElseThrow(this::notRunning).sandbox;
   }
 
-  private String key() {
-    return namespace + "/" + name;
+  private WorldException notRunning() {
+    return new WorldException("pod " + party.name() + " does not run");
   }
 }

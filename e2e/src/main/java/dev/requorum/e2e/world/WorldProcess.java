@@ -1,7 +1,6 @@
 package dev.requorum.e2e.world;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -10,13 +9,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/** A process in the world. It ends at the latest with the world. */
+/** A process in the world. It ends with the world at the latest. */
 public final class WorldProcess {
   private static final Set<Path> BEGUN_LOGS = ConcurrentHashMap.newKeySet();
 
@@ -24,114 +22,71 @@ public final class WorldProcess {
   private final Path log;
   private final long logBefore;
 
-  private WorldProcess(Process process, Path log, long logBefore) {
-    this.process = process;
-    this.log = log;
-    this.logBefore = logBefore;
-  }
-
-  /**
-   * Starts a command.
-   *
-   * @param environment the whole of its environment
-   * @param log takes what it prints, after what earlier processes of this world printed there
-   */
-  static WorldProcess start(List<String> command, Map<String, String> environment, Path log) {
-    Layout.makeDirectory(log.getParent());
-    boolean first = BEGUN_LOGS.add(log);
-    long logBefore = first ? 0 : log.toFile().length();
+  /** Inherits only PATH. Appends to what earlier processes of this world wrote to the log. */
+  WorldProcess(List<String> command, Map<String, String> environment, Path log) {
+    this.log = BEGUN_LOGS.add(log) ? Layout.write(log, "") : log;
+    this.logBefore = log.toFile().length();
     ProcessBuilder builder =
         new ProcessBuilder(command)
             .redirectErrorStream(true)
-            .redirectOutput(first ? Redirect.to(log.toFile()) : Redirect.appendTo(log.toFile()))
+            .redirectOutput(Redirect.appendTo(log.toFile()))
             .redirectInput(Path.of("/dev/null").toFile());
-    builder.environment().clear();
+    builder.environment().keySet().retainAll(Set.of("PATH"));
     builder.environment().putAll(environment);
     try {
-      return new WorldProcess(builder.start(), log, logBefore);
+      process = builder.start();
     } catch (IOException e) {
-      throw new WorldException("can't start '%s'".formatted(String.join(" ", command)), e);
+      throw new WorldException("cannot start " + command, e);
     }
   }
 
-  String id() {
-    return String.valueOf(process.pid());
+  long pid() {
+    return process.pid();
   }
 
   public boolean isAlive() {
     return process.isAlive();
   }
 
-  /** Ends the process at once (SIGKILL) and returns when it has ended. */
+  /** Sends SIGKILL, and returns when it has ended. */
   public void kill() {
     process.destroyForcibly();
     awaitEnd(Duration.ofSeconds(10));
   }
 
-  /** Asks the process to end (SIGTERM); does not wait for it. */
+  /** Sends SIGTERM, and does not wait. */
   public void terminate() {
     process.destroy();
   }
 
-  /**
-   * Stops the process where it is (SIGSTOP) until {@link #resume}. Its sockets stay open and go on
-   * taking in data.
-   */
-  public void pause() {
-    signal("STOP");
-  }
-
-  public void resume() {
-    signal("CONT");
-  }
-
-  /**
-   * Waits for the process's end and returns its exit status; for one that a signal ended, 128 and
-   * the signal's number.
-   */
+  /** Returns the exit status. After a signal, that is 128 plus its number. */
   public int awaitEnd(Duration limit) {
+    return process.onExit().orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS).join().exitValue();
+  }
+
+  long anonymousBytes() {
     try {
-      return ended().get(limit.toMillis(), TimeUnit.MILLISECONDS);
-    } catch (TimeoutException e) {
-      throw new WorldException("the process did not end within " + limit, e);
-    } catch (ExecutionException e) {
-      throw new IllegalStateException(e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new WorldException("interrupted while waiting for a process", e);
+      String status = Files.readString(Path.of("/proc/" + pid() + "/status"));
+      Matcher kibibytes = Pattern.compile("RssAnon:\\s*(\\d+)").matcher(status);
+      return kibibytes.find() ? 1024 * Long.parseLong(kibibytes.group(1)) : 0;
+    } catch (IOException ended) {
+      return 0;
     }
   }
 
-  /** Completes with the exit status. */
-  CompletableFuture<Integer> ended() {
-    return process.onExit().thenApply(Process::exitValue);
+  void whenEnded(Runnable action) {
+    var unused = process.onExit().thenRun(action);
   }
 
-  public Path logFile() {
-    return log;
-  }
-
-  /** What it has printed up to now, with what earlier runs under the same name printed. */
+  /** What it has printed, after what earlier runs under the same name printed. */
   public String log() {
-    try {
-      return Files.readString(log);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return Layout.read(log);
   }
 
-  /** The end of what it has printed itself up to now, of so many bytes at most. */
+  /** The end of what this run has printed. */
   String logTail(int bytes) {
-    try {
-      byte[] all = Files.readAllBytes(log);
-      int begin = Math.max((int) logBefore, all.length - bytes);
-      return new String(all, begin, all.length - begin, StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  private void signal(String name) {
-    Command.run("sh", "-c", "kill -%s %d".formatted(name, process.pid()));
+    byte[] all = log().getBytes(StandardCharsets.UTF_8);
+    int begin = Math.max((int) logBefore, all.length - bytes);
+    return new String(all, begin, all.length - begin, StandardCharsets.UTF_8);
   }
 }

@@ -1,17 +1,13 @@
 package dev.requorum.e2e.world;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
+import dev.requorum.fabric8.controlplane.Await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,109 +15,47 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("The launcher of a world")
 class LauncherTest {
-  private static final Duration LIMIT = Duration.ofMinutes(3);
-  private static final String LAUNCHER = Layout.scripts().resolve("bin/java").toString();
+  private static final Duration LIMIT = Duration.ofMinutes(1);
+  private static final String LAUNCHER = System.getenv("REQUORUM_WORLD") + "/bin/java";
 
-  @ParameterizedTest(name = "killed with SIG{0}")
+  @ParameterizedTest(name = "SIG{0}")
   @ValueSource(strings = {"KILL", "TERM"})
-  @DisplayName("takes every process of its world with it, and leaves no file behind, when it is")
-  void leavesNothing(String signal) throws IOException {
-    String mark = "mark-of-nested-world-" + signal;
-    Process launcher =
-        new ProcessBuilder(
-                LAUNCHER,
-                "-Xmx32m",
-                "-cp",
-                System.getProperty(
-                    "surefire.test.class.path", System.getProperty("java.class.path")),
-                NestedWorld.class.getName(),
-                mark)
-            .redirectError(ProcessBuilder.Redirect.INHERIT)
-            .start();
-    awaitLine(launcher, "at home");
-    Await.until("its process runs", LIMIT, () -> processes(mark) > 1, () -> processes(mark));
+  @DisplayName("ends all processes of its world when it gets")
+  void leavesNothing(String signal) {
+    // A new world does not see the temporary files of this one.
+    Path home = Path.of("target/launcher-" + signal).toAbsolutePath();
+    Path java = Layout.write(home.resolve("bin/java"), "#!/bin/sh\nsleep 600 & echo runs; wait");
+    assertThat(java.toFile().setExecutable(true)).isTrue();
+    var environment = Map.of("JAVA_HOME", home.toString());
+    var launcher = new WorldProcess(List.of(LAUNCHER), environment, home.resolve("log"));
+    Await.until("it runs", LIMIT, () -> launcher.log().contains("runs"), launcher::log);
+    List<ProcessHandle> all = ProcessHandle.of(launcher.pid()).orElseThrow().descendants().toList();
+    assertThat(all).hasSize(3);
 
-    Command.run("sh", "-c", "kill -%s %d".formatted(signal, launcher.pid()));
+    Command.shell("kill -%s %d".formatted(signal, launcher.pid()));
 
+    // Nothing reaps orphans in a world. A zombie counts as alive, but has no command.
     Await.until(
-        "all of its processes end", LIMIT, () -> processes(mark) == 0, () -> processes(mark));
-    // Its /run was its own: this world's has none of it.
-    assertThat(Path.of("/run/netns/here")).doesNotExist();
-    assertThat(Layout.LOGS.resolve("marked.log")).doesNotExist();
+        "all end",
+        LIMIT,
+        () -> all.stream().allMatch(one -> one.info().command().isEmpty()),
+        () -> all);
   }
 
   @Test
-  @DisplayName("hands on standard input, arguments and exit status")
-  void isTransparent() throws IOException, InterruptedException {
-    Process launcher = new ProcessBuilder(LAUNCHER, "--version").redirectErrorStream(true).start();
-    String said = new String(launcher.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(launcher.waitFor()).as(said).isZero();
-    assertThat(said).contains(System.getProperty("java.version"));
-
-    Process failing = new ProcessBuilder(LAUNCHER, "NoSuchClass").start();
-    failing.getErrorStream().readAllBytes();
-    assertThat(failing.waitFor()).isEqualTo(1);
+  @DisplayName("hands on arguments and the exit status")
+  void isTransparent() {
+    assertThatThrownBy(() -> Command.run(LAUNCHER, "NoSuchClass"))
+        .hasMessageContainingAll("status 1:", "main class NoSuchClass");
   }
 
   @Test
-  @DisplayName("says what is missing, and what to set, where a world can't be made")
-  void saysWhatIsMissing() throws IOException, InterruptedException {
-    ProcessBuilder builder = new ProcessBuilder("/bin/sh", LAUNCHER, "--version");
-    builder.environment().put("REQUORUM_JAVA_HOME", "/nowhere");
-    Process launcher = builder.redirectErrorStream(true).start();
-    String said = new String(launcher.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-
-    assertThat(launcher.waitFor()).isEqualTo(69);
-    assertThat(said).contains("set JAVA_HOME to a JDK", "can't run here");
-  }
-
-  @Test
-  @DisplayName("says how to allow namespaces where they are not allowed")
-  void saysThatNamespacesAreNotAllowed() throws IOException, InterruptedException {
-    Process launcher =
-        new ProcessBuilder(
-                "unshare",
-                "-Ur",
-                "sh",
-                "-c",
-                "echo 0 >/proc/sys/user/max_user_namespaces && exec \"$0\" --version",
-                LAUNCHER)
-            .redirectErrorStream(true)
-            .start();
-    String said = new String(launcher.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-
-    assertThat(launcher.waitFor()).as(said).isEqualTo(69);
-    assertThat(said)
-        .contains(
-            "may not make user namespaces",
-            "sysctl -w user.max_user_namespaces=",
-            "--security-opt seccomp=unconfined");
-  }
-
-  private static void awaitLine(Process process, String line) throws IOException {
-    BufferedReader reader =
-        new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8));
-    assertThat(reader.readLine()).isEqualTo(line);
-  }
-
-  /**
-   * How many processes of this world, and of those nested in it, have the mark among their
-   * arguments.
-   */
-  private static long processes(String mark) {
-    try (Stream<Path> entries = Files.list(Path.of("/proc"))) {
-      return entries.filter(entry -> commandLine(entry).contains(mark)).count();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  private static List<String> commandLine(Path process) {
-    try {
-      return List.of(Files.readString(process.resolve("cmdline")).split("\0"));
-    } catch (IOException e) {
-      // No process, or one that has just ended.
-      return List.of();
-    }
+  @DisplayName("says what to do without Java, and without user namespaces")
+  void saysWhatIsMissing() {
+    assertThatThrownBy(() -> Command.run("env", "REQUORUM_JAVA_HOME=/nowhere", LAUNCHER))
+        .hasMessageContainingAll("status 69", "set JAVA_HOME to a JDK");
+    String forbidden = "echo 0 >/proc/sys/user/max_user_namespaces && exec \"$0\"";
+    assertThatThrownBy(() -> Command.run("unshare", "-Ur", "sh", "-c", forbidden, LAUNCHER))
+        .hasMessageContainingAll("status 69", "sysctl -w user.max_user_namespaces=", "seccomp");
   }
 }

@@ -25,7 +25,7 @@ import java.util.function.Supplier;
  * Launches a real kube-apiserver with its own etcd, and a kube-controller-manager for it. All tests
  * and the local world start their control plane here. The processes end with this JVM.
  */
-public final class ApiServer {
+public final class ControlPlaneLauncher {
   private final Path directory = Files.createTempDirectory("requorum-control-plane");
   private final Path certificate = directory.resolve("apiserver.crt");
   private final String adminToken = UUID.randomUUID().toString();
@@ -39,7 +39,8 @@ public final class ApiServer {
    * @param wrapper the command that runs each process, such as nsenter; may be empty
    * @param logs a directory, if the logs are to outlive the processes
    */
-  public ApiServer(String address, List<String> wrapper, Optional<Path> logs, String... flags)
+  public ControlPlaneLauncher(
+      String address, List<String> wrapper, Optional<Path> logs, String... flags)
       throws IOException {
     this.wrapper = wrapper;
     this.logs = logs.orElse(directory);

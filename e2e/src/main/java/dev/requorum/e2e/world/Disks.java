@@ -1,0 +1,90 @@
+package dev.requorum.e2e.world;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.PersistentVolume;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The persistent volumes of a world, which the controller manager provisions as directories. All
+ * nodes reach those of the StorageClass {@code standard}. Those of {@code local} belong to the node
+ * of their first pod, and have only the room that their claim asked for.
+ */
+final class Disks {
+  private static final String LOCAL = "local";
+
+  private final KubernetesClient client;
+  private final Set<Path> limited = new HashSet<>();
+
+  Disks(KubernetesClient client) {
+    this.client = client;
+    for (String name : List.of("standard", LOCAL)) {
+      String manifest =
+          """
+          apiVersion: storage.k8s.io/v1
+          kind: StorageClass
+          metadata: {name: %s, annotations: {storageclass.kubernetes.io/is-default-class: "%s"}}
+          provisioner: kubernetes.io/host-path
+          """;
+      client.resource(manifest.formatted(name, !name.equals(LOCAL))).create();
+    }
+  }
+
+  Optional<PersistentVolumeClaim> claim(String namespace, String name) {
+    return Optional.ofNullable(
+        client.persistentVolumeClaims().inNamespace(namespace).withName(name).get());
+  }
+
+  Optional<PersistentVolume> volume(PersistentVolumeClaim claim) {
+    return Optional.ofNullable(claim.getSpec().getVolumeName())
+        .map(name -> client.persistentVolumes().withName(name).get());
+  }
+
+  /** Empty unless the claim is bound to a volume that was provisioned here. */
+  Optional<Path> directory(String namespace, String claim) {
+    return claim(namespace, claim).flatMap(this::volume).flatMap(this::mount);
+  }
+
+  private synchronized Optional<Path> mount(PersistentVolume volume) {
+    var source = volume.getSpec().getHostPath();
+    if (source == null || !source.getPath().startsWith("/tmp/")) {
+      return Optional.empty();
+    }
+    Path directory = Layout.DISKS.resolve(source.getPath().substring("/tmp/".length()));
+    if (LOCAL.equals(volume.getSpec().getStorageClassName()) && limited.add(directory)) {
+      long bytes = volume.getSpec().getCapacity().get("storage").getNumericalAmount().longValue();
+      Command.run("mount", "-t", "tmpfs", "-o", "size=" + bytes, "tmpfs", directory.toString());
+    }
+    return Optional.of(directory);
+  }
+
+  /** Understands only an affinity with one {@code In}. */
+  static boolean isReachable(PersistentVolume volume, Node node) {
+    var affinity = volume.getSpec().getNodeAffinity();
+    if (affinity == null) {
+      return true;
+    }
+    var in = affinity.getRequired().getNodeSelectorTerms().get(0).getMatchExpressions().get(0);
+    return in.getValues().contains(node.getMetadata().getLabels().get(in.getKey()));
+  }
+
+  /** Ties a local volume to the node, unless it has one. */
+  void tie(PersistentVolume volume, String node) {
+    if (LOCAL.equals(volume.getSpec().getStorageClassName())
+        && volume.getSpec().getNodeAffinity() == null) {
+      String patch =
+          """
+          {"spec": {"nodeAffinity": {"required": {"nodeSelectorTerms": [{"matchExpressions": [
+            {"key": "kubernetes.io/hostname", "operator": "In", "values": ["%s"]}]}]}}}}
+          """;
+      client.resource(volume).patch(PatchContext.of(PatchType.JSON_MERGE), patch.formatted(node));
+    }
+  }
+}
