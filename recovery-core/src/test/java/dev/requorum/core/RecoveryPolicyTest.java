@@ -3,9 +3,9 @@ package dev.requorum.core;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.requorum.ports.Copy;
 import dev.requorum.ports.etcd.ProbeLimits;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -33,7 +33,9 @@ class RecoveryPolicyTest {
   @DisplayName("no wait is zero, or less")
   void positive(long seconds) {
     for (String name : WAITS) {
-      assertThatThrownBy(() -> policy(name, Duration.ofSeconds(seconds)))
+      assertThatThrownBy(
+              () -> Copy.with(RecoveryPolicy.defaults(), name, Duration.ofSeconds(seconds)))
+          .rootCause()
           .isInstanceOf(IllegalArgumentException.class)
           .hasMessageStartingWith(name + " must be longer than zero");
     }
@@ -76,26 +78,6 @@ class RecoveryPolicyTest {
         .hasMessageStartingWith("window must be longer");
     assertThatThrownBy(() -> new AttemptLimits(1, hour, Duration.ZERO))
         .hasMessageStartingWith("coolDown must be longer");
-  }
-
-  /** The defaults but for one wait. */
-  private static RecoveryPolicy policy(String name, Duration wait) {
-    List<Duration> waits = new ArrayList<>();
-    for (String each : WAITS) {
-      waits.add(each.equals(name) ? wait : Duration.ofMinutes(1));
-    }
-    return new RecoveryPolicy(
-        waits.get(0),
-        waits.get(1),
-        waits.get(2),
-        waits.get(3),
-        waits.get(4),
-        waits.get(5),
-        waits.get(6),
-        waits.get(7),
-        new ProbeLimits(Duration.ofSeconds(2), Duration.ofSeconds(30)),
-        AttemptLimits.defaults(),
-        1);
   }
 
   @Test

@@ -97,6 +97,6 @@ public record ClusterGoal(
   }
 
   private URI url(String member, int port) {
-    return URI.create("%s://%s:%d".formatted(scheme.word(), cluster.hostOf(member, domain), port));
+    return URI.create(scheme.word() + "://" + cluster.hostOf(member, domain) + ":" + port);
   }
 }

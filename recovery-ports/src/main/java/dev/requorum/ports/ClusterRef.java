@@ -39,7 +39,7 @@ public record ClusterRef(String namespace, String name) implements Comparable<Cl
    * @param domain of the Kubernetes cluster
    */
   public String hostOf(String memberName, String domain) {
-    return "%s.%s.%s.svc.%s".formatted(memberName, name, namespace, domain);
+    return String.join(".", memberName, name, namespace, "svc", domain);
   }
 
   /** Returns the ordinal in a member or pod name; empty if the name is not from this cluster. */

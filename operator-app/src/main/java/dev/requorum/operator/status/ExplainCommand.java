@@ -3,7 +3,7 @@ package dev.requorum.operator.status;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.io.Resources;
-import dev.requorum.core.internal.account.RebuildWords;
+import dev.requorum.core.internal.account.Words;
 import dev.requorum.fabric8.status.RecoveryStatusMapper;
 import dev.requorum.fabric8.status.UnreadableStatusException;
 import dev.requorum.operator.api.EtcdCluster;
@@ -131,7 +131,7 @@ public final class ExplainCommand {
     line(
         "Plan",
         "Rebuild the cluster from %s, which %s revision %d (%s). Later writes are lost.",
-        RebuildWords.source(plan),
+        Words.source(plan),
         plan.survivor().answered() ? "has" : "was last seen at",
         plan.survivor().revision(),
         plan.strategy().word());
@@ -147,7 +147,7 @@ public final class ExplainCommand {
         "Lost",
         "The cluster lost its quorum at %s and was rebuilt from %s. Everything up to revision %d is kept.",
         incident.detectedAt().truncatedTo(ChronoUnit.SECONDS),
-        RebuildWords.source(incident.plan().orElseThrow()),
+        Words.source(incident.plan().orElseThrow()),
         loss.retainedRevision());
     if (loss.lostAtLeast() == 0) {
       line("Lost", "Later writes may be lost. No member was seen at a later revision.");

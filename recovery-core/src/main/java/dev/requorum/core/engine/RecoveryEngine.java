@@ -12,6 +12,7 @@ import dev.requorum.core.internal.growth.TemplateChange;
 import dev.requorum.core.internal.incident.LastKnownUpdate;
 import dev.requorum.core.internal.quorum.QuorumAssessor;
 import dev.requorum.core.internal.recovery.Recovery;
+import dev.requorum.core.quorum.Assessment;
 import dev.requorum.core.rebuild.SurvivorHealth;
 import dev.requorum.ports.Announcement;
 import dev.requorum.ports.ClusterGoal;
@@ -79,8 +80,7 @@ public final class RecoveryEngine {
    * @throws PortFailure if the record cannot be stored: nothing was done
    */
   public Optional<Turn> turn(ClusterGoal goal, RecoveryPolicy policy, Versioned stored) {
-    WorkloadView workload = ports.workload().observe(goal.cluster());
-    return turn(observe(goal, workload, stored.record(), policy), stored, policy);
+    return turn(observe(goal, stored.record(), policy), stored, policy);
   }
 
   /**
@@ -136,13 +136,8 @@ public final class RecoveryEngine {
     }
     Optional<Turn.Trouble> unannounced = effects.announce(cluster, announcements);
     Optional<Turn.Trouble> any = trouble.or(() -> unannounced);
-    return Optional.of(
-        new Turn(
-            seen,
-            recovery.assessment(),
-            decision,
-            any,
-            any.map(one -> after(one, policy)).orElseGet(decision::recheckAfter)));
+    Duration recheck = any.map(one -> after(one, policy)).orElseGet(decision::recheckAfter);
+    return Optional.of(new Turn(seen, recovery.assessment(), decision, any, recheck));
   }
 
   /**
@@ -189,7 +184,7 @@ public final class RecoveryEngine {
    * quorum is lost. It takes a look, and does nothing.
    */
   public boolean holdsTemplate(ClusterGoal goal, RecoveryPolicy policy, RecoveryRecord record) {
-    Observation seen = observe(goal, ports.workload().observe(goal.cluster()), record, policy);
+    Observation seen = observe(goal, record, policy);
     return TemplateChange.waits(seen, QuorumAssessor.assess(seen, record.lastKnown()));
   }
 
@@ -199,7 +194,7 @@ public final class RecoveryEngine {
    */
   public Turn look(ClusterGoal goal, RecoveryPolicy policy, UnreadableRecord why) {
     RecoveryRecord none = RecoveryRecord.empty();
-    Observation seen = observe(goal, ports.workload().observe(goal.cluster()), none, policy);
+    Observation seen = observe(goal, none, policy);
     return standBy(seen, none, NextStep.block(Reason.RECORD_UNREADABLE, why.getMessage()), policy);
   }
 
@@ -208,36 +203,19 @@ public final class RecoveryEngine {
    * does nothing and announces nothing.
    */
   public Turn paused(ClusterGoal goal, RecoveryPolicy policy, RecoveryRecord record) {
-    Observation seen =
-        withRemains(
-            observe(goal, ports.workload().observe(goal.cluster()), record, policy), record);
+    Observation seen = withRemains(observe(goal, record, policy), record);
     Decision otherwise = new Recovery(seen, record, policy, health).decide();
     boolean needed = otherwise.blocked() || otherwise.next().ongoing().isPresent();
-    return standBy(
-        seen,
-        record,
-        NextStep.hold(Reason.PAUSED, Words.paused(otherwise.message())).blockedIf(needed),
-        policy);
+    NextStep wait = NextStep.hold(Reason.PAUSED, Words.paused(otherwise.message()));
+    return standBy(seen, record, wait.blockedIf(needed), policy);
   }
 
   private Turn standBy(
       Observation seen, RecoveryRecord record, NextStep why, RecoveryPolicy policy) {
-    Decision decision =
-        new Decision(
-            record,
-            why.action(),
-            why.reason(),
-            why.message(),
-            why.blocked(),
-            policy.calmInterval(),
-            List.of());
+    Decision decision = why.decided(record, policy.calmInterval(), List.of());
     listener.decided(seen, record, decision);
-    return new Turn(
-        seen,
-        QuorumAssessor.assess(seen, record.lastKnown()),
-        decision,
-        Optional.empty(),
-        decision.recheckAfter());
+    Assessment assessment = QuorumAssessor.assess(seen, record.lastKnown());
+    return new Turn(seen, assessment, decision, Optional.empty(), decision.recheckAfter());
   }
 
   /**
@@ -263,16 +241,14 @@ public final class RecoveryEngine {
     return Optional.of(now);
   }
 
-  private Observation observe(
-      ClusterGoal asked, WorkloadView workload, RecoveryRecord record, RecoveryPolicy policy) {
+  private Observation observe(ClusterGoal asked, RecoveryRecord record, RecoveryPolicy policy) {
+    WorkloadView workload = ports.workload().observe(asked.cluster());
     ClusterGoal goal = asServed(asked, workload);
     EtcdView etcd = probe(goal.cluster(), workload, policy);
     Fact<Optional<RestoreView>> restore =
-        record
-            .ongoing()
-            .filter(incident -> incident.phase() == Phase.REBUILDING)
-            .map(incident -> ports.restoration().find(goal.cluster()))
-            .orElseGet(() -> Fact.unknown("not looked for"));
+        rebuilding(record).isPresent()
+            ? ports.restoration().find(goal.cluster())
+            : Fact.unknown("not looked for");
     return new Observation(ports.clock().instant(), goal, workload, etcd, restore);
   }
 

@@ -37,6 +37,6 @@ public final class Endpoints {
   private static URI url(PodView pod, int port) {
     String ip = pod.ip().orElseThrow();
     String host = ip.contains(":") ? "[" + ip + "]" : ip;
-    return URI.create("%s://%s:%d".formatted(pod.serving().scheme().word(), host, port));
+    return URI.create(pod.serving().scheme().word() + "://" + host + ":" + port);
   }
 }

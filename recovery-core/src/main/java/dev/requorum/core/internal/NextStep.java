@@ -1,12 +1,18 @@
 package dev.requorum.core.internal;
 
 import dev.requorum.core.Action;
+import dev.requorum.core.Decision;
+import dev.requorum.ports.Announcement;
 import dev.requorum.ports.Reason;
+import dev.requorum.ports.record.RecoveryRecord;
+import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * The next action or wait.
+ * What one rule wants to do or wait for. A rule knows nothing of the record, the time of the next
+ * turn or announcements: {@link #decided} adds these.
  *
  * @param message the reason in a sentence, for a human
  * @param blocked whether time alone will not end a wait, so that a human has to know
@@ -29,6 +35,10 @@ public record NextStep(Action action, Reason reason, String message, boolean blo
   /** Returns a copy that is also blocked if the argument is true. */
   public NextStep blockedIf(boolean so) {
     return new NextStep(action, reason, message, blocked || so);
+  }
+
+  public Decision decided(RecoveryRecord next, Duration recheckAfter, List<Announcement> news) {
+    return new Decision(next, action, reason, message, blocked, recheckAfter, news);
   }
 
   public boolean waits() {

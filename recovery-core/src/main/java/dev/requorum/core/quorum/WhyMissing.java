@@ -1,6 +1,6 @@
 package dev.requorum.core.quorum;
 
-import dev.requorum.core.internal.account.QuorumWords;
+import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.internal.quorum.MemberVolume;
 import dev.requorum.ports.Fact;
 import dev.requorum.ports.kubernetes.NodeView;
@@ -70,10 +70,12 @@ public record WhyMissing(Missing kind, boolean awaitsLeader, String detail) {
     Optional<String> nodeName = pod.flatMap(PodView::node);
     Optional<String> silent = silentNode(podName, known, workload);
     if (silent.isPresent()) {
-      return unreachable(QuorumWords.silentNodes(List.of(silent.get())));
+      return unreachable(Words.silentNodes(List.of(silent.get())));
     }
     if (workload.isReady(podName)) {
-      return unreachable(QuorumWords.readyAllTheSame());
+      return unreachable(
+          "it does not answer, but its pod is Ready. Find out what separates the operator from it,"
+              + " and do not delete its node");
     }
     if (MemberVolume.isLost(podName, known, workload)) {
       return gone(volumeAccount(podName, known, workload));
@@ -83,7 +85,8 @@ public record WhyMissing(Missing kind, boolean awaitsLeader, String detail) {
       return down(whyStranded(stranded.get()));
     }
     if (nodeName.filter(name -> workload.node(name).isEmpty()).isPresent()) {
-      return down(QuorumWords.nodeDeleted(nodeName.get(), unknownReach(podName, workload)));
+      return down(
+          "its node %s was deleted; %s".formatted(nodeName.get(), elsewhere(podName, workload)));
     }
     boolean awaitsLeader =
         peersOnly
@@ -92,7 +95,7 @@ public record WhyMissing(Missing kind, boolean awaitsLeader, String detail) {
             && nodeReports(nodeName, workload);
     String why = workload.whyDown(podName);
     return pod.map(of -> ofPod(of, why, awaitsLeader, peersOnly))
-        .orElseGet(() -> down(QuorumWords.noPod(why)));
+        .orElseGet(() -> down("it has a volume but no pod" + Words.because(why)));
   }
 
   private static Optional<String> unreadable(WorkloadView workload) {
@@ -100,7 +103,7 @@ public record WhyMissing(Missing kind, boolean awaitsLeader, String detail) {
         .map(Fact::why)
         .flatMap(Optional::stream)
         .findFirst()
-        .map(QuorumWords::unreadable);
+        .map(why -> Words.unreadable("Kubernetes", why));
   }
 
   /** The silent node that the member may still run on; empty if there is none. */
@@ -122,29 +125,34 @@ public record WhyMissing(Missing kind, boolean awaitsLeader, String detail) {
           workload.volume(podName).flatMap(VolumeView::persistentVolume).orElseThrow();
       String volume = lost.name();
       if (lost.deleted()) {
-        return QuorumWords.volumeDeleted(volume);
+        return Words.volumeDeleted(volume);
       }
       return known
           .flatMap(KnownMember::node)
           .filter(node -> workload.node(node).isEmpty())
-          .map(node -> QuorumWords.volumeOnDeletedNode(volume, node))
-          .orElseGet(() -> QuorumWords.volumeWithoutNode(volume));
+          .map(node -> "its volume %s was on node %s, which was deleted".formatted(volume, node))
+          .orElseGet(() -> Words.volumeWithoutNode(volume));
     }
-    return QuorumWords.volumeDeleted(workload.volume(podName).isPresent());
+    return workload.volume(podName).isPresent()
+        ? "its volume was deleted and created again, empty"
+        : "its volume was deleted";
   }
 
   private static String whyStranded(VolumeView volume) {
     String name = volume.persistentVolume().orElseThrow().name();
     return volume.is(Reach.NOT_FOUND)
-        ? QuorumWords.volumeNotFound(name, volume.claim())
-        : QuorumWords.volumeWithoutNode(name);
+        ? "its node does not find volume %s. Mount the disk, or if it was wiped, delete claim %s and the pod"
+            .formatted(name, volume.claim())
+        : Words.volumeWithoutNode(name);
   }
 
-  private static Optional<String> unknownReach(String podName, WorkloadView workload) {
+  private static String elsewhere(String podName, WorkloadView workload) {
     return workload
         .volume(podName)
         .flatMap(VolumeView::persistentVolume)
-        .flatMap(volume -> volume.reach().why());
+        .flatMap(volume -> volume.reach().why())
+        .map(why -> "it is unknown whether another can mount its volume: " + Words.quote(why))
+        .orElse("another can mount its volume");
   }
 
   private static boolean nodeReports(Optional<String> nodeName, WorkloadView workload) {
@@ -155,13 +163,18 @@ public record WhyMissing(Missing kind, boolean awaitsLeader, String detail) {
       PodView pod, String why, boolean awaitsLeader, boolean peersOnly) {
     if (pod.running() && !pod.terminating()) {
       if (awaitsLeader) {
-        return new WhyMissing(Missing.DOWN, true, QuorumWords.waitsForLeader());
+        return new WhyMissing(
+            Missing.DOWN, true, "its etcd runs but serves no clients until it has seen a leader");
       }
-      return unreachable(peersOnly ? QuorumWords.servesPeersOnly() : QuorumWords.runsAllTheSame());
+      return unreachable(
+          peersOnly
+              ? "its etcd runs, but serves no clients yet"
+              : "it does not answer, but its container runs. Restart its pod if it hangs, and do not"
+                  + " delete its node");
     }
     if (pod.terminating()) {
-      return down(QuorumWords.podGoes());
+      return down("its pod is being deleted");
     }
-    return down(QuorumWords.podDown(why));
+    return down(Words.podDown(why));
   }
 }

@@ -1,8 +1,7 @@
 package dev.requorum.core.rebuild;
 
 import dev.requorum.core.Observation;
-import dev.requorum.core.internal.account.QuorumWords;
-import dev.requorum.core.internal.account.RebuildWords;
+import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.ports.etcd.MemberStatus;
 import dev.requorum.ports.kubernetes.PodView;
@@ -32,25 +31,27 @@ public interface SurvivorHealth {
     return (seen, assessment, survivor) -> {
       Optional<PodView> pod = seen.workload().pod(survivor.name());
       if (pod.filter(p -> p.running() && !p.terminating()).isEmpty()) {
-        return Optional.of(QuorumWords.podDown(pod.map(PodView::detail).orElse("")));
+        return Optional.of(Words.podDown(pod.map(PodView::detail).orElse("")));
       }
       return seen.etcd()
           .status(survivor.name())
           .map(status -> complaint(status, assessment, survivor))
-          .orElseGet(() -> Optional.of(RebuildWords.silent()));
+          .orElseGet(() -> Optional.of("it does not answer"));
     };
   }
 
   private static Optional<String> complaint(
       MemberStatus now, Assessment assessment, Survivor survivor) {
     if (!now.id().equals(survivor.id())) {
-      return Optional.of(RebuildWords.impostor(now));
+      return Optional.of(Words.impostor(now));
     }
     if (!now.leadsItself() || assessment.members().isEmpty()) {
-      return Optional.of(RebuildWords.noLeader());
+      return Optional.of("it does not lead yet");
     }
     return now.revision() < survivor.revision()
-        ? Optional.of(RebuildWords.lessThanBefore(now.revision(), survivor.revision()))
+        ? Optional.of(
+            "it has revision %d, but had %d when it was chosen"
+                .formatted(now.revision(), survivor.revision()))
         : Optional.empty();
   }
 }

@@ -2,11 +2,10 @@ package dev.requorum.core.growth;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.requorum.core.internal.rebuild.Rebuilds;
+import dev.requorum.core.model.Look;
 import dev.requorum.core.model.Recorded;
 import dev.requorum.ports.ClusterGoal;
 import dev.requorum.ports.ClusterRef;
-import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.ports.kubernetes.InitialCluster;
 import dev.requorum.ports.kubernetes.OrdinalWindow;
 import dev.requorum.ports.record.KnownMember;
@@ -18,7 +17,6 @@ import dev.requorum.ports.record.Strategy;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -54,7 +52,7 @@ class FirstMembersTest {
   @Test
   @DisplayName("of a cluster that has lived are those that it had, in the directory on record")
   void lived() {
-    List<KnownMember> known = Stream.of(2, 4).map(FirstMembersTest::known).toList();
+    List<KnownMember> known = Look.of("5 voters; 0 1 3 not a member").knownNow().members();
     RecoveryRecord record =
         RecoveryRecord.empty()
             .withLastKnown(new LastKnown(true, Optional.empty(), known, Optional.of("recorded")));
@@ -79,22 +77,11 @@ class FirstMembersTest {
   @DisplayName("of a cluster in a rebuild use the former directory before that")
   void rebuildingBeforeNoReturn() {
     RecoveryRecord record =
-        Recorded.rebuilding(Rebuilds.lost(), Step.RESTORE, Recorded.plan(Strategy.RESTORE, 2), 1);
+        Recorded.rebuilding(Look.lost(), Step.RESTORE, Recorded.plan(Strategy.RESTORE, 2), 1);
     FirstMembers first = new FirstMembers(GOAL, record, Set.of(), TOP);
 
     assertThat(record.incident().orElseThrow().newDirectory()).isPresent();
     assertThat(first.initialCluster(first.window()).directory())
         .isEqualTo(record.lastKnown().dataDirectory());
-  }
-
-  private static KnownMember known(int ordinal) {
-    return new KnownMember(
-        new MemberId(ordinal),
-        "demo-" + ordinal,
-        false,
-        Optional.empty(),
-        Optional.empty(),
-        1,
-        Optional.empty());
   }
 }

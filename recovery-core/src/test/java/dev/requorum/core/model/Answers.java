@@ -15,19 +15,10 @@ public final class Answers {
   private Answers() {}
 
   public static UnaryOperator<MemberStatus> freshness(long term, long index, long revision) {
-    return s ->
-        new MemberStatus(
-            s.id(),
-            s.clusterId(),
-            s.leader(),
-            term,
-            index,
-            index,
-            revision,
-            s.learner(),
-            s.version(),
-            s.dbSize(),
-            s.errors());
+    return status -> {
+      MemberStatus indexed = with(with(status, "raftIndex", index), "raftAppliedIndex", index);
+      return with(with(indexed, "raftTerm", term), "revision", revision);
+    };
   }
 
   public static UnaryOperator<MemberStatus> running(String version) {

@@ -3,11 +3,20 @@ package dev.requorum.core.model;
 import static dev.requorum.core.model.Look.healthy;
 import static dev.requorum.ports.Copy.with;
 
+import dev.requorum.core.Decision;
 import dev.requorum.core.Observation;
+import dev.requorum.core.RecoveryPolicy;
+import dev.requorum.core.internal.NextStep;
+import dev.requorum.core.internal.growth.Growth;
+import dev.requorum.core.internal.quorum.QuorumAssessor;
+import dev.requorum.core.internal.recovery.Recovery;
+import dev.requorum.core.quorum.Assessment;
+import dev.requorum.core.rebuild.SurvivorHealth;
 import dev.requorum.core.sim.Sandbox;
 import dev.requorum.ports.ClusterGoal;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Fact;
+import dev.requorum.ports.Reason;
 import dev.requorum.ports.RecoveryWish;
 import dev.requorum.ports.etcd.ClusterId;
 import dev.requorum.ports.etcd.EtcdView;
@@ -32,7 +41,9 @@ import dev.requorum.ports.kubernetes.WorkloadPart;
 import dev.requorum.ports.kubernetes.WorkloadView;
 import dev.requorum.ports.record.KnownMember;
 import dev.requorum.ports.record.LastKnown;
+import dev.requorum.ports.record.RecoveryRecord;
 import java.net.URI;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
@@ -95,6 +106,11 @@ public final class Look {
 
   public static Look healthy(int size) {
     return new Look(size);
+  }
+
+  /** Only demo-2 of three is left. */
+  public static Look lost() {
+    return healthy(3).leaderless().gone(0).gone(1);
   }
 
   /**
@@ -431,6 +447,30 @@ public final class Look {
     return new Observation(at, goal(), workload(), etcd(), restore, refusal, remains);
   }
 
+  public Assessment assess() {
+    return assess(lastKnown);
+  }
+
+  public Assessment assess(LastKnown known) {
+    return QuorumAssessor.assess(seen(), known);
+  }
+
+  /** Decides as the engine does. */
+  public Decision decide(RecoveryRecord before) {
+    return decide(before, RecoveryPolicy.defaults());
+  }
+
+  public Decision decide(RecoveryRecord before, RecoveryPolicy policy) {
+    return new Recovery(seen(), before, policy, SurvivorHealth.leadsItself()).decide();
+  }
+
+  /** The next step of growth, with a down grace period of ten minutes. */
+  public NextStep growth(LastKnown known) {
+    RecoveryRecord record = RecoveryRecord.empty().withLastKnown(known);
+    return Growth.next(seen(), assess(known), record, Duration.ofMinutes(10))
+        .orElse(NextStep.hold(Reason.AS_DESIRED, "nothing left"));
+  }
+
   public ClusterGoal goal() {
     return new ClusterGoal(CLUSTER, size, ClusterGoal.Scheme.HTTP, Optional.empty(), wish);
   }
@@ -491,7 +531,7 @@ public final class Look {
             .filter(s -> !s.learner())
             .map(s -> Fact.known(list))
             .orElseGet(() -> Fact.unknown("no answer")),
-        Optional.ofNullable(waiting.get(ordinal)).filter(any -> status.isEmpty()),
+        status.isEmpty() ? Optional.ofNullable(waiting.get(ordinal)) : Optional.empty(),
         tlsFailures.contains(ordinal)
             ? Optional.of("its certificate has expired")
             : Optional.empty());

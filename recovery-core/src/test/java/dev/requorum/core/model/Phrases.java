@@ -108,6 +108,7 @@ final class Phrases {
       case "in an empty zone" -> look.inEmptyZone(member);
       case "alone" -> look.alone(member);
       // The membership, and who answers.
+      case "leads" -> look.led(member);
       case "a member" -> look.member(member, false);
       case "not a member" -> look.notAMember(member);
       case "a learner" -> look.member(member, true).runs(member);
@@ -139,6 +140,11 @@ final class Phrases {
       case "pod Ready" -> look.pod(member, true, true);
       case "pod ends" -> look.pod(member, Pods.terminating());
       case "pod outdated" -> look.pod(member, Pods.outdated());
+      case "pod 59 s old" -> look.pod(member, Pods.made(Look.AT.minusSeconds(59)));
+      case "pod 60 s old" -> look.pod(member, Pods.made(Look.AT.minusSeconds(60)));
+      case "ImagePullBackOff", "Unschedulable", "OOMKilled" ->
+          look.pod(member, Pods.detail(phrase));
+      case "to restart" -> look.toRestart(member);
       case "pod forced" -> look.pod(member, Pods.forced());
       case "serves over TLS" -> look.pod(member, pod -> with(pod, "serving", Serving.TLS));
       case "pod on node-2" -> look.pod(member, Pods.on("node-2"));

@@ -1,10 +1,12 @@
 package dev.requorum.core.model;
 
+import dev.requorum.ports.Copy;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.record.Commitment;
 import dev.requorum.ports.record.DataLoss;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.LossEvidence;
+import dev.requorum.ports.record.PassedOver;
 import dev.requorum.ports.record.Phase;
 import dev.requorum.ports.record.Progress;
 import dev.requorum.ports.record.RecoveryPlan;
@@ -87,6 +89,17 @@ public final class Recorded {
         "0a1b2c");
   }
 
+  /** A completed incident that passed over this claim of demo-1. */
+  public static Incident passingOver(String claim) {
+    List<PassedOver> later = List.of(new PassedOver(Look.id(1), "demo-1", claim, 44));
+    RecoveryPlan plan = Copy.with(plan(Strategy.RESTORE, 2), "passedOver", later);
+    return Copy.with(completed(), "plan", Optional.of(plan));
+  }
+
+  public static Incident completed() {
+    return in(Look.lost(), Phase.COMPLETED, 2).incident().orElseThrow();
+  }
+
   private static RecoveryRecord committed(
       Look look, Phase phase, Optional<Step> step, RecoveryPlan plan, Optional<RestoreTry> tried) {
     return noIncident(look)
@@ -116,10 +129,11 @@ public final class Recorded {
                 new Commitment(
                     Look.AT.minusSeconds(5),
                     tried,
-                    Optional.of(moment).filter(at -> started),
-                    Optional.of(moment).filter(at -> abandoned))),
-        plan.filter(any -> accounted)
-            .map(of -> new DataLoss(of.survivor().id(), 40, 50, moment, "lost")),
+                    started ? Optional.of(moment) : Optional.empty(),
+                    abandoned ? Optional.of(moment) : Optional.empty())),
+        accounted
+            ? plan.map(of -> new DataLoss(of.survivor().id(), 40, 50, moment, "lost"))
+            : Optional.empty(),
         Optional.empty());
   }
 }

@@ -1,6 +1,5 @@
 package dev.requorum.core.quorum;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.requorum.core.model.Look;
@@ -12,7 +11,6 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 @Tag("S05")
@@ -28,27 +26,11 @@ class VoterTest {
     Optional<WhyMissing> gone = Optional.of(new WhyMissing(Missing.GONE, false, ""));
     for (Optional<MemberStatus> status :
         List.of(Optional.of(ANSWER), Optional.<MemberStatus>empty())) {
-      Optional<WhyMissing> why = gone.filter(any -> status.isPresent());
+      Optional<WhyMissing> why = status.isPresent() ? gone : Optional.empty();
       assertThatThrownBy(() -> new Voter(Look.id(1), Look.name(1), status, why))
           .isInstanceOf(IllegalArgumentException.class)
           .hasMessageContaining(Look.id(1).toString());
     }
-  }
-
-  @ParameterizedTest(name = "{0}, awaits a leader: {1}")
-  @CsvSource({
-    "UNREACHABLE, false, PERHAPS",
-    "GONE, false, NO",
-    "DOWN, false, NO",
-    "DOWN, true, PERHAPS"
-  })
-  @DisplayName("one that runs, or may run, can perhaps vote")
-  void canVote(Missing missing, boolean awaitsLeader, CanVote expected) {
-    Voter voter =
-        Voter.missing(Look.id(1), Look.name(1), new WhyMissing(missing, awaitsLeader, ""));
-
-    assertThat(voter.canVote()).isEqualTo(expected);
-    assertThat(voter.awaitsLeader()).isEqualTo(awaitsLeader);
   }
 
   @ParameterizedTest

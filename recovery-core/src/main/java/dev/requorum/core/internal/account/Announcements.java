@@ -38,71 +38,45 @@ public final class Announcements {
 
   private static void addAll(Incident incident, RecoveryRecord record, List<Announcement> all) {
     String id = incident.id();
-    all.add(
-        new Announcement(
-            id + "-lost",
-            true,
-            Reason.QUORUM_LOST,
-            "The cluster lost its quorum. Nothing is changed before the loss is certain",
-            incident.detectedAt()));
+    String lost = "The cluster lost its quorum. Nothing is changed before the loss is certain";
+    all.add(new Announcement(id + "-lost", true, Reason.QUORUM_LOST, lost, incident.detectedAt()));
     incident.startedAt().ifPresent(at -> all.add(started(incident, record.attempts(), at)));
     incident.dataLoss().ifPresent(loss -> all.add(possibleLoss(id, loss)));
-    incident
-        .dataLoss()
-        .filter(loss -> incident.phase().compareTo(Phase.SCALING_OUT) >= 0)
-        .ifPresent(loss -> all.add(scalingOut(incident, loss.recoveredAt())));
-    incident
-        .completedAt()
-        .ifPresent(
-            at ->
-                all.add(
-                    new Announcement(
-                        id + "-completed",
-                        false,
-                        Reason.RECOVERY_COMPLETED,
-                        "All members are back",
-                        at)));
+    if (incident.phase() == Phase.SCALING_OUT || incident.phase() == Phase.COMPLETED) {
+      incident.dataLoss().ifPresent(loss -> all.add(scalingOut(incident, loss.recoveredAt())));
+    }
+    incident.completedAt().ifPresent(at -> all.add(completed(id, at)));
+  }
+
+  private static Announcement completed(String id, Instant at) {
+    return new Announcement(
+        id + "-completed", false, Reason.RECOVERY_COMPLETED, "All members are back", at);
   }
 
   private static Optional<Announcement> acknowledgement(Incident incident) {
+    String key = incident.id() + "-acknowledged";
+    String message = "The data loss of incident %s was acknowledged".formatted(incident.id());
     return incident
         .acknowledgedAt()
-        .map(
-            at ->
-                new Announcement(
-                    incident.id() + "-acknowledged",
-                    false,
-                    Reason.DATA_LOSS_ACKNOWLEDGED,
-                    "The data loss of incident %s was acknowledged".formatted(incident.id()),
-                    at));
+        .map(at -> new Announcement(key, false, Reason.DATA_LOSS_ACKNOWLEDGED, message, at));
   }
 
   private static Announcement started(Incident incident, int attempts, Instant at) {
-    return new Announcement(
-        incident.id() + "-started",
-        true,
-        Reason.RECOVERY_STARTED,
+    String message =
         "Attempt %d: %s. Later writes are lost: DATA LOSS IS POSSIBLE"
-            .formatted(attempts, Words.plan(incident.plan().orElseThrow())),
-        at);
+            .formatted(attempts, Words.plan(incident.plan().orElseThrow()));
+    return new Announcement(incident.id() + "-started", true, Reason.RECOVERY_STARTED, message, at);
   }
 
-  private static Announcement givenUp(Incident givenUp) {
+  private static Announcement givenUp(Incident old) {
     return new Announcement(
-        givenUp.id() + "-given-up",
-        true,
-        givenUp.reason(),
-        givenUp.message(),
-        givenUp.progress().since());
+        old.id() + "-given-up", true, old.reason(), old.message(), old.progress().since());
   }
 
   private static Announcement scalingOut(Incident incident, Instant at) {
+    String message = Words.serves(incident.survivor().orElseThrow().name());
     return new Announcement(
-        incident.id() + "-scaling-out",
-        false,
-        Reason.RECOVERY_SCALING_OUT,
-        RebuildWords.serves(incident.survivor().orElseThrow().name()),
-        at);
+        incident.id() + "-scaling-out", false, Reason.RECOVERY_SCALING_OUT, message, at);
   }
 
   private static Announcement possibleLoss(String id, DataLoss loss) {
@@ -112,17 +86,8 @@ public final class Announcements {
 
   /** A warning about something that could block a recovery. */
   public static Announcement risk(String message, Instant at) {
-    return new Announcement(
-        "risk-" + Integer.toHexString(message.hashCode()),
-        true,
-        Reason.RECOVERY_AT_RISK,
-        message,
-        at);
-  }
-
-  /** A loss that was over before anything was forced. */
-  public static Announcement healed(Incident incident, String message, Instant at) {
-    return new Announcement(incident.id() + "-healed", false, Reason.HEALED, message, at);
+    String key = "risk-" + Integer.toHexString(message.hashCode());
+    return new Announcement(key, true, Reason.RECOVERY_AT_RISK, message, at);
   }
 
   /**
@@ -130,15 +95,11 @@ public final class Announcements {
    * done.
    */
   public static Optional<Announcement> replaced(Decision done, Instant at) {
-    return done.reason() == Reason.MEMBER_REPLACED && done.action() instanceof Action.Remove removal
-        ? Optional.of(
-            new Announcement(
-                "member-" + removal.member() + "-replaced",
-                true,
-                done.reason(),
-                done.message(),
-                at))
-        : Optional.empty();
+    if (done.reason() == Reason.MEMBER_REPLACED && done.action() instanceof Action.Remove removal) {
+      String key = "member-" + removal.member() + "-replaced";
+      return Optional.of(new Announcement(key, true, done.reason(), done.message(), at));
+    }
+    return Optional.empty();
   }
 
   /**
@@ -147,18 +108,9 @@ public final class Announcements {
    */
   public static Announcement blocked(Incident incident, NextStep step, Instant at) {
     String reason = step.reason().name().toLowerCase(Locale.ROOT).replace('_', '-');
-    String plan =
-        incident
-            .plan()
-            .map(RecoveryPlan::hash)
-            .filter(step.message()::contains)
-            .map("-"::concat)
-            .orElse("");
-    return new Announcement(
-        incident.id() + "-blocked-" + reason + plan,
-        true,
-        Reason.RECOVERY_BLOCKED,
-        step.message(),
-        at);
+    Optional<String> plan =
+        incident.plan().map(RecoveryPlan::hash).filter(step.message()::contains);
+    String key = incident.id() + "-blocked-" + reason + plan.map("-"::concat).orElse("");
+    return new Announcement(key, true, Reason.RECOVERY_BLOCKED, step.message(), at);
   }
 }

@@ -91,7 +91,7 @@ public final class LossAccount {
   private static String message(RecoveryPlan plan, Retained retained, long atLeast) {
     return "The cluster was rebuilt from %s and has everything up to revision %d%s. %s"
         .formatted(
-            RebuildWords.source(plan),
+            Words.source(plan),
             retained.proven(),
             retained.atMost() > retained.proven() ? ", perhaps up to " + retained.atMost() : "",
             atLeast > 0
@@ -111,7 +111,7 @@ public final class LossAccount {
     return Optional.of(
         "%s of claim %s, until acknowledged"
             .formatted(
-                RebuildWords.directory(record.lastKnown().dataDirectory()),
+                Words.directory(record.lastKnown().dataDirectory()),
                 workload.volume(survivor).map(VolumeView::claim).orElse("etcd-data-" + survivor)));
   }
 

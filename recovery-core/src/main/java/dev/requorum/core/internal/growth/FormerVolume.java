@@ -5,7 +5,6 @@ import static dev.requorum.core.internal.NextStep.hold;
 
 import dev.requorum.core.Action;
 import dev.requorum.core.internal.NextStep;
-import dev.requorum.core.internal.account.GrowthWords;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.ports.kubernetes.VolumeMark;
@@ -58,39 +57,31 @@ final class FormerVolume {
 
   private NextStep give(VolumeView volume, MemberId learner) {
     if (!isUnused(volume)) {
-      return act(
-          new Action.Remove(learner),
-          Reason.MEMBER_REPLACED,
-          GrowthWords.replacing(
-              name, learner, "claim %s may have other data".formatted(volume.claim())));
+      String why = "claim %s may have other data".formatted(volume.claim());
+      return GrowthContext.replace(new Action.Remove(learner), name, why);
     }
     VolumeMarks marks =
         new VolumeMarks(volume.marks().directory(), Optional.of(learner), volume.marks().kept());
     return act(
         new Action.MarkVolumes(List.of(new VolumeMark(name, volume.uid(), marks))),
         Reason.STARTING_LEARNER,
-        GrowthWords.givingClaim(volume.claim(), name));
+        "Giving claim %s to learner %s".formatted(volume.claim(), name));
   }
 
   private Optional<NextStep> inTheWay() {
-    if (!context.seen.workload().volumes().isKnown()) {
-      return Optional.of(hold(Reason.EVIDENCE_INCOMPLETE, GrowthWords.unreadable("The volumes")));
+    if (!context.workload.volumes().isKnown()) {
+      return Optional.of(GrowthContext.unreadable("The volumes"));
     }
-    if (context.seen.workload().pod(name).isPresent()) {
-      return Optional.of(
-          hold(Reason.DISCARDING_VOLUME, GrowthWords.waitingForDeletion("pod " + name)));
-    }
-    return volume()
-        .filter(VolumeView::terminating)
-        .map(
-            volume ->
-                hold(
-                    Reason.DISCARDING_VOLUME,
-                    GrowthWords.waitingForDeletion("claim " + volume.claim())));
+    Optional<String> going =
+        context.workload.pod(name).isPresent()
+            ? Optional.of("pod " + name)
+            : context.workload.doomedClaim(name).map("claim "::concat);
+    return going.map(
+        what -> hold(Reason.DISCARDING_VOLUME, "Waiting for %s to be deleted".formatted(what)));
   }
 
   private Optional<VolumeView> volume() {
-    return context.seen.workload().volume(name);
+    return context.workload.volume(name);
   }
 
   /** Whether no member ever started in the current data directory. */
@@ -112,12 +103,16 @@ final class FormerVolume {
   private NextStep discard(VolumeView volume) {
     Optional<String> incident = notAcknowledged(volume);
     if (incident.isPresent() || context.record.volumesToKeep().contains(volume.uid())) {
-      return hold(Reason.VOLUME_KEPT, GrowthWords.keptData(name, volume.claim(), incident));
+      return hold(
+          Reason.VOLUME_KEPT,
+          "%s cannot be added: claim %s has data%s that may be lost elsewhere. Acknowledge the data loss, or copy the data and delete the claim"
+              .formatted(
+                  name, volume.claim(), incident.map(" from before incident "::concat).orElse("")));
     }
     return act(
         new Action.DiscardVolume(name, volume.uid()),
         Reason.DISCARDING_VOLUME,
-        GrowthWords.deletingClaim(volume.claim()));
+        "Deleting claim %s, which has the data of a former member".formatted(volume.claim()));
   }
 
   /** Returns the last unacknowledged incident that keeps a directory on this claim. */

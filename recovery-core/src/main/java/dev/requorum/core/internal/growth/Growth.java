@@ -8,7 +8,6 @@ import static dev.requorum.core.internal.NextStep.hold;
 import dev.requorum.core.Action;
 import dev.requorum.core.Observation;
 import dev.requorum.core.internal.NextStep;
-import dev.requorum.core.internal.account.GrowthWords;
 import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.internal.quorum.CopiedData;
 import dev.requorum.core.quorum.Assessment;
@@ -19,7 +18,7 @@ import dev.requorum.ports.kubernetes.OrdinalWindow;
 import dev.requorum.ports.record.RecoveryRecord;
 import java.net.URI;
 import java.time.Duration;
-import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -58,15 +57,19 @@ public final class Growth {
       return Optional.of(
           hold(
               Reason.MEMBER_LIST_UNUSABLE,
-              GrowthWords.noMemberList(seen.etcd().linearizableMembers().why())));
+              "No quorum confirmed the member list: "
+                  + seen.etcd()
+                      .linearizableMembers()
+                      .why()
+                      .map(Words::quote)
+                      .orElse("it is empty or another cluster's")));
     }
     if (!seen.workload().statefulSet().isKnown() || !seen.workload().pods().isKnown()) {
-      return Optional.of(
-          hold(Reason.EVIDENCE_INCOMPLETE, GrowthWords.unreadable("The StatefulSet or its pods")));
+      return Optional.of(GrowthContext.unreadable("The StatefulSet or its pods"));
     }
     return seen.workload().statefulSet().value().orElseThrow().isPresent()
         ? new Growth(new GrowthContext(seen, assessment, record), downGracePeriod).next()
-        : Optional.of(hold(Reason.WORKLOAD_MISSING, GrowthWords.noStatefulSet()));
+        : Optional.of(hold(Reason.WORKLOAD_MISSING, "The StatefulSet does not exist"));
   }
 
   private Optional<NextStep> next() {
@@ -101,7 +104,7 @@ public final class Growth {
             act(
                 new Action.Disarm(context.statefulSet),
                 Reason.DISARMING,
-                GrowthWords.removingFlag()))
+                "Removing --force-new-cluster, since no recovery is under way"))
         : Optional.empty();
   }
 
@@ -115,7 +118,8 @@ public final class Growth {
                 act(
                     new Action.ClearAlarm(alarm),
                     Reason.CLEARING_ALARM,
-                    GrowthWords.clearingAlarm(alarm)));
+                    "Clearing alarm %s of former member %s"
+                        .formatted(alarm.kind(), alarm.member())));
   }
 
   private Optional<NextStep> runAllVoters() {
@@ -138,8 +142,8 @@ public final class Growth {
                 act(
                     new Action.UpdatePeerUrl(member.id(), context.peerUrl(member)),
                     Reason.ROLLING_OUT,
-                    GrowthWords.correctingPeerUrl(
-                        member.podName(), context.peerUrl(member).toString())));
+                    "Listing member %s under %s, where it serves now"
+                        .formatted(member.podName(), context.peerUrl(member))));
   }
 
   /**
@@ -150,7 +154,7 @@ public final class Growth {
     OrdinalWindow span = new OrdinalWindow(0, 0).including(members);
     return members.length == 0
         ? Optional.empty()
-        : context.run(span, GrowthWords.runningMembersOnly(span));
+        : context.run(span, "Running only the members' pods: " + span);
   }
 
   /**
@@ -172,30 +176,32 @@ public final class Growth {
             voter ->
                 hold(
                     context.known.bootstrapped() ? Reason.MEMBER_UNHEALTHY : Reason.BOOTSTRAPPING,
-                    GrowthWords.waitingForMember(
-                        voter.name(), voter.detail(), untilReplaced(voter))));
+                    "Waiting for member %s: %s%s"
+                        .formatted(voter.name(), voter.detail(), untilReplaced(voter))));
   }
 
-  private Optional<Instant> untilReplaced(Voter voter) {
+  private String untilReplaced(Voter voter) {
     return context
         .ours()
         .filter(member -> member.id().equals(voter.id()))
         .findFirst()
-        .flatMap(lostVolumes::awaitedUntil);
+        .flatMap(lostVolumes::awaitedUntil)
+        .map(at -> at.truncatedTo(ChronoUnit.SECONDS))
+        .map(at -> ". It is replaced at %s unless its volume comes back".formatted(at))
+        .orElse("");
   }
 
   private Optional<NextStep> removeSurplusVoter() {
     return context
         .ours()
         .filter(context::isSurplus)
-        .max(
-            Comparator.comparing(
-                member -> context.cluster.ordinalOf(member.podName()).orElseThrow()))
+        .max(Comparator.comparing(context::ordinal))
         .map(
             member ->
                 act(
                     new Action.Remove(member.id()),
                     Reason.REMOVING_MEMBER,
-                    GrowthWords.shrinking(member.podName(), context.size)));
+                    "Removing member %s to shrink to %d"
+                        .formatted(member.podName(), context.size)));
   }
 }

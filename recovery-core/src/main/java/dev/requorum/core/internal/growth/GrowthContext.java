@@ -3,7 +3,6 @@ package dev.requorum.core.internal.growth;
 import dev.requorum.core.Action;
 import dev.requorum.core.Observation;
 import dev.requorum.core.internal.NextStep;
-import dev.requorum.core.internal.account.GrowthWords;
 import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.internal.quorum.MemberVolume;
 import dev.requorum.core.quorum.Assessment;
@@ -17,6 +16,7 @@ import dev.requorum.ports.kubernetes.OrdinalWindow;
 import dev.requorum.ports.kubernetes.PodView;
 import dev.requorum.ports.kubernetes.Serving;
 import dev.requorum.ports.kubernetes.StatefulSetView;
+import dev.requorum.ports.kubernetes.WorkloadView;
 import dev.requorum.ports.record.KnownMember;
 import dev.requorum.ports.record.LastKnown;
 import dev.requorum.ports.record.RecoveryRecord;
@@ -30,6 +30,7 @@ import java.util.stream.Stream;
 final class GrowthContext {
 
   final Observation seen;
+  final WorkloadView workload;
   final Assessment assessment;
   final RecoveryRecord record;
   final LastKnown known;
@@ -41,9 +42,10 @@ final class GrowthContext {
   GrowthContext(Observation seen, Assessment assessment, RecoveryRecord record) {
     this.record = record;
     this.seen = seen;
+    this.workload = seen.workload();
     this.assessment = assessment;
     this.known = record.lastKnown();
-    this.statefulSet = seen.workload().statefulSet().value().orElseThrow().orElseThrow();
+    this.statefulSet = workload.statefulSet().value().orElseThrow().orElseThrow();
     this.members = assessment.members().orElseThrow();
     this.cluster = seen.goal().cluster();
     this.size = seen.goal().size();
@@ -62,23 +64,35 @@ final class GrowthContext {
 
   /** Replaces the observed initial cluster; waits if that is unknown. */
   NextStep tell(InitialCluster content, Reason reason, String message) {
-    return seen.workload()
+    return workload
         .initialCluster()
         .value()
         .map(now -> NextStep.act(new Action.WriteInitialCluster(now, content), reason, message))
-        .orElseGet(
-            () ->
-                NextStep.hold(
-                    Reason.EVIDENCE_INCOMPLETE, GrowthWords.unreadable("The initial cluster")));
+        .orElseGet(() -> unreadable("The initial cluster"));
   }
 
   boolean isTold(InitialCluster content) {
-    return seen.workload().told().equals(Optional.of(content));
+    return workload.told().equals(Optional.of(content));
+  }
+
+  /** Removes a member, so that it is added again. */
+  static NextStep replace(Action.Remove removal, String pod, String why) {
+    String message =
+        "Removing %s (%s) to add it again, since %s".formatted(pod, removal.member(), why);
+    return NextStep.act(removal, Reason.MEMBER_REPLACED, message);
+  }
+
+  static NextStep unreadable(String what) {
+    return NextStep.hold(Reason.EVIDENCE_INCOMPLETE, what + " cannot be read");
+  }
+
+  int ordinal(Member ours) {
+    return cluster.ordinalOf(ours.podName()).orElseThrow();
   }
 
   /** Whether its ordinal is beyond the size that was asked for. */
   boolean isSurplus(Member member) {
-    return cluster.ordinalOf(member.podName()).orElseThrow() >= size;
+    return ordinal(member) >= size;
   }
 
   boolean isUp(Member member) {
@@ -105,11 +119,8 @@ final class GrowthContext {
    */
   URI peerUrl(Member member) {
     Serving serving =
-        seen.workload().pod(member.podName()).map(PodView::serving).orElseGet(statefulSet::serving);
-    URI own =
-        seen.goal()
-            .with(serving.scheme())
-            .peerUrl(cluster.ordinalOf(member.podName()).orElseThrow());
+        workload.pod(member.podName()).map(PodView::serving).orElseGet(statefulSet::serving);
+    URI own = seen.goal().with(serving.scheme()).peerUrl(ordinal(member));
     return member.peerUrls().stream()
         .findFirst()
         .map(URI::getHost)
@@ -124,13 +135,13 @@ final class GrowthContext {
 
   /** Whether the claim that it was last seen on exists. */
   boolean hasItsVolume(Member member) {
-    return MemberVolume.isThere(member.podName(), known.member(member.id()), seen.workload());
+    return MemberVolume.isThere(member.podName(), known.member(member.id()), workload);
   }
 
   /** Whether the cluster is not bootstrapped yet, but its members start with state EXISTING. */
   boolean beganSealed() {
     return !known.bootstrapped()
-        && seen.workload()
+        && workload
             .told()
             .filter(told -> told.state() == InitialCluster.State.EXISTING)
             .isPresent();
@@ -138,13 +149,11 @@ final class GrowthContext {
 
   /** Describes a pod that has not answered yet. */
   String account(String podName) {
-    String why = seen.workload().whyDown(podName);
+    String why = workload.whyDown(podName);
     if (!why.isEmpty()) {
       return Words.quote(why);
     }
-    return seen.workload().pod(podName).isPresent()
-        ? "its pod is starting"
-        : "its pod does not exist yet";
+    return workload.pod(podName).isPresent() ? "its pod is starting" : "its pod does not exist yet";
   }
 
   /** Returns the members that run in this cluster's pods. Other members are left alone. */

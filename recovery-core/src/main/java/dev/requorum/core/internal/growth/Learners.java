@@ -6,7 +6,7 @@ import static dev.requorum.core.internal.NextStep.hold;
 
 import dev.requorum.core.Action;
 import dev.requorum.core.internal.NextStep;
-import dev.requorum.core.internal.account.GrowthWords;
+import dev.requorum.core.internal.account.Words;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.etcd.Member;
 import dev.requorum.ports.etcd.MemberStatus;
@@ -24,20 +24,10 @@ import java.util.stream.IntStream;
  * Adds one learner at a time, lets it join, and promotes it once it has caught up and its claim was
  * seen. The claim is needed to detect later that the voter lost its data.
  */
-final class Learners {
+record Learners(GrowthContext context, Seal seal, LostVolumes lostVolumes) {
 
   /** After this many restarts a pod backs off for 40 s or more; a new pod for 10 s. */
   private static final int RESTARTS_BEFORE_LONG_WAITS = 2;
-
-  private final GrowthContext context;
-  private final Seal seal;
-  private final LostVolumes lostVolumes;
-
-  Learners(GrowthContext context, Seal seal, LostVolumes lostVolumes) {
-    this.context = context;
-    this.seal = seal;
-    this.lostVolumes = lostVolumes;
-  }
 
   /** Removes a learner beyond the desired size, running or not. */
   Optional<NextStep> removeSurplus() {
@@ -51,7 +41,8 @@ final class Learners {
                 act(
                     new Action.Remove(learner.id()),
                     Reason.REMOVING_MEMBER,
-                    GrowthWords.removingLearner(learner.podName())));
+                    "Removing learner %s, which is not wanted any more"
+                        .formatted(learner.podName())));
   }
 
   /** Starts or promotes the current learner. */
@@ -61,7 +52,7 @@ final class Learners {
 
   private NextStep bringUp(Member learner) {
     String pod = learner.podName();
-    int ordinal = context.cluster.ordinalOf(pod).orElseThrow();
+    int ordinal = context.ordinal(learner);
     Optional<Long> revision =
         context
             .seen
@@ -70,29 +61,22 @@ final class Learners {
             .filter(status -> status.id().equals(learner.id()))
             .map(MemberStatus::revision);
     if (revision.isPresent() || context.servesPeersOnly(learner)) {
-      return whyNotPromoted(pod, learner, revision)
-          .orElseGet(
-              () ->
-                  act(
-                      new Action.Promote(learner.id()),
-                      Reason.PROMOTING,
-                      GrowthWords.promoting(pod)));
+      NextStep promote =
+          act(new Action.Promote(learner.id()), Reason.PROMOTING, "Promoting learner " + pod);
+      return whyNotPromoted(pod, learner, revision).orElse(promote);
     }
     Optional<KnownMember> known = context.known.member(learner.id());
     boolean startedBefore = known.flatMap(KnownMember::seenAt).isPresent();
     boolean mayHaveStarted = startedBefore || known.flatMap(KnownMember::volumeUid).isPresent();
-    return Optional.of(learner)
-        .filter(any -> mayHaveStarted)
-        .flatMap(lostVolumes::replace)
-        .orElseGet(() -> startedBefore ? runAgain(pod, ordinal) : start(learner, ordinal));
+    Optional<NextStep> replaced = mayHaveStarted ? lostVolumes.replace(learner) : Optional.empty();
+    return replaced.orElseGet(
+        () -> startedBefore ? runAgain(pod, ordinal) : start(learner, ordinal));
   }
 
   private NextStep runAgain(String pod, int ordinal) {
-    return run(ordinal, GrowthWords.runningLearner(pod))
-        .orElseGet(
-            () ->
-                hold(
-                    Reason.MEMBER_UNHEALTHY, GrowthWords.silentLearner(pod, context.account(pod))));
+    String silent = "Learner %s does not answer: %s".formatted(pod, context.account(pod));
+    return run(ordinal, "Running learner %s again".formatted(pod))
+        .orElse(hold(Reason.MEMBER_UNHEALTHY, silent));
   }
 
   private Optional<NextStep> run(int ordinal, String message) {
@@ -104,6 +88,7 @@ final class Learners {
     boolean runs = context.statefulSet.window().contains(ordinal);
     InitialCluster ticket =
         Seal.ticket(learner.id(), context.members).in(context.known.dataDirectory());
+    String waiting = "Waiting for learner %s to start: %s".formatted(pod, context.account(pod));
     return first(
             () -> listedElsewhere(learner),
             () -> lostVolumes.replaceClaim(pod),
@@ -115,29 +100,24 @@ final class Learners {
                 context.isTold(ticket)
                     ? Optional.empty()
                     : Optional.of(
-                        context.tell(ticket, Reason.STARTING_LEARNER, GrowthWords.admitting(pod))),
-            () -> run(ordinal, GrowthWords.startingLearner(pod)),
+                        context.tell(
+                            ticket,
+                            Reason.STARTING_LEARNER,
+                            "Admitting learner %s".formatted(pod))),
+            () -> run(ordinal, "Starting learner " + pod),
             () -> stranger(pod),
             () -> crashing(learner))
-        .orElseGet(
-            () ->
-                hold(
-                    Reason.STARTING_LEARNER,
-                    GrowthWords.waitingForLearner(pod, context.account(pod))));
+        .orElse(hold(Reason.STARTING_LEARNER, waiting));
   }
 
   /** etcd starts a new member only under the URL that it was added with. */
   private Optional<NextStep> listedElsewhere(Member learner) {
-    return context.isListedAtItsUrl(learner)
-        ? Optional.empty()
-        : Optional.of(
-            act(
-                new Action.Remove(learner.id()),
-                Reason.MEMBER_REPLACED,
-                GrowthWords.replacing(
-                    learner.podName(),
-                    learner.id(),
-                    "its URL is %s now".formatted(context.peerUrl(learner)))));
+    if (context.isListedAtItsUrl(learner)) {
+      return Optional.empty();
+    }
+    String why = "its URL is %s now".formatted(context.peerUrl(learner));
+    return Optional.of(
+        GrowthContext.replace(new Action.Remove(learner.id()), learner.podName(), why));
   }
 
   /** Another member answers in the learner's pod: its claim came with data. */
@@ -148,25 +128,25 @@ final class Learners {
         .status(pod)
         .map(
             other ->
-                hold(Reason.MEMBER_UNHEALTHY, GrowthWords.foreignData(pod, claim(pod), other)));
+                hold(
+                    Reason.MEMBER_UNHEALTHY,
+                    "Learner %s cannot start, since its claim%s has data of member %s of cluster %s. If nobody needs that data, delete the claim and the pod"
+                        .formatted(pod, claim(pod), other.id(), other.clusterId())));
   }
 
   private Optional<NextStep> crashing(Member learner) {
     String pod = learner.podName();
-    return context
-        .seen
-        .workload()
-        .pod(pod)
-        .filter(Learners::waitsLong)
-        .map(
-            found ->
-                hold(
-                    Reason.MEMBER_UNHEALTHY,
-                    GrowthWords.crashing(pod, context.seen.workload().whyDown(pod), learner.id())));
+    if (context.workload.pod(pod).filter(Learners::waitsLong).isEmpty()) {
+      return Optional.empty();
+    }
+    String message =
+        "Learner %s does not start: %s. If its data is damaged, remove it (etcdctl member remove %s), and delete its claim and pod"
+            .formatted(pod, Words.quote(context.workload.whyDown(pod)), learner.id());
+    return Optional.of(hold(Reason.MEMBER_UNHEALTHY, message));
   }
 
   private String claim(String pod) {
-    return context.seen.workload().volume(pod).map(volume -> " " + volume.claim()).orElse("");
+    return context.workload.volume(pod).map(volume -> " " + volume.claim()).orElse("");
   }
 
   private static boolean waitsLong(PodView pod) {
@@ -185,9 +165,7 @@ final class Learners {
   private Optional<NextStep> whyNotPromoted(String pod, Member learner, Optional<Long> revision) {
     return context.hasItsVolume(learner)
         ? seal.close().or(() -> revision.flatMap(now -> catchingUp(pod, now)))
-        : Optional.of(
-            hold(
-                Reason.EVIDENCE_INCOMPLETE, GrowthWords.unreadable("The claim of learner " + pod)));
+        : Optional.of(GrowthContext.unreadable("The claim of learner " + pod));
   }
 
   /**
@@ -202,7 +180,9 @@ final class Learners {
             .orElse(Long.MAX_VALUE);
     return revision < 0.9 * leaders
         ? Optional.of(
-            hold(Reason.LEARNER_CATCHING_UP, GrowthWords.catchingUp(pod, revision, leaders)))
+            hold(
+                Reason.LEARNER_CATCHING_UP,
+                "Learner %s is at revision %d of %d".formatted(pod, revision, leaders)))
         : Optional.empty();
   }
 
@@ -213,16 +193,17 @@ final class Learners {
         .boxed()
         .filter(ordinal -> !members.contains(ordinal))
         .min(Comparator.comparingInt(this::distanceFromWindow).thenComparing(o -> o))
-        .map(
-            ordinal ->
-                lostVolumes
-                    .replaceClaim(context.cluster.memberName(ordinal))
-                    .or(
-                        () ->
-                            context.statefulSet.window().contains(ordinal)
-                                ? restartRefused(ordinal)
-                                : new FormerVolume(context, ordinal).clear())
-                    .orElseGet(() -> addLearner(ordinal)));
+        .map(this::add);
+  }
+
+  private NextStep add(int ordinal) {
+    String pod = context.cluster.memberName(ordinal);
+    boolean runs = context.statefulSet.window().contains(ordinal);
+    Action add = new Action.AddLearner(context.seen.goal().peerUrl(ordinal));
+    return lostVolumes
+        .replaceClaim(pod)
+        .or(() -> runs ? restartRefused(ordinal) : new FormerVolume(context, ordinal).clear())
+        .orElse(act(add, Reason.ADDING_LEARNER, "Adding %s as a learner".formatted(pod)));
   }
 
   /**
@@ -231,28 +212,21 @@ final class Learners {
    */
   private Optional<NextStep> restartRefused(int ordinal) {
     return context
-        .seen
-        .workload()
+        .workload
         .pod(context.cluster.memberName(ordinal))
         .filter(Learners::waitsLong)
-        .filter(pod -> context.seen.workload().doomedClaim(pod.name()).isEmpty())
+        .filter(pod -> context.workload.doomedClaim(pod.name()).isEmpty())
         .map(
             pod ->
                 act(
                     new Action.RestartPod(pod.name(), pod.uid()),
                     Reason.STARTING_LEARNER,
-                    GrowthWords.restartingRefused(pod.name())));
+                    "Restarting %s before it is added as a learner, since it waits after a crash"
+                        .formatted(pod.name())));
   }
 
   private int distanceFromWindow(int ordinal) {
     OrdinalWindow window = context.statefulSet.window();
     return Math.max(0, Math.max(window.start() - ordinal, ordinal - window.end() + 1));
-  }
-
-  private NextStep addLearner(int ordinal) {
-    return act(
-        new Action.AddLearner(context.seen.goal().peerUrl(ordinal)),
-        Reason.ADDING_LEARNER,
-        GrowthWords.addingLearner(context.cluster.memberName(ordinal)));
   }
 }

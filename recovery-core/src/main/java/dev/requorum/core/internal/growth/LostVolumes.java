@@ -2,8 +2,7 @@ package dev.requorum.core.internal.growth;
 
 import dev.requorum.core.Action;
 import dev.requorum.core.internal.NextStep;
-import dev.requorum.core.internal.account.GrowthWords;
-import dev.requorum.core.internal.account.QuorumWords;
+import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.internal.quorum.MemberVolume;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.etcd.Member;
@@ -26,19 +25,10 @@ import java.util.Optional;
  *   <li>the cluster was recreated over the volumes of a former one, and this voter's was not among
  *       them.
  * </ul>
+ *
+ * @param downGracePeriod how long to wait for a voter whose volume no node can mount
  */
-final class LostVolumes {
-
-  private final GrowthContext context;
-  private final Duration downGracePeriod;
-
-  /**
-   * @param downGracePeriod how long to wait for a voter whose volume no node can mount
-   */
-  LostVolumes(GrowthContext context, Duration downGracePeriod) {
-    this.context = context;
-    this.downGracePeriod = downGracePeriod;
-  }
+record LostVolumes(GrowthContext context, Duration downGracePeriod) {
 
   /**
    * Replaces a voter that lost its volume. Preconditions for the removal:
@@ -70,7 +60,7 @@ final class LostVolumes {
     Optional<VolumeView> stranded = stranded(pod);
     boolean lost =
         stranded.isPresent()
-            || MemberVolume.isLost(pod, context.known.member(member.id()), context.seen.workload())
+            || MemberVolume.isLost(pod, context.known.member(member.id()), context.workload)
             || (!member.learner() && neverHadData(member));
     if (!lost) {
       return Optional.empty();
@@ -82,12 +72,8 @@ final class LostVolumes {
             .flatMap(KnownMember::volumeUid)
             .or(() -> stranded.map(VolumeView::uid))
             .map(uid -> new Action.ReplaceVolume(pod, uid));
-    return Optional.of(
-        NextStep.act(
-            new Action.Remove(member.id(), left),
-            Reason.MEMBER_REPLACED,
-            GrowthWords.replacing(
-                pod, member.id(), stranded.map(LostVolumes::why).orElse("its volume is lost"))));
+    String why = stranded.map(LostVolumes::why).orElse("its volume is lost");
+    return Optional.of(GrowthContext.replace(new Action.Remove(member.id(), left), pod, why));
   }
 
   /**
@@ -96,13 +82,12 @@ final class LostVolumes {
    */
   Optional<Instant> awaitedUntil(Member voter) {
     Optional<KnownMember> last = context.known.member(voter.id());
-    return stranded(voter.podName())
-        .filter(v -> !MemberVolume.claimIsGone(voter.podName(), last, context.seen.workload()))
-        .map(
-            any ->
-                last.flatMap(KnownMember::strandedSince)
-                    .orElse(context.seen.at())
-                    .plus(downGracePeriod))
+    if (stranded(voter.podName()).isEmpty()
+        || MemberVolume.claimIsGone(voter.podName(), last, context.workload)) {
+      return Optional.empty();
+    }
+    Instant since = last.flatMap(KnownMember::strandedSince).orElse(context.seen.at());
+    return Optional.of(since.plus(downGracePeriod))
         .filter(until -> until.isAfter(context.seen.at()));
   }
 
@@ -114,19 +99,19 @@ final class LostVolumes {
                 NextStep.act(
                     new Action.ReplaceVolume(pod, volume.uid()),
                     Reason.REPLACING_VOLUME,
-                    GrowthWords.replacingClaim(volume.claim(), why(volume))));
+                    "Replacing claim %s: %s".formatted(volume.claim(), why(volume))));
   }
 
   /** The claim of this pod if no node can mount its volume. */
   private Optional<VolumeView> stranded(String pod) {
-    return context.seen.workload().volume(pod).filter(VolumeView::isStranded);
+    return context.workload.volume(pod).filter(VolumeView::isStranded);
   }
 
   private static String why(VolumeView stranded) {
     PersistentVolumeView volume = stranded.persistentVolume().orElseThrow();
     return volume.deleted()
-        ? QuorumWords.volumeDeleted(volume.name())
-        : GrowthWords.kept(volume.name());
+        ? Words.volumeDeleted(volume.name())
+        : "no node can mount its volume %s, which is kept".formatted(volume.name());
   }
 
   /**
@@ -136,17 +121,12 @@ final class LostVolumes {
    */
   private boolean neverHadData(Member voter) {
     boolean overFormerVolumes =
-        context.seen.workload().volumes().value().stream()
+        context.workload.volumes().value().stream()
             .flatMap(List::stream)
             .anyMatch(volume -> !volume.youngerThanSet());
     return context.beganSealed()
         && overFormerVolumes
         && context.known.member(voter.id()).flatMap(KnownMember::seenAt).isEmpty()
-        && context
-            .seen
-            .workload()
-            .volume(voter.podName())
-            .filter(VolumeView::youngerThanSet)
-            .isPresent();
+        && context.workload.volume(voter.podName()).filter(VolumeView::youngerThanSet).isPresent();
   }
 }

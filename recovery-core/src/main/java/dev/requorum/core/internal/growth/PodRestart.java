@@ -2,7 +2,7 @@ package dev.requorum.core.internal.growth;
 
 import dev.requorum.core.Observation;
 import dev.requorum.core.internal.NextStep;
-import dev.requorum.core.internal.account.GrowthWords;
+import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.core.quorum.Voter;
 import dev.requorum.ports.Reason;
@@ -35,7 +35,8 @@ public final class PodRestart {
         ? Optional.of(
             NextStep.hold(
                 Reason.ROLLING_OUT,
-                GrowthWords.restarts(missing.stream().map(Voter::name).toList())))
+                "Waiting for %s to restart"
+                    .formatted(Words.names(missing.stream().map(Voter::name).toList()))))
         : Optional.empty();
   }
 

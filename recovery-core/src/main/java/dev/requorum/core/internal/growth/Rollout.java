@@ -6,11 +6,11 @@ import static dev.requorum.core.internal.NextStep.hold;
 import dev.requorum.core.Action;
 import dev.requorum.core.Observation;
 import dev.requorum.core.internal.NextStep;
-import dev.requorum.core.internal.account.GrowthWords;
 import dev.requorum.core.internal.quorum.DisruptionBudget;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.core.quorum.Voter;
 import dev.requorum.ports.Reason;
+import dev.requorum.ports.etcd.MemberEndpoint;
 import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.ports.etcd.MemberStatus;
 import dev.requorum.ports.kubernetes.PodView;
@@ -39,7 +39,7 @@ public final class Rollout {
    * that lag (etcd's {@code DefaultSnapshotCatchUpEntries}) and sends its whole database to one
    * that needs older ones; a fifth of them leaves room for what is written while a pod restarts.
    */
-  static final long LARGEST_LAG = 1000;
+  private static final long LARGEST_LAG = 1000;
 
   private final Observation seen;
   private final Assessment assessment;
@@ -72,9 +72,14 @@ public final class Rollout {
             pod ->
                 seen.workload()
                     .cordonedNode(pod.name())
-                    .map(GrowthWords::cordoned)
+                    .map(
+                        node ->
+                            "its node %s is cordoned, and no other node can mount its volume"
+                                .formatted(node))
                     .or(() -> obstacle(seen, assessment))
-                    .map(what -> hold(Reason.ROLLING_OUT, GrowthWords.waitingToRestart(what)))
+                    .map(
+                        what ->
+                            hold(Reason.ROLLING_OUT, "Waiting to restart the next pod: " + what))
                     .orElseGet(() -> restart(pod)));
   }
 
@@ -122,19 +127,21 @@ public final class Rollout {
   private Optional<String> obstacle(Voter voter) {
     Optional<PodView> pod = seen.workload().pod(voter.name());
     if (pod.filter(PodView::terminating).isPresent()) {
-      return Optional.of(GrowthWords.deleted(voter.name()));
+      return Optional.of(voter.name() + " is being deleted");
     }
     if (!voter.isUp() || pod.filter(found -> !found.ready()).isPresent()) {
-      return Optional.of(GrowthWords.notReady(voter.name()));
+      return Optional.of(voter.name() + " is not Ready");
     }
     if (leader().isEmpty()) {
-      return Optional.of(GrowthWords.noLeader());
+      return Optional.of("no leader is known");
     }
     if (!voter.status().flatMap(MemberStatus::leader).equals(assessment.leader())) {
-      return Optional.of(GrowthWords.doesNotFollow(voter.name()));
+      return Optional.of(voter.name() + " does not follow the leader");
     }
     long lag = appliedIndex(leader().get()) - appliedIndex(voter);
-    return lag > LARGEST_LAG ? Optional.of(GrowthWords.lags(voter.name(), lag)) : Optional.empty();
+    return lag > LARGEST_LAG
+        ? Optional.of("%s lags %d raft entries behind the leader".formatted(voter.name(), lag))
+        : Optional.empty();
   }
 
   private static long appliedIndex(Voter voter) {
@@ -142,18 +149,19 @@ public final class Rollout {
   }
 
   private NextStep restart(PodView pod) {
-    return successor()
-        .filter(any -> leads(pod))
-        .map(
-            successor ->
-                act(
-                    new Action.MoveLeader(
-                        seen.etcd().answer(pod.name()).orElseThrow().endpoint(), successor.id()),
-                    Reason.ROLLING_OUT,
-                    GrowthWords.movingLeader(pod.name(), successor.name())))
-        .or(() -> unwanted(pod).map(this::replace))
-        .orElseGet(
-            () -> act(restarted(pod), Reason.ROLLING_OUT, GrowthWords.restarting(pod.name())));
+    Optional<Voter> successor = successor();
+    if (leads(pod) && successor.isPresent()) {
+      MemberEndpoint leader = seen.etcd().answer(pod.name()).orElseThrow().endpoint();
+      return act(
+          new Action.MoveLeader(leader, successor.get().id()),
+          Reason.ROLLING_OUT,
+          "Moving the leadership from %s to %s before a restart"
+              .formatted(pod.name(), successor.get().name()));
+    }
+    String message = "Restarting %s with the new template".formatted(pod.name());
+    return unwanted(pod)
+        .map(this::replace)
+        .orElse(act(restarted(pod), Reason.ROLLING_OUT, message));
   }
 
   private Optional<Voter> voter(VolumeView volume) {
@@ -164,10 +172,10 @@ public final class Rollout {
 
   private NextStep replace(VolumeView volume) {
     MemberId id = voter(volume).orElseThrow().id();
-    return act(
+    return GrowthContext.replace(
         new Action.Remove(id, Optional.of(new Action.ReplaceVolume(volume.member(), volume.uid()))),
-        Reason.MEMBER_REPLACED,
-        GrowthWords.replacing(volume.member(), id, GrowthWords.unwanted(volume.claim())));
+        volume.member(),
+        "claim %s asks for another volume".formatted(volume.claim()));
   }
 
   /** The budget of a cluster of two never allows an eviction. */

@@ -1,7 +1,6 @@
 package dev.requorum.core.internal.growth;
 
 import dev.requorum.core.internal.NextStep;
-import dev.requorum.core.internal.account.GrowthWords;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.etcd.Member;
 import dev.requorum.ports.etcd.MemberId;
@@ -17,13 +16,7 @@ import java.util.TreeMap;
  *
  * <p>While sealed, a member that lost its disk cannot rejoin under its old id without its data.
  */
-final class Seal {
-
-  private final GrowthContext context;
-
-  Seal(GrowthContext context) {
-    this.context = context;
-  }
+record Seal(GrowthContext context) {
 
   /** Keeps the membership sealed while no member is joining. */
   Optional<NextStep> close() {
@@ -31,7 +24,9 @@ final class Seal {
     if (!context.known.bootstrapped() || context.isTold(sealed)) {
       return Optional.empty();
     }
-    return Optional.of(context.tell(sealed, Reason.SEALING, GrowthWords.sealing()));
+    return Optional.of(
+        context.tell(
+            sealed, Reason.SEALING, "Sealing the membership against members that lost their disk"));
   }
 
   /**

@@ -2,7 +2,6 @@ package dev.requorum.core.internal.growth;
 
 import dev.requorum.core.Observation;
 import dev.requorum.core.internal.NextStep;
-import dev.requorum.core.internal.account.GrowthWords;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.kubernetes.OrdinalWindow;
 import dev.requorum.ports.kubernetes.StatefulSetView;
@@ -39,6 +38,6 @@ public final class StoppedVoters {
 
   private static Optional<NextStep> run(StatefulSetView set, int[] voters) {
     OrdinalWindow all = set.window().including(voters);
-    return GrowthContext.run(set, all, GrowthWords.runningVoters(all));
+    return GrowthContext.run(set, all, "Running all voters again: pods " + all);
   }
 }

@@ -3,7 +3,6 @@ package dev.requorum.core.internal.growth;
 import dev.requorum.core.Action;
 import dev.requorum.core.Observation;
 import dev.requorum.core.internal.NextStep;
-import dev.requorum.core.internal.account.GrowthWords;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.kubernetes.PodView;
 import dev.requorum.ports.record.LastKnown;
@@ -41,18 +40,18 @@ public final class UnstartedPod {
     return NextStep.act(
         new Action.RestartPod(pod.name(), pod.uid()),
         Reason.ROLLING_OUT,
-        GrowthWords.creatingAnew(pod.name(), why));
+        "Creating pod %s again, since %s".formatted(pod.name(), why));
   }
 
   private static Optional<String> why(PodView pod, Observation seen) {
     if (seen.workload().isOrphaned(pod)) {
       return answers(pod, seen)
           ? Optional.empty()
-          : Optional.of(GrowthWords.nodeGone(pod.node().orElseThrow()));
+          : Optional.of("its node %s is gone".formatted(pod.node().orElseThrow()));
     }
     boolean outdated = pod.outdated() && pod.lastingTrouble().isPresent();
     return outdated && seen.workload().nodeReports(pod)
-        ? Optional.of(GrowthWords.templateChanged())
+        ? Optional.of("it does not start, and the template has changed")
         : Optional.empty();
   }
 

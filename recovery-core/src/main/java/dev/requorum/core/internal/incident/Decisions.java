@@ -17,19 +17,14 @@ import java.util.List;
 import java.util.Optional;
 
 /** Makes each decision: with the next record, when to look again, and what to announce. */
-public final class Decisions {
+public record Decisions(Instant at, RecoveryRecord record, RecoveryPolicy policy) {
 
   /** The delay after an action or a record update, whose effect should be observed right away. */
   public static final Duration AT_ONCE = Duration.ofMillis(10);
 
-  private final Instant at;
-  private final RecoveryRecord record;
-  private final RecoveryPolicy policy;
-
-  public Decisions(Instant at, RecoveryRecord record, RecoveryPolicy policy) {
-    this.at = at;
-    this.record = record;
-    this.policy = policy;
+  /** When to look again after this step. */
+  public Duration pace(NextStep step) {
+    return step.waits() ? policy.incidentInterval() : AT_ONCE;
   }
 
   /** Waits without an incident. */
@@ -39,7 +34,7 @@ public final class Decisions {
 
   /** Acts or waits within an incident; the record says why. */
   public Decision within(Incident incident, NextStep step) {
-    return within(incident, step, step.waits() ? policy.incidentInterval() : AT_ONCE);
+    return within(incident, step, pace(step));
   }
 
   /**
@@ -79,39 +74,22 @@ public final class Decisions {
 
   /** Drops an incident because the quorum is back. Its end is announced in this turn or never. */
   public Decision forget(Incident incident, String message) {
-    return decision(
-        Incidents.forget(record),
-        NextStep.hold(Reason.HEALED, message),
-        AT_ONCE,
-        Optional.of(Announcements.healed(incident, message, at)));
+    RecoveryRecord next = Incidents.forget(record);
+    List<Announcement> news = announcements(next);
+    news.add(new Announcement(incident.id() + "-healed", false, Reason.HEALED, message, at));
+    return NextStep.hold(Reason.HEALED, message).decided(next, AT_ONCE, news);
   }
 
   /** Creates a decision with the record's announcements. */
   public Decision decision(RecoveryRecord next, NextStep step, Duration recheckAfter) {
-    return decision(
-        next,
-        step,
-        recheckAfter,
-        next.ongoing()
-            .filter(any -> step.blocked())
-            .map(incident -> Announcements.blocked(incident, step, at)));
+    List<Announcement> news = announcements(next);
+    if (step.blocked()) {
+      next.ongoing().ifPresent(incident -> news.add(Announcements.blocked(incident, step, at)));
+    }
+    return step.decided(next, recheckAfter, news);
   }
 
-  private Decision decision(
-      RecoveryRecord next,
-      NextStep step,
-      Duration recheckAfter,
-      Optional<Announcement> ofThisTurn) {
-    List<Announcement> announcements =
-        new ArrayList<>(Announcements.of(next, at, policy.announcementAge()));
-    ofThisTurn.ifPresent(announcements::add);
-    return new Decision(
-        next,
-        step.action(),
-        step.reason(),
-        step.message(),
-        step.blocked(),
-        recheckAfter,
-        announcements);
+  private List<Announcement> announcements(RecoveryRecord next) {
+    return new ArrayList<>(Announcements.of(next, at, policy.announcementAge()));
   }
 }

@@ -77,50 +77,40 @@ public final class IncidentDraft {
 
   /** Marks the new directory as unusable: the survivor runs and may have newer data. */
   public IncidentDraft outdatingDirectory() {
-    return commitment
-        .filter(now -> now.noReturnAt().isEmpty())
-        .flatMap(Commitment::restore)
-        .map(made -> restoring(made.asUnusable()))
-        .orElse(this);
+    Commitment now = commitment.orElseThrow();
+    return now.noReturnAt().isEmpty() && now.restore().isPresent()
+        ? restoring(now.restore().get().asUnusable())
+        : this;
   }
 
   public IncidentDraft restoring(RestoreTry next) {
     Commitment now = commitment.orElseThrow();
-    return with(
-        new Commitment(
-            now.startedAt(), Optional.of(next), now.noReturnAt(), now.abandonedAt(), now.copy()));
+    return with(Optional.of(next), now.noReturnAt(), now.abandonedAt());
   }
 
   /** Records the point of no return, unless it is already set. */
   public IncidentDraft passingNoReturn(Instant at) {
     Commitment now = commitment.orElseThrow();
-    return with(
-        new Commitment(
-            now.startedAt(),
-            now.restore(),
-            now.noReturnAt().or(() -> Optional.of(at)),
-            now.abandonedAt(),
-            now.copy()));
+    return with(now.restore(), now.noReturnAt().or(() -> Optional.of(at)), now.abandonedAt());
   }
 
   /** Clears a point of no return that no action followed. */
   public IncidentDraft beforeNoReturn() {
     Commitment now = commitment.orElseThrow();
-    return with(
-        new Commitment(
-            now.startedAt(), now.restore(), Optional.empty(), now.abandonedAt(), now.copy()));
+    return with(now.restore(), Optional.empty(), now.abandonedAt());
   }
 
   /** Abandons the survivor, which was not started or has since lost its data. */
   public IncidentDraft abandoned(Instant at) {
     Commitment now = commitment.orElseThrow();
-    return with(
-        new Commitment(
-            now.startedAt(), now.restore(), Optional.empty(), Optional.of(at), now.copy()));
+    return with(now.restore(), Optional.empty(), Optional.of(at));
   }
 
-  private IncidentDraft with(Commitment next) {
-    commitment = Optional.of(next);
+  private IncidentDraft with(
+      Optional<RestoreTry> restore, Optional<Instant> noReturnAt, Optional<Instant> abandonedAt) {
+    commitment =
+        commitment.map(
+            now -> new Commitment(now.startedAt(), restore, noReturnAt, abandonedAt, now.copy()));
     return this;
   }
 

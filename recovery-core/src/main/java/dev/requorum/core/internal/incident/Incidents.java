@@ -1,7 +1,6 @@
 package dev.requorum.core.internal.incident;
 
 import dev.requorum.core.AttemptLimits;
-import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.core.quorum.Voter;
 import dev.requorum.core.quorum.WhyMissing;
@@ -46,7 +45,7 @@ public final class Incidents {
                 Optional.empty(),
                 at,
                 Reason.WAITING_GRACE_PERIOD,
-                Words.quorumLost(loss.why())),
+                "The quorum is lost: " + loss.why()),
             evidence(loss, Duration.ZERO, at, 0),
             Optional.empty(),
             Optional.empty(),

@@ -153,9 +153,9 @@ public final class LastKnownUpdate {
     if (unknown) {
       return last;
     }
-    return volume
-        .filter(VolumeView::isStranded)
-        .map(any -> last.filter(since -> !since.isAfter(seen.at())).orElse(seen.at()));
+    return volume.filter(VolumeView::isStranded).isPresent()
+        ? Optional.of(last.filter(since -> !since.isAfter(seen.at())).orElse(seen.at()))
+        : Optional.empty();
   }
 
   /** A learner whose etcd runs may have data before it answers, and loses it with this claim. */
@@ -169,38 +169,19 @@ public final class LastKnownUpdate {
   }
 
   private static LastKnown withoutProgress(LastKnown known) {
-    List<KnownMember> members =
-        known.members().stream()
-            .map(
-                m ->
-                    new KnownMember(
-                        m.id(),
-                        m.name(),
-                        m.learner(),
-                        m.volumeUid(),
-                        m.node(),
-                        0,
-                        neverSeen(m),
-                        m.strandedSince()))
-            .toList();
-    return known.withMembers(members);
+    return known.withMembers(known.members().stream().map(m -> withoutProgress(m)).toList());
   }
 
-  /** Drops the time but keeps whether the member was ever seen, which is more than progress. */
-  private static Optional<Instant> neverSeen(KnownMember member) {
-    return member.seenAt().map(at -> Instant.EPOCH);
+  /** Keeps whether the member was ever seen, which is more than progress. */
+  private static KnownMember withoutProgress(KnownMember m) {
+    Optional<Instant> ever = m.seenAt().map(at -> Instant.EPOCH);
+    return new KnownMember(
+        m.id(), m.name(), m.learner(), m.volumeUid(), m.node(), 0, ever, m.strandedSince());
   }
 
   private static boolean progressIsDue(
       Instant at, LastKnown after, LastKnown before, Duration interval) {
-    boolean progressed =
-        after.members().stream()
-            .anyMatch(
-                member ->
-                    before
-                        .member(member.id())
-                        .filter(last -> last.revision() == member.revision())
-                        .isEmpty());
+
     Optional<Instant> written =
         before.members().stream()
             .map(KnownMember::seenAt)
@@ -208,6 +189,10 @@ public final class LastKnownUpdate {
             .max(Instant::compareTo);
     boolean due =
         written.map(w -> Duration.between(w, at).abs().compareTo(interval) >= 0).orElse(true);
-    return progressed && due;
+    return due && !revisions(after).equals(revisions(before));
+  }
+
+  private static List<Long> revisions(LastKnown known) {
+    return known.members().stream().map(KnownMember::revision).toList();
   }
 }

@@ -13,6 +13,7 @@ import dev.requorum.ports.Vocabulary;
 import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.RecoveryRecord;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 
@@ -33,7 +34,11 @@ final class Clearance {
     RecoveryWish wish = seen.goal().recovery();
     Vocabulary words = seen.goal().vocabulary();
     if (wish.mode() == RecoveryWish.Mode.NEVER) {
-      return Optional.of(NextStep.block(Reason.RECOVERY_OFF, Words.off(words)));
+      return Optional.of(
+          NextStep.block(
+              Reason.RECOVERY_OFF,
+              "Nothing is done, since %smode is Never. Bring members back, or set another mode"
+                  .formatted(words.settings())));
     }
     Optional<NextStep> tooOften = tooOften(record, policy.attempts(), seen.at(), words);
     if (tooOften.isPresent() || wish.approvedPlan().equals(Optional.of(plan.hash()))) {
@@ -53,7 +58,13 @@ final class Clearance {
   private static Optional<NextStep> takenAfter(Instant loss, RecoveryPlan plan, Vocabulary words) {
     return plan.backup()
         .filter(backup -> backup.takenAt().isAfter(loss))
-        .map(backup -> Words.backupAfterLoss(backup, plan.hash(), words))
+        .map(
+            backup ->
+                "A backup was taken at %s, after the loss began, so a member may be alive, and a rebuild could split the cluster. If none is, %s%s"
+                    .formatted(
+                        backup.takenAt().truncatedTo(ChronoUnit.SECONDS),
+                        words.approval(),
+                        plan.hash()))
         .map(message -> NextStep.block(Reason.MEMBER_UNREACHABLE, message));
   }
 
@@ -63,7 +74,10 @@ final class Clearance {
       return Optional.empty();
     }
     return LastBackup.doubtfulVolume(seen, record)
-        .map(volume -> Words.volumeInDoubt(volume, plan.hash(), seen.goal().vocabulary()))
+        .map(
+            volume ->
+                "PersistentVolume %s may have later writes than the last backup. To restore the backup anyway, %s%s"
+                    .formatted(volume, seen.goal().vocabulary().approval(), plan.hash()))
         .map(message -> NextStep.block(Reason.AWAITING_APPROVAL, message));
   }
 
@@ -77,9 +91,16 @@ final class Clearance {
   private static NextStep awaited(
       RecoveryPlan plan, RecoveryRecord record, boolean voided, Vocabulary words) {
     long lost = LossAccount.lostAtLeast(record, plan, plan.survivor().revision());
+    String losing =
+        plan.survivor().answered() && lost > 0
+            ? ", losing at least %d revisions".formatted(lost)
+            : "";
+    String state =
+        voided ? "The approved plan is void. The new one" : "The plan waits for approval";
     return NextStep.block(
         Reason.AWAITING_APPROVAL,
-        Words.awaitingApproval(plan, plan.survivor().answered() ? lost : 0, voided, words));
+        "%s: %s%s. To approve it, %s%s"
+            .formatted(state, Words.choice(plan), losing, words.approval(), plan.hash()));
   }
 
   /** Enforces the attempt limit and the cool-down. */
@@ -92,11 +113,15 @@ final class Clearance {
       return Optional.of(
           NextStep.block(
               Reason.ATTEMPTS_EXHAUSTED,
-              Words.exhausted(counted.size(), counted.get(0), next, words)));
+              "%d rebuilds began since %s, and %smaxAttempts allows the next one at %s. Find out why the quorum is lost again and again"
+                  .formatted(counted.size(), counted.get(0), words.settings(), next)));
     }
     return Incidents.begunWithin(limits.coolDown(), record, at).stream()
         .max(Instant::compareTo)
-        .map(last -> Words.coolingDown(last.plus(limits.coolDown()), words))
+        .map(
+            last ->
+                "The next rebuild may begin at %s (%scoolDown)"
+                    .formatted(last.plus(limits.coolDown()), words.settings()))
         .map(message -> NextStep.hold(Reason.COOLING_DOWN, message));
   }
 }

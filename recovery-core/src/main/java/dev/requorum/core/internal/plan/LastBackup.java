@@ -4,6 +4,7 @@ import static dev.requorum.core.internal.NextStep.first;
 
 import dev.requorum.core.Observation;
 import dev.requorum.core.internal.NextStep;
+import dev.requorum.core.internal.account.Unreadable;
 import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.core.quorum.Voter;
@@ -36,7 +37,7 @@ public final class LastBackup {
     return loss.isAllGone() && newest(seen).isPresent();
   }
 
-  private static Optional<Backup> newest(Observation seen) {
+  static Optional<Backup> newest(Observation seen) {
     return seen.remains().value().flatMap(Remains::backup);
   }
 
@@ -44,26 +45,27 @@ public final class LastBackup {
   public static Optional<NextStep> obstacle(
       Observation seen, Assessment loss, RecoveryRecord record) {
     WorkloadView workload = seen.workload();
-    return first(
-        () ->
-            first(() -> workload.volumes().why(), () -> workload.nodes().why(), seen.remains()::why)
-                .flatMap(
-                    why ->
-                        block(
-                            Reason.EVIDENCE_INCOMPLETE,
-                            Words.unreadable("What is left of the cluster", why))),
-        () -> Plan.unreachable(workload, loss, record.lastKnown()),
-        () ->
-            loss.isAllGone()
-                ? Optional.empty()
-                : block(Reason.FRESHER_VOLUME, Words.volumeIsBack()),
-        () ->
-            newest(seen).isPresent()
-                ? Optional.empty()
-                : block(Reason.NO_SURVIVOR, Words.noSurvivor()),
-        () ->
-            left(record, seen.remains().value().orElseThrow().volumes())
-                .flatMap(volume -> block(Reason.FRESHER_VOLUME, Words.volumeLeft(volume))));
+    Optional<NextStep> uncertain =
+        Unreadable.block(
+                "What is left of the cluster", workload.volumes(), workload.nodes(), seen.remains())
+            .or(() -> Plan.unreachable(workload, loss, record.lastKnown()));
+    if (uncertain.isPresent()) {
+      return uncertain;
+    }
+    if (!loss.isAllGone()) {
+      return block(
+          Reason.FRESHER_VOLUME, "A member has its data again, which is newer than any backup");
+    }
+    if (newest(seen).isEmpty()) {
+      return block(Reason.NO_SURVIVOR, Words.noSurvivor());
+    }
+    return left(record, seen.remains().value().orElseThrow().volumes())
+        .flatMap(
+            volume ->
+                block(
+                    Reason.FRESHER_VOLUME,
+                    "The last backup is older than PersistentVolume %s, which a member had. Bring it back with a claim for that member, or delete it with its claim if the data is lost"
+                        .formatted(volume)));
   }
 
   /**
@@ -71,12 +73,12 @@ public final class LastBackup {
    */
   public static Optional<NextStep> obstacle(
       RecoveryPlan plan, Observation seen, Assessment loss, RecoveryRecord record) {
-    return obstacle(seen, loss, record)
-        .or(
-            () ->
-                newest(seen)
-                    .filter(newest -> !plan.backup().equals(Optional.of(newest)))
-                    .flatMap(newest -> block(Reason.FRESHER_VOLUME, Words.newerBackup(newest))));
+    Optional<Backup> newer = newest(seen).filter(one -> !plan.backup().equals(Optional.of(one)));
+    Optional<NextStep> obstacle = obstacle(seen, loss, record);
+    return obstacle.isPresent() || newer.isEmpty()
+        ? obstacle
+        : block(
+            Reason.FRESHER_VOLUME, "By now there is a newer backup, of " + newer.get().takenAt());
   }
 
   /**

@@ -1,12 +1,9 @@
 package dev.requorum.core.internal.plan;
 
-import static dev.requorum.core.internal.NextStep.first;
-
 import dev.requorum.core.Observation;
 import dev.requorum.core.RecoveryPolicy;
 import dev.requorum.core.internal.NextStep;
-import dev.requorum.core.internal.account.LossAccount;
-import dev.requorum.core.internal.account.QuorumWords;
+import dev.requorum.core.internal.account.Unreadable;
 import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.core.quorum.Voter;
@@ -15,12 +12,9 @@ import dev.requorum.ports.Reason;
 import dev.requorum.ports.etcd.Member;
 import dev.requorum.ports.etcd.MemberStatus;
 import dev.requorum.ports.kubernetes.PodView;
-import dev.requorum.ports.kubernetes.Remains;
 import dev.requorum.ports.kubernetes.StatefulSetView;
 import dev.requorum.ports.kubernetes.Storage;
 import dev.requorum.ports.kubernetes.WorkloadView;
-import dev.requorum.ports.record.Backup;
-import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.KnownMember;
 import dev.requorum.ports.record.LastKnown;
 import dev.requorum.ports.record.Missing;
@@ -54,109 +48,64 @@ public record Plan(Optional<RecoveryPlan> plan, Optional<NextStep> hold) {
     if (obstacle.isPresent()) {
       return new Plan(Optional.empty(), obstacle);
     }
+    StatefulSetView set = seen.workload().statefulSet().value().orElseThrow().orElseThrow();
     Optional<Survivor> survivor =
         SurvivorChoice.choose(seen.goal().cluster(), loss, known, seen.workload());
-    StatefulSetView set = seen.workload().statefulSet().value().orElseThrow().orElseThrow();
-    if (survivor.isEmpty()) {
-      return loss.isAllGone()
-          ? ofBackup(seen, loss, record, policy, set)
-          : held(Reason.NO_SURVIVOR, SurvivorChoice.whyNone(loss));
+    if (survivor.isEmpty() && !loss.isAllGone()) {
+      return held(Reason.NO_SURVIVOR, SurvivorChoice.whyNone(loss));
     }
-    Optional<NextStep> unfit = unfit(survivor.get().name(), seen.workload(), set);
+    Optional<NextStep> unfit =
+        survivor.isPresent()
+            ? unfit(survivor.get().name(), seen.workload(), set)
+            : LastBackup.obstacle(seen, loss, record);
     if (unfit.isPresent()) {
       return new Plan(Optional.empty(), unfit);
     }
     StrategyChoice choice =
-        StrategyChoice.of(
-            version(survivor.get(), loss, set),
-            seen.goal().recovery().strategy(),
-            anyLearner(seen, known),
-            seen.goal().vocabulary());
+        survivor.isPresent()
+            ? StrategyChoice.of(
+                version(survivor.get(), loss, set),
+                seen.goal().recovery().strategy(),
+                anyLearner(seen, known),
+                seen.goal().vocabulary())
+            : StrategyChoice.ofBackup(set.imageTag().orElse(""));
     if (choice.strategy().isEmpty()) {
-      return held(Reason.VERSION_UNSAFE, Words.noSafeStrategy(choice.why()));
+      return held(Reason.VERSION_UNSAFE, "No strategy is known to be safe: " + choice.why());
     }
-    return cleared(
-        draft(record, policy)
-            .of(
-                survivor.get(),
-                choice,
-                FresherVolumes.than(survivor.get(), seen, loss, known),
-                loss),
-        seen,
-        record,
-        policy);
-  }
-
-  private static Plan ofBackup(
-      Observation seen,
-      Assessment loss,
-      RecoveryRecord record,
-      RecoveryPolicy policy,
-      StatefulSetView set) {
-    Optional<NextStep> obstacle = LastBackup.obstacle(seen, loss, record);
-    if (obstacle.isPresent()) {
-      return new Plan(Optional.empty(), obstacle);
-    }
-    StrategyChoice choice = StrategyChoice.ofBackup(set.imageTag().orElse(""));
-    if (choice.strategy().isEmpty()) {
-      return held(Reason.VERSION_UNSAFE, Words.noSafeStrategy(choice.why()));
-    }
-    Backup backup = seen.remains().value().flatMap(Remains::backup).orElseThrow();
-    return cleared(
-        draft(record, policy)
-            .of(
-                LastBackup.survivor(seen, loss, backup),
-                choice,
-                backup,
-                LossAccount.revisionBump(backup, record, policy.revisionBump()),
-                loss),
-        seen,
-        record,
-        policy);
-  }
-
-  private static PlanDraft draft(RecoveryRecord record, RecoveryPolicy policy) {
-    return new PlanDraft(policy, record.incident().map(Incident::id).orElseThrow());
-  }
-
-  private static Plan cleared(
-      RecoveryPlan plan, Observation seen, RecoveryRecord record, RecoveryPolicy policy) {
+    PlanDraft draft = new PlanDraft(policy, record.incident().orElseThrow().id());
+    RecoveryPlan plan =
+        survivor
+            .map(one -> draft.of(one, choice, FresherVolumes.than(one, seen, loss, known), loss))
+            .orElseGet(() -> draft.ofBackup(seen, choice, record, loss));
     return new Plan(
         Optional.of(plan), Clearance.missing(plan, seen, record, policy).or(() -> refused(seen)));
   }
 
   /** Once the last member is stopped, a pod that Kubernetes refuses would leave none running. */
   public static Optional<NextStep> refused(Observation seen) {
-    return first(
-        () ->
-            seen.refusal()
-                .why()
-                .flatMap(
-                    why ->
-                        block(
-                            Reason.EVIDENCE_INCOMPLETE,
-                            Words.unreadable("Whether a rebuild would be refused", why))),
-        () ->
-            seen.refusal()
-                .value()
-                .flatMap(found -> found)
-                .flatMap(why -> block(Reason.ACT_REFUSED, Words.wouldBeRefused(why))));
+    Optional<String> refusal = seen.refusal().value().flatMap(found -> found);
+    return refusal.isPresent()
+        ? block(Reason.ACT_REFUSED, Words.wouldBeRefused(refusal.get()))
+        : Unreadable.block("Whether a rebuild would be refused", seen.refusal());
   }
 
   private static Optional<NextStep> obstacle(
       WorkloadView workload, Assessment loss, LastKnown known) {
-    Optional<String> unreadable =
-        workload.statefulSet().why().or(() -> workload.initialCluster().why());
+    Optional<NextStep> unreadable =
+        Unreadable.block("Kubernetes' objects", workload.statefulSet(), workload.initialCluster());
     if (unreadable.isPresent()) {
-      return block(
-          Reason.EVIDENCE_INCOMPLETE, Words.unreadable("Kubernetes' objects", unreadable.get()));
+      return unreadable;
     }
     Optional<StatefulSetView> statefulSet = workload.statefulSet().value().orElseThrow();
     if (statefulSet.isEmpty()) {
-      return block(Reason.WORKLOAD_MISSING, Words.noStatefulSet());
+      return block(
+          Reason.WORKLOAD_MISSING, "The StatefulSet does not exist, so no member can be restarted");
     }
     if (statefulSet.get().storage() != Storage.CLAIM_PER_MEMBER) {
-      return block(Reason.STORAGE_NOT_RECOVERABLE, Words.noClaims());
+      return block(
+          Reason.STORAGE_NOT_RECOVERABLE,
+          "The members do not have a claim each, so a rebuild could destroy the last copy of the"
+              + " data. Restore from a backup, or follow etcd's disaster recovery guide");
     }
     return unreachable(workload, loss, known);
   }
@@ -176,37 +125,50 @@ public record Plan(Optional<RecoveryPlan> plan, Optional<NextStep> hold) {
             .flatMap(v -> WhyMissing.silentNode(v.name(), known.member(v.id()), workload).stream())
             .distinct()
             .toList();
-    return Words.mayBeAlive(
-        unreachable.stream().map(Voter::name).toList(),
-        silent.size() > 1 ? QuorumWords.silentNodes(silent) : unreachable.get(0).detail());
+    return "A rebuild could split the cluster, since %s may be alive: %s"
+        .formatted(
+            Words.names(unreachable.stream().map(Voter::name).toList()),
+            silent.size() > 1 ? Words.silentNodes(silent) : unreachable.get(0).detail());
   }
 
   /** Why the survivor would not start again with its data; empty if its pod may be stopped. */
   public static Optional<NextStep> whyNotStopped(String survivor, WorkloadView workload) {
-    return first(
-        () ->
-            workload
-                .doomedClaim(survivor)
-                .flatMap(claim -> block(Reason.SURVIVOR_VOLUME_DOOMED, Words.doomed(claim))),
-        () ->
-            workload
-                .cordonedNode(survivor)
-                .flatMap(node -> block(Reason.SURVIVOR_CORDONED, Words.cordoned(survivor, node))));
+    Optional<String> doomed = workload.doomedClaim(survivor);
+    if (doomed.isPresent()) {
+      return block(
+          Reason.SURVIVOR_VOLUME_DOOMED,
+          "Claim %s, with the data to rebuild from, is marked for deletion and goes with its pod. Copy the data now"
+              .formatted(doomed.get()));
+    }
+    return workload
+        .cordonedNode(survivor)
+        .flatMap(
+            node ->
+                block(
+                    Reason.SURVIVOR_CORDONED,
+                    "%s, with the data to rebuild from, could not start again: node %s is cordoned, and no other node can mount its volume. Uncordon it"
+                        .formatted(survivor, node)));
   }
 
   /** Why no plan can be made for this survivor. */
   private static Optional<NextStep> unfit(
       String survivor, WorkloadView workload, StatefulSetView set) {
     Optional<PodView> pod = workload.pod(survivor);
-    return first(
-        () -> whyNotStopped(survivor, workload),
-        () ->
-            pod.filter(found -> found.outdated() && !set.armed())
-                .flatMap(any -> block(Reason.TEMPLATE_CHANGED, Words.templateChanged(survivor))),
-        () ->
-            pod.filter(found -> !found.terminating()).isPresent()
-                ? Optional.empty()
-                : block(Reason.SURVIVOR_POD_MISSING, Words.noPod(survivor)));
+    Optional<NextStep> notStopped = whyNotStopped(survivor, workload);
+    if (notStopped.isPresent()) {
+      return notStopped;
+    }
+    if (pod.filter(PodView::outdated).isPresent() && !set.armed()) {
+      return block(
+          Reason.TEMPLATE_CHANGED,
+          "The pod template changed after pod %1$s was created, so %1$s may not start again. Take the change back until the cluster is rebuilt"
+              .formatted(survivor));
+    }
+    return pod.filter(found -> !found.terminating()).isPresent()
+        ? Optional.empty()
+        : block(
+            Reason.SURVIVOR_POD_MISSING,
+            "Waiting for pod %s, which has the latest data and does not exist".formatted(survivor));
   }
 
   /**

@@ -1,11 +1,14 @@
 package dev.requorum.core.internal.plan;
 
+import dev.requorum.core.Observation;
 import dev.requorum.core.RecoveryPolicy;
+import dev.requorum.core.internal.account.LossAccount;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.ports.etcd.MemberStatus;
 import dev.requorum.ports.record.Backup;
 import dev.requorum.ports.record.PassedOver;
 import dev.requorum.ports.record.RecoveryPlan;
+import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.Strategy;
 import dev.requorum.ports.record.Survivor;
 import java.nio.charset.StandardCharsets;
@@ -32,11 +35,11 @@ public record PlanDraft(RecoveryPolicy policy, String incident) {
     return of(survivor, choice, passedOver, bump, Optional.empty(), loss);
   }
 
-  /**
-   * @param survivor the member that gets the data
-   */
-  RecoveryPlan of(
-      Survivor survivor, StrategyChoice choice, Backup backup, long bump, Assessment loss) {
+  RecoveryPlan ofBackup(
+      Observation seen, StrategyChoice choice, RecoveryRecord record, Assessment loss) {
+    Backup backup = LastBackup.newest(seen).orElseThrow();
+    Survivor survivor = LastBackup.survivor(seen, loss, backup);
+    long bump = LossAccount.revisionBump(backup, record, policy.revisionBump());
     return of(survivor, choice, List.of(), bump, Optional.of(backup), loss);
   }
 
@@ -57,15 +60,9 @@ public record PlanDraft(RecoveryPolicy policy, String incident) {
             "bump " + bump,
             "passed over " + inFigures(passedOver),
             "missing " + missing(loss) + backup.map(one -> "\nbackup " + one.name()).orElse(""));
+    OptionalLong bytes = databaseBytes(survivor, loss);
     return new RecoveryPlan(
-        strategy,
-        choice.why(),
-        survivor,
-        bump,
-        passedOver,
-        databaseBytes(survivor, loss),
-        backup,
-        hash(evidence));
+        strategy, choice.why(), survivor, bump, passedOver, bytes, backup, hash(evidence));
   }
 
   private static OptionalLong databaseBytes(Survivor survivor, Assessment loss) {
@@ -92,10 +89,7 @@ public record PlanDraft(RecoveryPolicy policy, String incident) {
 
   private static String inFigures(List<PassedOver> passedOver) {
     return passedOver.stream()
-        .map(
-            member ->
-                "%s %s %s %d"
-                    .formatted(member.id(), member.name(), member.volumeUid(), member.revision()))
+        .map(one -> "%s %s %s %d".formatted(one.id(), one.name(), one.volumeUid(), one.revision()))
         .sorted()
         .collect(Collectors.joining(","));
   }

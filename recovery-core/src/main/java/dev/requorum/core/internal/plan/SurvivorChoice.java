@@ -49,7 +49,8 @@ public final class SurvivorChoice {
     List<String> waiting = waiting(assessment).map(Voter::name).toList();
     return waiting.isEmpty() || !assessment.up().isEmpty()
         ? Words.noSurvivor()
-        : Words.cannotBeRanked(waiting);
+        : "%s cannot tell their data's age before they see a leader. Start more members until a majority runs, or delete the claims and pods of all but the one to recover from"
+            .formatted(Words.names(waiting));
   }
 
   private static Optional<Survivor> freshest(
@@ -91,21 +92,18 @@ public final class SurvivorChoice {
       ClusterRef cluster, Assessment assessment, LastKnown known) {
     int others = assessment.voters().size() - 1;
     boolean allOthersAreGone = others > 0 && assessment.missing(Missing.GONE).size() == others;
-    return waiting(assessment)
-        .filter(any -> allOthersAreGone && isLastKnown(assessment, known))
-        .findFirst()
-        .flatMap(
-            voter ->
-                known
-                    .member(voter.id())
-                    .filter(member -> member.revision() > 0)
-                    .map(
-                        member ->
-                            Survivor.lastSeenAt(
-                                voter.id(),
-                                voter.name(),
-                                cluster.ordinalOf(voter.name()).orElseThrow(),
-                                member.revision())));
+    if (!allOthersAreGone || !isLastKnown(assessment, known)) {
+      return Optional.empty();
+    }
+    return waiting(assessment).findFirst().flatMap(voter -> lastSeen(cluster, voter, known));
+  }
+
+  private static Optional<Survivor> lastSeen(ClusterRef cluster, Voter voter, LastKnown known) {
+    int ordinal = cluster.ordinalOf(voter.name()).orElseThrow();
+    return known
+        .member(voter.id())
+        .filter(member -> member.revision() > 0)
+        .map(member -> Survivor.lastSeenAt(voter.id(), voter.name(), ordinal, member.revision()));
   }
 
   /** Whether the voters match the record. No member answers that could report newer ones. */

@@ -1,7 +1,7 @@
 package dev.requorum.core.internal.quorum;
 
 import dev.requorum.core.Observation;
-import dev.requorum.core.internal.account.QuorumWords;
+import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.core.quorum.CanVote;
 import dev.requorum.core.quorum.Verdict;
@@ -51,20 +51,29 @@ public final class QuorumAssessor {
     if (confirmed.isPresent()) {
       List<Voter> voters = votersOf(confirmed.get());
       return new Assessment(
-          Verdict.QUORATE, voters, confirmed, leaderAmong(voters), QuorumWords.confirmed());
+          Verdict.QUORATE,
+          voters,
+          confirmed,
+          leaderAmong(voters),
+          "a quorum confirmed the member list");
     }
     List<List<Voter>> accounts = accounts();
     List<Voter> voters = accounts.isEmpty() ? List.of() : accounts.get(0);
     Optional<MemberId> leader = leaderAmong(voters);
     if (leader.isPresent()) {
-      return verdict(Verdict.QUORATE, voters, leader, QuorumWords.follows(leader.get()));
+      return verdict(
+          Verdict.QUORATE,
+          voters,
+          leader,
+          "a majority of the voters follows leader " + leader.get());
     }
     if (!voters.isEmpty() && lost(voters) && accounts.stream().allMatch(a -> agrees(a, voters))) {
       return verdict(
           Verdict.LOST,
           voters,
           Optional.empty(),
-          QuorumWords.lost(Collections.frequency(votes(voters), CanVote.NO), voters.size()));
+          "%d of %d voters are gone or down, so no leader can be elected"
+              .formatted(Collections.frequency(votes(voters), CanVote.NO), voters.size()));
     }
     return verdict(Verdict.UNDETERMINED, voters, Optional.empty(), whyUndetermined(voters));
   }
@@ -107,18 +116,27 @@ public final class QuorumAssessor {
 
   private String whyUndetermined(List<Voter> voters) {
     if (voters.isEmpty()) {
-      return QuorumWords.nothingKnown();
+      return "no membership is known and no member answers";
     }
     String list = observation.etcd().linearizableMembers().why().orElse("it is empty");
     return voters.stream()
         .filter(voter -> voter.canVote() == CanVote.PERHAPS)
         .findFirst()
         .map(QuorumAssessor::whyUnknown)
-        .orElseGet(() -> QuorumWords.noLeader(list));
+        .orElseGet(
+            () ->
+                "the voters that answer agree on no leader, and the member list: "
+                    + Words.quote(list));
   }
 
   private static String whyUnknown(Voter voter) {
-    return QuorumWords.unknown(voter.name(), voter.detail(), voter.awaitsLeader());
+    return "%s: %s%s"
+        .formatted(
+            voter.name(),
+            voter.detail(),
+            voter.awaitsLeader()
+                ? ". It could elect one with others; look for what separates them"
+                : "");
   }
 
   /** The linearizable member list, if it is this cluster's. */
@@ -178,7 +196,10 @@ public final class QuorumAssessor {
       return Voter.up(member.id(), name, status.get());
     }
     if (observation.goal().cluster().ordinalOf(name).isEmpty()) {
-      return Voter.missing(member.id(), name, unreachable(QuorumWords.notOurs()));
+      return Voter.missing(
+          member.id(),
+          name,
+          unreachable("it runs in no pod of this cluster, so Kubernetes does not know it"));
     }
     Optional<KnownMember> last = known.member(member.id());
     boolean peersOnly = observation.etcd().servesPeersOnly(name, known.clusterId());
@@ -195,7 +216,9 @@ public final class QuorumAssessor {
 
   /** A process listens at the member's address, but connections over TLS fail. */
   private static WhyMissing listening(WhyMissing why, String tlsFailure) {
-    return why.kind() == Missing.GONE ? why : unreachable(QuorumWords.tlsFails(tlsFailure));
+    return why.kind() == Missing.GONE
+        ? why
+        : unreachable("its etcd runs, but TLS connections to it fail: " + Words.quote(tlsFailure));
   }
 
   private static WhyMissing unreachable(String detail) {
@@ -210,7 +233,11 @@ public final class QuorumAssessor {
 
   /** Who answers in a member's place. */
   private String stranger(String name) {
-    return observation.etcd().status(name).map(QuorumWords::stranger).orElse("");
+    return observation
+        .etcd()
+        .status(name)
+        .map(other -> " (member %s answers there)".formatted(other.id()))
+        .orElse("");
   }
 
   /**

@@ -4,7 +4,6 @@ import static dev.requorum.core.internal.NextStep.first;
 
 import dev.requorum.core.Decision;
 import dev.requorum.core.internal.NextStep;
-import dev.requorum.core.internal.account.RebuildWords;
 import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.internal.growth.StoppedVoters;
 import dev.requorum.core.internal.incident.Decisions;
@@ -13,11 +12,8 @@ import dev.requorum.core.internal.quorum.MemberVolume;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.kubernetes.WorkloadView;
 import dev.requorum.ports.record.KnownMember;
-import dev.requorum.ports.record.LastKnown;
-import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.Step;
 import dev.requorum.ports.record.Survivor;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -52,9 +48,7 @@ final class AbandonedSurvivor {
       return Optional.of(runAllVoters());
     }
     if (context.isPastNoReturn()) {
-      return context.volumeIsLost() && onlyABackupIsLeft()
-          ? Optional.of(abandon(Reason.SURVIVOR_LOST, RebuildWords.survivorLost(survivor.name())))
-          : Optional.empty();
+      return context.volumeIsLost() && onlyABackupIsLeft() ? Optional.of(lost()) : Optional.empty();
     }
     if (context.startsFromBackup()) {
       Optional<NextStep> obstacle =
@@ -67,14 +61,25 @@ final class AbandonedSurvivor {
       }
     }
     if (isLost() && anotherCouldSurvive()) {
-      return Optional.of(abandon(Reason.SURVIVOR_LOST, RebuildWords.survivorLost(survivor.name())));
+      return Optional.of(lost());
     }
     Optional<String> refusal = context.seen().refusal().value().flatMap(found -> found);
     if (refusal.isPresent()) {
       return Optional.of(abandon(Reason.ACT_REFUSED, Words.wouldBeRefused(refusal.get())));
     }
     return Fence.silentNodeOfOthers(context, Optional.of(survivor.name()))
-        .map(node -> abandon(Reason.MEMBER_UNREACHABLE, RebuildWords.observedAnew(node)));
+        .map(
+            node ->
+                abandon(
+                    Reason.MEMBER_UNREACHABLE,
+                    "The loss is observed anew, since %s. Nothing was changed".formatted(node)));
+  }
+
+  private Decision lost() {
+    return abandon(
+        Reason.SURVIVOR_LOST,
+        "%s lost its data before the point of no return, so another survivor is chosen"
+            .formatted(survivor.name()));
   }
 
   private boolean isLost() {
@@ -121,17 +126,9 @@ final class AbandonedSurvivor {
 
   /** Records this survivor's revision, to compare the next survivor with. */
   private Decision observeAnew() {
-    LastKnown known = context.record().lastKnown();
-    List<KnownMember> members =
-        known.members().stream()
-            .map(
-                member ->
-                    member.id().equals(survivor.id())
-                        ? member.at(Math.max(member.revision(), survivor.revision()))
-                        : member)
-            .toList();
-    RecoveryRecord next = context.record().withLastKnown(known.withMembers(members));
-    return new Decisions(context.seen().at(), next, context.policy())
+    return context
+        .knowingSurvivor(member -> member.at(Math.max(member.revision(), survivor.revision())))
+        .decisions()
         .detect(context.assessment(), Decisions.AT_ONCE);
   }
 }

@@ -3,7 +3,7 @@ package dev.requorum.core.internal.rebuild;
 import static dev.requorum.core.internal.NextStep.first;
 
 import dev.requorum.core.Decision;
-import dev.requorum.core.internal.account.RebuildWords;
+import dev.requorum.core.internal.NextStep;
 import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.internal.incident.IncidentDraft;
 import dev.requorum.core.internal.plan.Plan;
@@ -53,9 +53,14 @@ final class Fence {
           () -> fencing.mustBeLost("cutting the StatefulSet to"),
           () -> fencing.cutToSurvivor(Reason.FENCING));
     }
+    if (context.isStarted()) {
+      return Optional.empty();
+    }
     return whoCanRun(Optional.of(survivor))
-        .filter(any -> !context.isStarted())
-        .flatMap(who -> fencing.hold(Reason.FENCING, RebuildWords.waitingForFence(survivor, who)));
+        .flatMap(
+            who ->
+                fencing.hold(
+                    Reason.FENCING, "Waiting until only %s can run: %s".formatted(survivor, who)));
   }
 
   /**
@@ -84,7 +89,8 @@ final class Fence {
     RebuildContext stopping = context.at(Step.STOP);
     if (context.runsNobody()) {
       return whoCanRun(Optional.empty())
-          .flatMap(who -> stopping.hold(Reason.STOPPING, RebuildWords.waitingForRest(who)));
+          .flatMap(
+              who -> stopping.hold(Reason.STOPPING, "Waiting until no member can run: " + who));
     }
     return first(
         () -> stopping.mustBeLost("stopping"),
@@ -97,7 +103,7 @@ final class Fence {
                 .resize(
                     new OrdinalWindow(context.survivor().ordinal(), 0),
                     Reason.STOPPING,
-                    RebuildWords.stopping(survivor)));
+                    "Stopping %s, so that its database is whole".formatted(survivor)));
   }
 
   private Optional<Decision> mustBeAsPlanned(RebuildContext stopping) {
@@ -105,29 +111,23 @@ final class Fence {
     if (voter.filter(one -> one.isUp() || one.isMissing(Missing.DOWN)).isPresent()) {
       return Optional.empty();
     }
-    return impostor(context)
-        .map(who -> stopping.block(Reason.SURVIVOR_NOT_HEALTHY, notStopping(who)))
-        .orElseGet(
-            () ->
-                stopping.hold(
-                    Reason.SURVIVOR_NOT_HEALTHY,
-                    notStopping(voter.map(Voter::detail).orElseGet(RebuildWords::noVoter))));
-  }
-
-  private String notStopping(String why) {
-    return RebuildWords.not("stopping", survivor, why);
+    Optional<String> impostor = impostor(context);
+    String why =
+        impostor
+            .or(() -> voter.map(Voter::detail))
+            .orElse("no member that answers lists it as a voter");
+    NextStep wait =
+        NextStep.hold(Reason.SURVIVOR_NOT_HEALTHY, "Not stopping %s: %s".formatted(survivor, why));
+    return Optional.of(stopping.decide(wait.blockedIf(impostor.isPresent())));
   }
 
   /** Describes another member that answers in the survivor's place. */
   static Optional<String> impostor(RebuildContext context) {
     boolean itself =
         context.assessment().voter(context.survivor().id()).filter(Voter::isUp).isPresent();
-    return context
-        .seen()
-        .etcd()
-        .status(context.survivor().name())
-        .filter(any -> !itself)
-        .map(RebuildWords::impostor);
+    return itself
+        ? Optional.empty()
+        : context.seen().etcd().status(context.survivor().name()).map(Words::impostor);
   }
 
   /** Describes another member that can run, or what cannot be read. */
@@ -145,7 +145,10 @@ final class Fence {
   private Optional<String> podLeft(Optional<String> except) {
     return pods(except)
         .findFirst()
-        .map(pod -> RebuildWords.podLeft(pod.name(), pod.node().orElse("")));
+        .map(
+            pod ->
+                "pod %s is still there%s"
+                    .formatted(pod.name(), pod.node().map(" on node "::concat).orElse("")));
   }
 
   private Stream<PodView> pods(Optional<String> except) {
@@ -163,7 +166,10 @@ final class Fence {
             member ->
                 member.node().flatMap(context.seen().workload()::node).stream()
                     .filter(NodeView::isSilent)
-                    .map(node -> RebuildWords.silentNode(node.name(), member.name())))
+                    .map(
+                        node ->
+                            "node %s, where %s last ran, does not report"
+                                .formatted(node.name(), member.name())))
         .findFirst();
   }
 }

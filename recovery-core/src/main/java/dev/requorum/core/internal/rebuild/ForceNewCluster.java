@@ -5,7 +5,6 @@ import static dev.requorum.core.internal.NextStep.first;
 import dev.requorum.core.Action;
 import dev.requorum.core.Decision;
 import dev.requorum.core.internal.account.LossAccount;
-import dev.requorum.core.internal.account.RebuildWords;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.record.Step;
 import java.util.List;
@@ -111,6 +110,6 @@ final class ForceNewCluster {
                     .act(
                         new Action.Remove(member.id()),
                         Reason.REMOVING_MEMBER,
-                        RebuildWords.removingFormer(member.podName(), member.id())));
+                        "Removing former member %s (%s)".formatted(member.podName(), member.id())));
   }
 }

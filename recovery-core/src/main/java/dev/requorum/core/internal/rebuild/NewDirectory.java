@@ -2,7 +2,7 @@ package dev.requorum.core.internal.rebuild;
 
 import dev.requorum.core.Action;
 import dev.requorum.core.Decision;
-import dev.requorum.core.internal.account.RebuildWords;
+import dev.requorum.core.internal.account.Unreadable;
 import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.internal.incident.IncidentDraft;
 import dev.requorum.ports.Fact;
@@ -55,10 +55,8 @@ final class NewDirectory {
       return Optional.empty();
     }
     RebuildContext making = context.at(Step.RESTORE);
-    Optional<String> unknown = context.seen().restore().why();
-    if (unknown.isPresent()) {
-      return making.block(
-          Reason.EVIDENCE_INCOMPLETE, Words.unreadable("The restore pod", unknown.get()));
+    if (!context.seen().restore().isKnown()) {
+      return Unreadable.block("The restore pod", context.seen().restore()).map(making::decide);
     }
     Optional<RestoreView> pod = context.restorePod();
     Optional<RestoreTry> last = context.incident().restore();
@@ -89,17 +87,14 @@ final class NewDirectory {
               .noting(IncidentDraft::outdatingDirectory)
               .mustHaveNoRestorePod("its volume is lost");
     }
+    String message = "Waiting for the claim of %s to be deleted".formatted(survivor);
     if (claim.filter(VolumeView::terminating).isPresent()) {
-      return making.holdBriefly(Reason.RESTORING, RebuildWords.claimGoes(survivor));
+      return making.holdBriefly(Reason.RESTORING, message);
     }
     return claim
         .filter(VolumeView::isStranded)
-        .flatMap(
-            lost ->
-                making.act(
-                    new Action.ReplaceVolume(survivor, lost.uid()),
-                    Reason.RESTORING,
-                    RebuildWords.claimGoes(survivor)));
+        .map(lost -> new Action.ReplaceVolume(survivor, lost.uid()))
+        .flatMap(replace -> making.act(replace, Reason.RESTORING, message));
   }
 
   private RestoreTry next() {
@@ -132,13 +127,26 @@ final class NewDirectory {
         .act(
             new Action.Restore(context.statefulSet(), order),
             Reason.RESTORING,
-            RebuildWords.making(context.plan(), directory));
+            "%s the data of %s into directory %s"
+                .formatted(
+                    copies ? "Copying" : "Restoring", Words.source(context.plan()), directory));
   }
 
   private Optional<Decision> follow(RebuildContext making, RestoreView pod, RestoreTry tried) {
     return switch (pod.state()) {
-      case UNDER_WAY -> making.holdBriefly(Reason.RESTORING, RebuildWords.underWay(pod));
-      case STALLED -> making.block(Reason.RESTORING, RebuildWords.stalled(pod));
+      case UNDER_WAY ->
+          making.holdBriefly(
+              Reason.RESTORING,
+              "Waiting for pod %s to make directory %s%s"
+                  .formatted(
+                      pod.pod(),
+                      pod.directory(),
+                      pod.detail().isEmpty() ? "" : ": " + Words.quote(pod.detail())));
+      case STALLED ->
+          making.block(
+              Reason.RESTORING,
+              "Pod %s cannot start: %s. If its image is wrong, correct the StatefulSet and delete the pod"
+                  .formatted(pod.pod(), Words.quote(pod.detail())));
       case FAILED -> failed(making, pod, tried);
       case SUCCEEDED -> Optional.empty();
     };
@@ -154,8 +162,12 @@ final class NewDirectory {
         ? noted.act(
             new Action.DiscardRestore(pod.uid()),
             Reason.RESTORING,
-            RebuildWords.failed(tried.number(), pod))
-        : noted.block(Reason.RESTORE_FAILED, RebuildWords.allFailed(tried.number(), pod));
+            "Try %d to make a new directory failed and is repeated: %s"
+                .formatted(tried.number(), Words.quote(pod.detail())))
+        : noted.block(
+            Reason.RESTORE_FAILED,
+            "All %d tries to make a new directory failed: %s. Enlarge the claim, or correct the cause and delete pod %s"
+                .formatted(tried.number(), Words.quote(pod.detail()), pod.pod()));
   }
 
   /**
@@ -174,7 +186,10 @@ final class NewDirectory {
             .toList();
     return marks.isEmpty()
         ? Optional.empty()
-        : pastNoReturn(new Action.MarkVolumes(marks), RebuildWords.marking(context.newDirectory()));
+        : pastNoReturn(
+            new Action.MarkVolumes(marks),
+            "Marking the volumes: %s is used, former data is kept"
+                .formatted(Words.directory(context.newDirectory())));
   }
 
   private VolumeMarks marks(VolumeView volume) {
@@ -193,7 +208,8 @@ final class NewDirectory {
     return new VolumeMarks(
         context.newDirectory(),
         survivors ? Optional.of(context.survivor().id()) : Optional.empty(),
-        Stream.concat(volume.marks().kept().stream(), kept).distinct().toList());
+        Stream.concat(volume.marks().kept().stream(), kept).distinct().toList(),
+        volume.marks().cluster());
   }
 
   /** Points starting members to the directory, and lets none join with an empty disk. */
@@ -201,25 +217,25 @@ final class NewDirectory {
     InitialCluster wanted = context.initialCluster();
     Fact<Optional<InitialCluster>> told = context.seen().workload().initialCluster();
     if (!told.isKnown()) {
-      return context
-          .at(Step.ADOPT)
-          .block(
-              Reason.EVIDENCE_INCOMPLETE,
-              Words.unreadable("The initial cluster", told.why().orElseThrow()));
+      return Unreadable.block("The initial cluster", told).map(context.at(Step.ADOPT)::decide);
     }
     Optional<InitialCluster> now = told.value().orElseThrow();
     return now.equals(Optional.of(wanted))
         ? Optional.empty()
         : pastNoReturn(
             new Action.WriteInitialCluster(now, wanted),
-            RebuildWords.pointing(context.newDirectory(), wanted.isSealed()));
+            "Pointing members to %s%s"
+                .formatted(
+                    Words.directory(context.newDirectory()),
+                    wanted.isSealed() ? "" : ", for the survivor alone"));
   }
 
   /** Starts the survivor in the directory with this action. */
   Optional<Decision> start(Action act) {
     return context.runsSurvivorAlone()
         ? Optional.empty()
-        : pastNoReturn(act, RebuildWords.starting(survivor, context.newDirectory()));
+        : pastNoReturn(
+            act, "Starting %s in %s".formatted(survivor, Words.directory(context.newDirectory())));
   }
 
   /** Deletes the restore pod, because no other pod may use the survivor's claim. */
@@ -231,7 +247,7 @@ final class NewDirectory {
             pod ->
                 pastNoReturn(
                     new Action.DiscardRestore(pod.uid()),
-                    RebuildWords.deletingPod(pod.pod(), "it succeeded")));
+                    Words.deletingPod(pod.pod(), "it succeeded")));
   }
 
   /** Records the point of no return with an action that leads to the survivor's start. */

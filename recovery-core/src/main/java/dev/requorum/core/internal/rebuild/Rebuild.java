@@ -7,8 +7,7 @@ import dev.requorum.core.Decision;
 import dev.requorum.core.Observation;
 import dev.requorum.core.RecoveryPolicy;
 import dev.requorum.core.internal.NextStep;
-import dev.requorum.core.internal.account.RebuildWords;
-import dev.requorum.core.internal.account.Words;
+import dev.requorum.core.internal.account.Unreadable;
 import dev.requorum.core.internal.incident.Decisions;
 import dev.requorum.core.internal.incident.IncidentDraft;
 import dev.requorum.core.internal.plan.LastBackup;
@@ -22,6 +21,7 @@ import dev.requorum.ports.kubernetes.VolumeMarks.KeptDirectory;
 import dev.requorum.ports.kubernetes.WorkloadView;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.RecoveryRecord;
+import dev.requorum.ports.record.Survivor;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -54,42 +54,33 @@ public final class Rebuild {
     WorkloadView workload = seen.workload();
     Incident incident = record.incident().orElseThrow();
     Decisions decisions = new Decisions(seen.at(), record, policy);
-    Optional<String> unreadable = workload.statefulSet().why().or(() -> workload.pods().why());
+    Optional<NextStep> unreadable =
+        Unreadable.block("The StatefulSet or its pods", workload.statefulSet(), workload.pods());
     if (unreadable.isPresent()) {
-      String message = Words.unreadable("The StatefulSet or its pods", unreadable.get());
-      return decisions.within(incident, NextStep.block(Reason.EVIDENCE_INCOMPLETE, message));
+      return decisions.within(incident, unreadable.get());
     }
-    return workload
-        .statefulSet()
-        .value()
-        .orElseThrow()
-        .map(
-            set ->
-                next(
-                    new RebuildContext(
-                        seen, assessment, unlessForced(record, set), set, policy, health)))
-        .orElseGet(
-            () ->
-                decisions.within(
-                    incident,
-                    NextStep.block(
-                        Reason.WORKLOAD_MISSING,
-                        RebuildWords.noStatefulSet(incident.survivor().orElseThrow()))));
+    Optional<StatefulSetView> set = workload.statefulSet().value().orElseThrow();
+    if (set.isEmpty()) {
+      Survivor survivor = incident.survivor().orElseThrow();
+      String message =
+          "The StatefulSet was deleted during a rebuild. Create it again with spec.ordinals.start %d and spec.replicas 1, so that it runs %s alone"
+              .formatted(survivor.ordinal(), survivor.name());
+      return decisions.within(incident, NextStep.block(Reason.WORKLOAD_MISSING, message));
+    }
+    return next(
+        unlessForced(new RebuildContext(seen, assessment, record, set.get(), policy, health)));
   }
 
   /**
    * Format 1 recorded the point of no return before it set the flag. If the flag is not set, the
    * survivor was not forced, and a new directory is made for it as for any other.
    */
-  private static RecoveryRecord unlessForced(RecoveryRecord record, StatefulSetView set) {
-    return record.withIncident(
-        record
-            .incident()
-            .map(
-                incident ->
-                    incident.forcedInPlace() && incident.dataLoss().isEmpty() && !set.armed()
-                        ? IncidentDraft.of(incident).beforeNoReturn().build()
-                        : incident));
+  private static RebuildContext unlessForced(RebuildContext context) {
+    return context.incident().forcedInPlace()
+            && context.toBeForced()
+            && !context.statefulSet().armed()
+        ? context.noting(IncidentDraft::beforeNoReturn)
+        : context;
   }
 
   static Decision next(RebuildContext context) {
@@ -119,7 +110,9 @@ public final class Rebuild {
     boolean needed = context.isStarted() && context.toBeForced() && !context.volumeIsLost();
     return context.statefulSet().armed() && !needed
         ? context.act(
-            new Action.Disarm(context.statefulSet()), Reason.DISARMING, RebuildWords.removingFlag())
+            new Action.Disarm(context.statefulSet()),
+            Reason.DISARMING,
+            "Removing --force-new-cluster from the pod template")
         : Optional.empty();
   }
 
@@ -134,7 +127,12 @@ public final class Rebuild {
         () -> context.mustBePointedBack(Reason.HEALED),
         this::unmarkVolumes,
         () ->
-            Optional.of(context.decisions().forget(context.incident(), RebuildWords.calledOff())));
+            Optional.of(
+                context
+                    .decisions()
+                    .forget(
+                        context.incident(),
+                        "The quorum is back, so the rebuild was called off. No data was changed")));
   }
 
   /** Nothing was lost, so no claim keeps anything for this incident. */
@@ -148,17 +146,17 @@ public final class Rebuild {
             .toList();
     return marks.isEmpty()
         ? Optional.empty()
-        : context.act(new Action.MarkVolumes(marks), Reason.HEALED, RebuildWords.unmarking());
+        : context.act(
+            new Action.MarkVolumes(marks),
+            Reason.HEALED,
+            "The quorum is back. Removing the marks of this rebuild from the claims");
   }
 
   /** Started alone without its data, the survivor would begin an empty cluster. */
   private Optional<Decision> mustHaveItsData() {
-    Optional<String> unreadable = context.seen().workload().volumes().why();
-    if (unreadable.isPresent()) {
-      return context.block(
-          Reason.EVIDENCE_INCOMPLETE, Words.unreadable("The volumes", unreadable.get()));
-    }
-    return context.volumeIsLost() ? first(this::seal, this::whyNoData) : Optional.empty();
+    return Unreadable.block("The volumes", context.seen().workload().volumes())
+        .map(context::decide)
+        .or(() -> context.volumeIsLost() ? first(this::seal, this::whyNoData) : Optional.empty());
   }
 
   /** On another volume, a survivor configured to start alone would begin an empty cluster. */
@@ -175,6 +173,11 @@ public final class Rebuild {
             .map(context::decide)
         : context.block(
             Reason.NO_SURVIVOR,
-            RebuildWords.noData(context.survivor().name(), context.isPastNoReturn()));
+            "The volume of %s, the survivor, is lost, and %s. Restore from a backup"
+                .formatted(
+                    context.survivor().name(),
+                    context.isPastNoReturn()
+                        ? "no other member has what was written since the rebuild"
+                        : "no other voter has its volume"));
   }
 }

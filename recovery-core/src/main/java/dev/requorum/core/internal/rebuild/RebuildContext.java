@@ -5,7 +5,7 @@ import dev.requorum.core.Decision;
 import dev.requorum.core.Observation;
 import dev.requorum.core.RecoveryPolicy;
 import dev.requorum.core.internal.NextStep;
-import dev.requorum.core.internal.account.RebuildWords;
+import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.internal.incident.Decisions;
 import dev.requorum.core.internal.incident.IncidentDraft;
 import dev.requorum.core.internal.plan.Plan;
@@ -23,21 +23,19 @@ import dev.requorum.ports.kubernetes.StatefulSetView;
 import dev.requorum.ports.kubernetes.VolumeView;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.KnownMember;
-import dev.requorum.ports.record.LastKnown;
 import dev.requorum.ports.record.Missing;
 import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.Step;
 import dev.requorum.ports.record.Strategy;
 import dev.requorum.ports.record.Survivor;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/**
- * One observation during a rebuild, with shared preconditions and helpers that create decisions.
- */
+/** One observation during a rebuild, the preconditions that steps share, and their decisions. */
 record RebuildContext(
     Observation seen,
     Assessment assessment,
@@ -160,7 +158,8 @@ record RebuildContext(
     }
     if (assessment.verdict() != Verdict.LOST) {
       return block(
-          Reason.QUORUM_UNDETERMINED, RebuildWords.not(act, survivor().name(), assessment.why()));
+          Reason.QUORUM_UNDETERMINED,
+          "Not %s %s: %s".formatted(act, survivor().name(), assessment.why()));
     }
     List<Voter> others =
         assessment.missing(Missing.UNREACHABLE).stream()
@@ -183,7 +182,7 @@ record RebuildContext(
     String id = incident().id();
     return statefulSet.calledOff().equals(Optional.of(id))
         ? Optional.empty()
-        : act(new Action.CallOff(statefulSet, id), reason, RebuildWords.callingOff());
+        : act(new Action.CallOff(statefulSet, id), reason, "Calling the rebuild off");
   }
 
   /** Points members back from the new directory to the former one. */
@@ -197,7 +196,7 @@ record RebuildContext(
             new Action.WriteInitialCluster(
                 told, InitialCluster.sealed().in(record.lastKnown().dataDirectory())),
             reason,
-            RebuildWords.pointingBack())
+            "Pointing members to their former directory again")
         : Optional.empty();
   }
 
@@ -207,11 +206,12 @@ record RebuildContext(
         .flatMap(
             pod ->
                 pod.terminating()
-                    ? holdBriefly(Reason.RESTORING, RebuildWords.goes(pod.pod()))
+                    ? holdBriefly(
+                        Reason.RESTORING, "Waiting for pod %s to be deleted".formatted(pod.pod()))
                     : act(
                         new Action.DiscardRestore(pod.uid()),
                         Reason.RESTORING,
-                        RebuildWords.deletingPod(pod.pod(), why)));
+                        Words.deletingPod(pod.pod(), why)));
   }
 
   // Decisions, always present.
@@ -219,31 +219,27 @@ record RebuildContext(
   /** Returns a copy with a change to the incident that is stored before anything else is done. */
   RebuildContext noting(UnaryOperator<IncidentDraft> change) {
     Incident next = change.apply(IncidentDraft.of(incident())).build();
-    return new RebuildContext(
-        seen, assessment, record.withIncident(Optional.of(next)), statefulSet, policy, health);
+    return with(record.withIncident(Optional.of(next)));
   }
 
   /** Returns a copy that records the survivor's current volume, if it starts from a backup. */
   RebuildContext onVolumeOfNow() {
-    if (!startsFromBackup()) {
-      return this;
-    }
-    LastKnown known = record.lastKnown();
+    return startsFromBackup()
+        ? knowingSurvivor(member -> member.onVolume(volume().map(VolumeView::uid)))
+        : this;
+  }
+
+  /** Returns a copy with a change to what was last known of the survivor. */
+  RebuildContext knowingSurvivor(UnaryOperator<KnownMember> change) {
     List<KnownMember> members =
-        known.members().stream()
-            .map(
-                member ->
-                    member.id().equals(survivor().id())
-                        ? member.onVolume(volume().map(VolumeView::uid))
-                        : member)
+        record.lastKnown().members().stream()
+            .map(member -> member.id().equals(survivor().id()) ? change.apply(member) : member)
             .toList();
-    return new RebuildContext(
-        seen,
-        assessment,
-        record.withLastKnown(known.withMembers(members)),
-        statefulSet,
-        policy,
-        health);
+    return with(record.withLastKnown(record.lastKnown().withMembers(members)));
+  }
+
+  private RebuildContext with(RecoveryRecord next) {
+    return new RebuildContext(seen, assessment, next, statefulSet, policy, health);
   }
 
   /** Returns a copy that reports this step. */
@@ -260,12 +256,15 @@ record RebuildContext(
   }
 
   Optional<Decision> cutToSurvivor(Reason reason) {
-    return resize(survivorAlone(), reason, RebuildWords.cutting(survivor().name()));
+    return resize(
+        survivorAlone(),
+        reason,
+        "Cutting the StatefulSet to %s alone".formatted(survivor().name()));
   }
 
   /** Restarts the survivor, or waits for its new pod. */
   Optional<Decision> restart(Reason reason, String how) {
-    String message = RebuildWords.restarting(survivor().name(), how);
+    String message = "Restarting %s %s".formatted(survivor().name(), how);
     return pod()
         .map(pod -> act(new Action.RestartPod(pod.name(), pod.uid()), reason, message))
         .orElseGet(() -> holdBriefly(reason, message));
@@ -282,12 +281,8 @@ record RebuildContext(
 
   /** Waits for a shorter interval. */
   Optional<Decision> holdBriefly(Reason reason, String message) {
-    return Optional.of(
-        decisions()
-            .within(
-                incident(),
-                NextStep.hold(reason, message),
-                policy.incidentInterval().dividedBy(4)));
+    Duration brief = policy.incidentInterval().dividedBy(4);
+    return Optional.of(decisions().within(incident(), NextStep.hold(reason, message), brief));
   }
 
   Decision decide(NextStep step) {

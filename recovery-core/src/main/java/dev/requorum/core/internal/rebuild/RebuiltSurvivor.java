@@ -2,7 +2,7 @@ package dev.requorum.core.internal.rebuild;
 
 import dev.requorum.core.Decision;
 import dev.requorum.core.internal.account.LossAccount;
-import dev.requorum.core.internal.account.RebuildWords;
+import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.internal.incident.Decisions;
 import dev.requorum.core.internal.quorum.QuorumAssessor;
 import dev.requorum.ports.Reason;
@@ -48,7 +48,7 @@ final class RebuiltSurvivor {
     boolean corrected = context.pod().filter(pod -> pod.outdated() && !pod.running()).isPresent();
     return corrected && context.mustStartAgain().isEmpty()
         ? verifying.restart(reason, "with the corrected template")
-        : verifying.holdBriefly(reason, RebuildWords.waitingFor(survivor.name(), complaint));
+        : verifying.holdBriefly(reason, "Waiting for %s: %s".formatted(survivor.name(), complaint));
   }
 
   private Optional<MemberStatus> said() {
@@ -90,7 +90,7 @@ final class RebuiltSurvivor {
                 draft
                     .withDataLoss(LossAccount.of(context.seen(), context.record(), status()))
                     .entering(Phase.SCALING_OUT, context.seen().at())
-                    .saying(Reason.RECOVERY_SCALING_OUT, RebuildWords.serves(survivor.name())));
+                    .saying(Reason.RECOVERY_SCALING_OUT, Words.serves(survivor.name())));
     return context
         .decisions()
         .told(scalingOut.record().withLastKnown(known(status())), Decisions.AT_ONCE);

@@ -40,7 +40,7 @@ record GraceWindow(Duration observed, Duration length) {
     return new GraceWindow(observed, length(now, policy));
   }
 
-  static Duration length(Assessment loss, RecoveryPolicy policy) {
+  private static Duration length(Assessment loss, RecoveryPolicy policy) {
     return loss.missing(Missing.DOWN).isEmpty() ? policy.gracePeriod() : policy.downGracePeriod();
   }
 

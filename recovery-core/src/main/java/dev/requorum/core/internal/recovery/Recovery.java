@@ -5,8 +5,6 @@ import dev.requorum.core.Decision;
 import dev.requorum.core.Observation;
 import dev.requorum.core.RecoveryPolicy;
 import dev.requorum.core.internal.NextStep;
-import dev.requorum.core.internal.account.GrowthWords;
-import dev.requorum.core.internal.account.RebuildWords;
 import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.internal.growth.Growth;
 import dev.requorum.core.internal.growth.PodRestart;
@@ -38,6 +36,7 @@ import dev.requorum.ports.record.PassedOver;
 import dev.requorum.ports.record.Phase;
 import dev.requorum.ports.record.RecoveryRecord;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 
@@ -119,8 +118,9 @@ public final class Recovery {
 
   private String neverBootstrapped() {
     return seen.workload().told().filter(InitialCluster::isSealed).isPresent()
-        ? Words.overFormerVolumes(seen.goal().vocabulary())
-        : Words.neverBootstrapped(assessment.why());
+        ? "Waiting for all members, over the volumes of a former cluster. Bring back those that are missing, or delete the %s and its claims if none has data"
+            .formatted(seen.goal().vocabulary().kind())
+        : "Waiting until all members are healthy for the first time: " + assessment.why();
   }
 
   /** A single member can be recovered only from a backup. */
@@ -135,8 +135,10 @@ public final class Recovery {
         NextStep.block(
             Reason.SINGLE_MEMBER,
             member.isMissing(Missing.GONE)
-                ? Words.onlyMemberGone(member.name(), member.detail())
-                : Words.onlyMemberDown(member.name(), member.detail())));
+                ? "%s, the only member, lost its data: %s. Restore it from a backup"
+                    .formatted(member.name(), member.detail())
+                : "%s, the only member, does not run, but has its data: %s. Correct what keeps it from starting"
+                    .formatted(member.name(), member.detail())));
   }
 
   private Decision detect() {
@@ -145,22 +147,17 @@ public final class Recovery {
 
   /** Brings a healthy cluster to what was asked for, and rolls out its pod template. */
   private Decision tend() {
-    LastKnown known = lastKnown();
-    RecoveryRecord next = record.withLastKnown(known);
-    return growth(next)
-        .or(() -> Rollout.next(seen, assessment))
-        .map(
-            step ->
-                decisions.decision(
-                    next, step, step.waits() ? policy.incidentInterval() : Decisions.AT_ONCE))
-        .orElseGet(
-            () ->
-                decisions.decision(
-                    next, NextStep.hold(Reason.AS_DESIRED, asDesired()), policy.calmInterval()));
+    RecoveryRecord next = record.withLastKnown(lastKnown());
+    Optional<NextStep> step = growth(next).or(() -> Rollout.next(seen, assessment));
+    return step.isPresent()
+        ? decisions.decision(next, step.get(), decisions.pace(step.get()))
+        : decisions.decision(
+            next, NextStep.hold(Reason.AS_DESIRED, asDesired()), policy.calmInterval());
   }
 
   private String asDesired() {
-    return GrowthWords.asDesired(seen.goal().size());
+    int size = seen.goal().size();
+    return (size == 1 ? "1 member" : size + " members") + ", as the manifest asks";
   }
 
   private LastKnown lastKnown() {
@@ -173,7 +170,7 @@ public final class Recovery {
 
   private Decision detecting(Incident incident) {
     if (assessment.verdict() == Verdict.QUORATE) {
-      return decisions.forget(incident, Words.healed());
+      return decisions.forget(incident, "The quorum is back, and nothing was changed");
     }
     GraceWindow window = GraceWindow.after(incident.evidence(), seen, assessment, policy);
     Incident observed =
@@ -208,12 +205,18 @@ public final class Recovery {
     if (later.isEmpty()) {
       return NextStep.hold(
           Reason.WAITING_GRACE_PERIOD,
-          Words.observed(window.observed(), window.length(), assessment.why()));
+          "The quorum has been lost for %d of %d s: %s"
+              .formatted(
+                  window.observed().toSeconds(), window.length().toSeconds(), assessment.why()));
     }
     boolean runs = assessment.voter(later.get(0).id()).filter(Voter::awaitsLeader).isPresent();
     return NextStep.hold(
         Reason.FRESHER_VOLUME,
-        Words.waitingForLaterWrites(later, seen.at().plus(window.left()), runs));
+        "Waiting until %s for %s, which has later writes than the members that answer. %s"
+            .formatted(
+                seen.at().plus(window.left()).truncatedTo(ChronoUnit.SECONDS),
+                Words.atRevisions(later),
+                runs ? "Start other members until a majority runs" : "Start its pod to keep them"));
   }
 
   /** Commits to a rebuild: the attempt is counted, and nothing is done before that is stored. */
@@ -246,7 +249,7 @@ public final class Recovery {
     Incident completed =
         IncidentDraft.of(incident)
             .entering(Phase.COMPLETED, seen.at())
-            .saying(Reason.RECOVERY_COMPLETED, RebuildWords.allBack(asDesired()))
+            .saying(Reason.RECOVERY_COMPLETED, "All members are back: " + asDesired())
             .build();
     return after.told(next.withIncident(Optional.of(completed)), Decisions.AT_ONCE);
   }
@@ -265,7 +268,9 @@ public final class Recovery {
     return decisions.within(
         incident,
         NextStep.hold(
-                Reason.SINGLE_MEMBER, RebuildWords.aloneAndMissing(survivor.detail(), original))
+                Reason.SINGLE_MEMBER,
+                "The survivor, the only member so far, is missing: %s. Its data from before the rebuild: %s"
+                    .formatted(survivor.detail(), original))
             .blockedIf(survivor.isMissing(Missing.GONE)));
   }
 
@@ -281,12 +286,8 @@ public final class Recovery {
         .or(() -> calm ? PodRestart.awaited(seen, assessment) : Optional.empty())
         .map(
             step ->
-                new Decision(
+                step.decided(
                     wait.next(),
-                    step.action(),
-                    step.reason(),
-                    step.message(),
-                    false,
                     step.waits() ? wait.recheckAfter() : Decisions.AT_ONCE,
                     wait.announcements()))
         .orElse(wait);

@@ -2,18 +2,14 @@ package dev.requorum.core.internal.account;
 
 import static dev.requorum.core.model.Look.healthy;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.requorum.core.internal.NextStep;
-import dev.requorum.core.internal.incident.IncidentDraft;
 import dev.requorum.core.internal.incident.Incidents;
 import dev.requorum.core.model.Look;
 import dev.requorum.core.model.Recorded;
 import dev.requorum.ports.Announcement;
 import dev.requorum.ports.Copy;
 import dev.requorum.ports.Reason;
-import dev.requorum.ports.Vocabulary;
-import dev.requorum.ports.record.DataLoss;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.Phase;
 import dev.requorum.ports.record.RecoveryPlan;
@@ -22,13 +18,10 @@ import dev.requorum.ports.record.Step;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.MethodSource;
 
 @Tag("S09")
 @DisplayName("S09: what is told of an incident, whoever comes to tell it")
@@ -37,40 +30,25 @@ class AnnouncementsTest {
   private static final Duration AGE = Duration.ofMinutes(10);
   private static final Look LOOK = healthy(3);
 
-  @ParameterizedTest(name = "{0}: {2}")
-  @MethodSource("records")
-  void told(String story, RecoveryRecord record, List<Reason> reasons) {
-    assertThat(Announcements.of(record, Look.AT, AGE))
-        .extracting(Announcement::reason)
-        .containsExactlyElementsOf(reasons);
+  @Test
+  @DisplayName("each phase adds its announcements to the earlier ones")
+  void phases() {
+    assertThat(reasons(Recorded.noIncident(LOOK))).isEmpty();
+    assertThat(reasons(Recorded.detecting(LOOK, Duration.ZERO, 50))).isEqualTo("QuorumLost");
+    assertThat(reasons(Recorded.rebuilding(LOOK, Step.FENCE, 2)))
+        .isEqualTo("QuorumLost RecoveryStarted");
+    String accounted = "QuorumLost RecoveryStarted PossibleDataLoss";
+    assertThat(reasons(Recorded.rebuilding(LOOK, Step.DISARM, 2))).isEqualTo(accounted);
+    assertThat(reasons(Recorded.in(LOOK, Phase.SCALING_OUT, 2)))
+        .isEqualTo(accounted + " RecoveryScalingOut");
+    assertThat(reasons(Recorded.in(LOOK, Phase.COMPLETED, 2)))
+        .isEqualTo(accounted + " RecoveryScalingOut RecoveryCompleted");
   }
 
-  static Stream<Arguments> records() {
-    return Stream.of(
-        arguments("no incident", Recorded.noIncident(LOOK), List.of()),
-        arguments(
-            "Detecting", Recorded.detecting(LOOK, Duration.ZERO, 50), List.of(Reason.QUORUM_LOST)),
-        arguments(
-            "Rebuilding",
-            Recorded.rebuilding(LOOK, Step.FENCE, 2),
-            List.of(Reason.QUORUM_LOST, Reason.RECOVERY_STARTED)),
-        arguments(
-            "ScalingOut",
-            Recorded.in(LOOK, Phase.SCALING_OUT, 2),
-            List.of(
-                Reason.QUORUM_LOST,
-                Reason.RECOVERY_STARTED,
-                Reason.POSSIBLE_DATA_LOSS,
-                Reason.RECOVERY_SCALING_OUT)),
-        arguments(
-            "Completed",
-            Recorded.in(LOOK, Phase.COMPLETED, 2),
-            List.of(
-                Reason.QUORUM_LOST,
-                Reason.RECOVERY_STARTED,
-                Reason.POSSIBLE_DATA_LOSS,
-                Reason.RECOVERY_SCALING_OUT,
-                Reason.RECOVERY_COMPLETED)));
+  private static String reasons(RecoveryRecord record) {
+    return Announcements.of(record, Look.AT, AGE).stream()
+        .map(one -> one.reason().word())
+        .collect(Collectors.joining(" "));
   }
 
   @Test
@@ -97,20 +75,6 @@ class AnnouncementsTest {
     assertThat(Announcements.of(later, Look.AT, AGE))
         .extracting(Announcement::key)
         .containsExactly("i-1-acknowledged");
-  }
-
-  @Test
-  @DisplayName("a loss that is known before members are added is told without them")
-  void lossBeforeScalingOut() {
-    RecoveryRecord record = Recorded.rebuilding(LOOK, Step.DISARM, 2);
-    Incident measured =
-        IncidentDraft.of(record.incident().orElseThrow())
-            .withDataLoss(new DataLoss(Look.id(2), 40, 50, Look.AT, "lost"))
-            .build();
-    assertThat(Announcements.of(record.withIncident(Optional.of(measured)), Look.AT, AGE))
-        .extracting(Announcement::reason)
-        .contains(Reason.POSSIBLE_DATA_LOSS)
-        .doesNotContain(Reason.RECOVERY_SCALING_OUT);
   }
 
   @Test
@@ -152,9 +116,7 @@ class AnnouncementsTest {
   private static String toApprove(Incident incident, RecoveryPlan plan) {
     return Announcements.blocked(
             Copy.with(incident, "plan", Optional.of(plan)),
-            NextStep.block(
-                Reason.AWAITING_APPROVAL,
-                Words.awaitingApproval(plan, 0, false, Vocabulary.ETCD_CLUSTER)),
+            NextStep.block(Reason.AWAITING_APPROVAL, "Approve " + plan.hash()),
             Look.AT)
         .key();
   }

@@ -16,7 +16,6 @@ import dev.requorum.ports.kubernetes.PersistentVolumeView.Reach;
 import dev.requorum.ports.record.Backup;
 import dev.requorum.ports.record.DataLoss;
 import dev.requorum.ports.record.Incident;
-import dev.requorum.ports.record.KnownMember;
 import dev.requorum.ports.record.LastKnown;
 import dev.requorum.ports.record.LastSeen;
 import dev.requorum.ports.record.PassedOver;
@@ -28,7 +27,6 @@ import dev.requorum.ports.record.Strategy;
 import dev.requorum.ports.record.Survivor;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -57,20 +55,8 @@ class LossAccountTest {
   @DisplayName("every voter is named with how far it was and when, by name; learners are none")
   void lastSeen() {
     Look look = healthy(3).answer(2, Answers.freshness(3, 50, 44));
-    LastKnown known = look.knownNow();
-    KnownMember learner =
-        new KnownMember(
-            Look.newId(3),
-            "demo-3",
-            true,
-            Optional.empty(),
-            Optional.empty(),
-            41,
-            Optional.empty());
-    LastKnown withLearner =
-        known.withMembers(Stream.concat(known.members().stream(), Stream.of(learner)).toList());
 
-    assertThat(account(look, withLearner, RESTORE, now(1040, 4)).lastSeen())
+    assertThat(account(look.newLearner(3), RESTORE, 1040).lastSeen())
         .containsExactly(
             new LastSeen(Look.id(0), "demo-0", 40, Optional.of(Look.AT)),
             new LastSeen(Look.id(1), "demo-1", 40, Optional.of(Look.AT)),
@@ -143,10 +129,7 @@ class LossAccountTest {
   @Test
   @DisplayName("less than the survivor had is lost, too, should a restore ever keep less")
   void keptLess() {
-    Look look = healthy(3);
-    for (int ordinal = 0; ordinal < 3; ordinal++) {
-      look.answer(ordinal, Answers.freshness(3, 50, 38));
-    }
+    Look look = healthy(3).but("0 1 2 at 3/50/38");
     DataLoss loss = account(look, RESTORE, 1038);
     assertThat(loss.retainedRevision()).isEqualTo(38);
     assertThat(loss.lostAtLeast()).isEqualTo(2);
@@ -156,9 +139,7 @@ class LossAccountTest {
   @DisplayName("what was passed over counts, even where it is not known any more")
   void passedOver() {
     PassedOver later = new PassedOver(new MemberId(0x999), "demo-1", "claim-1", 49);
-    RecoveryPlan plan =
-        new RecoveryPlan(
-            Strategy.RESTORE, "", RESTORE.survivor(), Recorded.BUMP, List.of(later), "0a1b2c");
+    RecoveryPlan plan = with(RESTORE, "passedOver", List.of(later));
     DataLoss loss = account(healthy(3), plan, 1040);
     assertThat(loss.lostAtLeast()).isEqualTo(9);
   }
@@ -225,8 +206,7 @@ class LossAccountTest {
 
   private static DataLoss lastSeenSurvivor(Look look, long revision, long raftIndex) {
     Survivor survivor = Survivor.lastSeenAt(Look.id(0), "demo-0", 0, 40);
-    RecoveryPlan plan =
-        new RecoveryPlan(Strategy.RESTORE, "", survivor, Recorded.BUMP, List.of(), "0a1b2c");
+    RecoveryPlan plan = with(RESTORE, "survivor", survivor);
     return account(look, look.knownNow(), plan, now(revision, raftIndex));
   }
 
@@ -241,17 +221,7 @@ class LossAccountTest {
 
   /** What the survivor says of itself after the rebuild. */
   private static MemberStatus now(long revision, long raftIndex) {
-    return new MemberStatus(
-        Look.newId(0),
-        REBORN,
-        Optional.of(Look.newId(0)),
-        2,
-        raftIndex,
-        raftIndex,
-        revision,
-        false,
-        "3.6.16",
-        1,
-        List.of());
+    MemberStatus before = healthy(1).seen().etcd().status("demo-0").orElseThrow();
+    return Answers.freshness(2, raftIndex, revision).apply(with(before, "clusterId", REBORN));
   }
 }

@@ -15,11 +15,8 @@ import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.ports.kubernetes.InitialCluster;
 import dev.requorum.ports.kubernetes.VolumeMarks;
 import dev.requorum.ports.kubernetes.VolumeMarks.KeptDirectory;
-import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.LastKnown;
-import dev.requorum.ports.record.PassedOver;
 import dev.requorum.ports.record.Phase;
-import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.RecoveryRecord;
 import java.time.Duration;
 import java.util.List;
@@ -187,10 +184,7 @@ class FormerVolumeTest {
 
   /** With an incident that passed the claim over. */
   private static RecoveryRecord passedOver(String id) {
-    RecoveryRecord record = Recorded.in(healthy(3), Phase.COMPLETED, 2);
-    Incident incident = with(record.incident().orElseThrow(), "id", id);
-    List<PassedOver> old = List.of(new PassedOver(Look.id(1), "demo-1", "old", 41));
-    RecoveryPlan plan = with(incident.plan().orElseThrow(), "passedOver", old);
-    return record.withIncident(Optional.of(with(incident, "plan", Optional.of(plan))));
+    return RecoveryRecord.empty()
+        .withIncident(Optional.of(with(Recorded.passingOver("old"), "id", id)));
   }
 }

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.core.Action;
 import dev.requorum.core.internal.NextStep;
-import dev.requorum.core.internal.account.GrowthWords;
-import dev.requorum.core.internal.quorum.QuorumAssessor;
 import dev.requorum.core.model.Answers;
 import dev.requorum.core.model.Look;
 import dev.requorum.core.model.Pods;
@@ -17,7 +15,6 @@ import dev.requorum.ports.Reason;
 import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.ports.kubernetes.InitialCluster;
 import dev.requorum.ports.record.LastKnown;
-import dev.requorum.ports.record.RecoveryRecord;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -30,13 +27,6 @@ import org.junit.jupiter.api.Test;
 @Tag("S18")
 @DisplayName("S18: how far the wanted membership is, in words, and whom that is measured by")
 class GrowthAccountTest {
-
-  @Test
-  @DisplayName("a cluster that is as it was asked for says how many members it has")
-  void asDesired() {
-    assertThat(GrowthWords.asDesired(1)).isEqualTo("1 member, as the manifest asks");
-    assertThat(GrowthWords.asDesired(3)).isEqualTo("3 members, as the manifest asks");
-  }
 
   @Test
   @DisplayName("a learner that has not answered is waited for, with what its pod says")
@@ -116,14 +106,7 @@ class GrowthAccountTest {
             .down(1)
             .but("1 claim younger")
             .initialCluster(Optional.of(new InitialCluster(InitialCluster.State.NEW, Map.of())));
-    LastKnown nothing = LastKnown.nothing();
-    NextStep step =
-        Growth.next(
-                look.seen(),
-                QuorumAssessor.assess(look.seen(), nothing),
-                RecoveryRecord.empty().withLastKnown(nothing),
-                Duration.ZERO)
-            .orElseThrow();
+    NextStep step = look.growth(LastKnown.nothing());
     assertThat(step.reason()).isEqualTo(Reason.BOOTSTRAPPING);
   }
 
@@ -137,12 +120,6 @@ class GrowthAccountTest {
   }
 
   private static NextStep next(Look look) {
-    LastKnown known = look.lastKnown();
-    return Growth.next(
-            look.seen(),
-            QuorumAssessor.assess(look.seen(), known),
-            Recorded.noIncident(look),
-            Duration.ZERO)
-        .orElseThrow();
+    return look.growth(look.lastKnown());
   }
 }

@@ -5,15 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.core.Action;
 import dev.requorum.core.internal.NextStep;
-import dev.requorum.core.internal.quorum.QuorumAssessor;
 import dev.requorum.core.model.Look;
-import dev.requorum.core.model.Pods;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.kubernetes.InitialCluster;
 import dev.requorum.ports.record.LastKnown;
-import dev.requorum.ports.record.RecoveryRecord;
 import java.net.URI;
-import java.time.Duration;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -59,6 +55,8 @@ class GrowthTest {
           # it may wait for minutes by now
           1 not a member; 1 pod waits; 1 crashed twice      | restart demo-1                 | STARTING_LEARNER
           2 not a member                                    | resize [0, 2)                  | RESIZING
+          # its claim would go with its pod
+          1 not a member; 1 crashed twice; 1 claim doomed   | add demo-1                     | ADDING_LEARNER
 
           # a learner that never answered: a ticket, its pod, and a human where it does not start
           2 alone; 1 a new learner                          | ticket demo-1                  | STARTING_LEARNER
@@ -133,7 +131,7 @@ class GrowthTest {
   }
 
   private static void check(Look look, String act, Reason reason) {
-    NextStep step = next(look, look.lastKnown());
+    NextStep step = look.growth(look.lastKnown());
     assertThat(inWords(step.action())).isEqualTo(act);
     assertThat(step.reason()).isEqualTo(reason);
   }
@@ -142,21 +140,22 @@ class GrowthTest {
   @DisplayName("a learner that serves no clients yet is promoted as soon as etcd accepts it")
   void caughtUpBeforeItServes() {
     Look look = healthy(3).alone(2).newLearner(1).window(1, 3).volume(1, "its").restarted(1);
-    assertThat(inWords(next(look, look.knownNow()).action())).isEqualTo("promote " + Look.newId(1));
+    assertThat(inWords(look.growth(look.knownNow()).action()))
+        .isEqualTo("promote " + Look.newId(1));
   }
 
   @Test
   @DisplayName("a voter that was just promoted and serves no clients yet delays nobody but the end")
   void joining() {
     Look one = healthy(3).alone(2).member(1, false).runs(1).window(1, 3).restarted(1);
-    assertThat(inWords(next(one, one.knownNow()).action())).isEqualTo("add demo-0");
-    assertThat(next(one, one.lastKnown()).reason()).isEqualTo(Reason.MEMBER_UNHEALTHY);
+    assertThat(inWords(one.growth(one.knownNow()).action())).isEqualTo("add demo-0");
+    assertThat(one.growth(one.lastKnown()).reason()).isEqualTo(Reason.MEMBER_UNHEALTHY);
 
     Look silent = healthy(3).alone(2).member(1, false).runs(1).window(1, 3).silent(1);
-    assertThat(next(silent, silent.knownNow()).reason()).isEqualTo(Reason.MEMBER_UNHEALTHY);
+    assertThat(silent.growth(silent.knownNow()).reason()).isEqualTo(Reason.MEMBER_UNHEALTHY);
 
     Look all = healthy(3).restarted(1);
-    assertThat(next(all, all.knownNow()).message())
+    assertThat(all.growth(all.knownNow()).message())
         .isEqualTo("Waiting for member demo-1: its etcd runs, but serves no clients yet");
   }
 
@@ -167,8 +166,8 @@ class GrowthTest {
     LastKnown joined = look.knownNow();
     look.down(1).window(2, 3);
 
-    assertThat(inWords(next(look, joined).action())).isEqualTo("resize [1, 3)");
-    assertThat(next(look, joined).message()).isEqualTo("Running learner demo-1 again");
+    assertThat(inWords(look.growth(joined).action())).isEqualTo("resize [1, 3)");
+    assertThat(look.growth(joined).message()).isEqualTo("Running learner demo-1 again");
   }
 
   @Test
@@ -177,9 +176,9 @@ class GrowthTest {
   void learnerThatHadJoined() {
     Look look = healthy(3).but("2 alone; 1 a learner; pods 1 to 2");
     LastKnown joined = look.knownNow();
-    assertThat(next(look.down(1), joined).reason()).isEqualTo(Reason.MEMBER_UNHEALTHY);
+    assertThat(look.down(1).growth(joined).reason()).isEqualTo(Reason.MEMBER_UNHEALTHY);
     look.volume(1, "new");
-    assertThat(inWords(next(look, joined).action())).isEqualTo("remove " + Look.id(1));
+    assertThat(inWords(look.growth(joined).action())).isEqualTo("remove " + Look.id(1));
   }
 
   @Test
@@ -193,11 +192,11 @@ class GrowthTest {
             .pod(1, true, false)
             .volume(1, "its");
     LastKnown ran = look.knownNow();
-    assertThat(next(look.pod(1, false, false), ran).reason()).isEqualTo(Reason.STARTING_LEARNER);
-    assertThat(inWords(next(look.noPod(1).window(2, 3), ran).action())).isEqualTo("resize [1, 3)");
+    assertThat(look.pod(1, false, false).growth(ran).reason()).isEqualTo(Reason.STARTING_LEARNER);
+    assertThat(inWords(look.noPod(1).window(2, 3).growth(ran).action())).isEqualTo("resize [1, 3)");
     look.volume(1, "another");
-    assertThat(inWords(next(look, ran).action())).isEqualTo("remove " + Look.newId(1));
-    assertThat(next(look, ran).reason()).isEqualTo(Reason.MEMBER_REPLACED);
+    assertThat(inWords(look.growth(ran).action())).isEqualTo("remove " + Look.newId(1));
+    assertThat(look.growth(ran).reason()).isEqualTo(Reason.MEMBER_REPLACED);
   }
 
   @Test
@@ -206,16 +205,8 @@ class GrowthTest {
     URI listed = URI.create("http://demo-2.short:2380");
     Look look = healthy(3).member(2, false, listed).but("2 serves over TLS");
 
-    assertThat(next(look, look.lastKnown()).action())
+    assertThat(look.growth(look.lastKnown()).action())
         .isEqualTo(new Action.UpdatePeerUrl(Look.id(2), URI.create("https://demo-2.short:2380")));
-  }
-
-  @Test
-  @DisplayName("a pod whose claim would go with it is not restarted before its member is added")
-  void refusedOnADoomedClaim() {
-    Look look = healthy(3).notAMember(1).pod(1, false, false).pod(1, Pods.crashed(2));
-    look.but("1 claim doomed");
-    assertThat(next(look, look.lastKnown()).action()).isInstanceOf(Action.AddLearner.class);
   }
 
   @Test
@@ -239,7 +230,7 @@ class GrowthTest {
   void notSealedBeforeBootstrapped() {
     Look look = healthy(3).but("unsealed; 1 down");
     LastKnown known = look.lastKnown();
-    NextStep step = next(look, new LastKnown(false, known.clusterId(), known.members()));
+    NextStep step = look.growth(new LastKnown(false, known.clusterId(), known.members()));
     assertThat(step.action()).isEqualTo(Action.none());
     assertThat(step.reason()).isEqualTo(Reason.BOOTSTRAPPING);
   }
@@ -253,21 +244,18 @@ class GrowthTest {
     LastKnown nothing = LastKnown.nothing();
     Look emptied = healthy(3).down(1).but("1 claim younger");
 
-    assertThat(inWords(next(emptied, nothing).action())).isEqualTo("remove " + Look.id(1));
-    assertThat(next(healthy(3).down(1), nothing).reason()).isEqualTo(Reason.BOOTSTRAPPING);
+    assertThat(inWords(emptied.growth(nothing).action())).isEqualTo("remove " + Look.id(1));
+    assertThat(healthy(3).down(1).growth(nothing).reason()).isEqualTo(Reason.BOOTSTRAPPING);
     Look first = healthy(3).down(1).but("1 claim younger").but("unsealed");
-    assertThat(next(first, nothing).reason()).isEqualTo(Reason.BOOTSTRAPPING);
-    assertThat(next(emptied, emptied.lastKnown()).reason()).isEqualTo(Reason.MEMBER_UNHEALTHY);
+    assertThat(first.growth(nothing).reason()).isEqualTo(Reason.BOOTSTRAPPING);
+    assertThat(emptied.growth(emptied.lastKnown()).reason()).isEqualTo(Reason.MEMBER_UNHEALTHY);
   }
 
   @Test
   @DisplayName("in a cluster that was taken over, a voter that does not answer is waited for")
   void takenOver() {
-    Look allYounger = healthy(3).down(1);
-    for (int ordinal = 0; ordinal < 3; ordinal++) {
-      allYounger.but(ordinal + " claim younger");
-    }
-    assertThat(next(allYounger, LastKnown.nothing()).reason()).isEqualTo(Reason.BOOTSTRAPPING);
+    Look allYounger = healthy(3).but("1 down; 0 1 2 claim younger");
+    assertThat(allYounger.growth(LastKnown.nothing()).reason()).isEqualTo(Reason.BOOTSTRAPPING);
   }
 
   @Test
@@ -279,16 +267,7 @@ class GrowthTest {
     look.volume(1, "new").but("1 claim younger");
     LastKnown now = look.knownNow();
     LastKnown madeAgain = new LastKnown(false, now.clusterId(), now.members());
-    assertThat(next(look, madeAgain).reason()).isEqualTo(Reason.STARTING_LEARNER);
-  }
-
-  private static NextStep next(Look look, LastKnown known) {
-    return Growth.next(
-            look.seen(),
-            QuorumAssessor.assess(look.seen(), known),
-            RecoveryRecord.empty().withLastKnown(known),
-            Duration.ofMinutes(10))
-        .orElseGet(() -> NextStep.hold(Reason.AS_DESIRED, "nothing left"));
+    assertThat(look.growth(madeAgain).reason()).isEqualTo(Reason.STARTING_LEARNER);
   }
 
   private static String inWords(Action action) {

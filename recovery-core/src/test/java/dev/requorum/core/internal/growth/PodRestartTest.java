@@ -1,87 +1,46 @@
 package dev.requorum.core.internal.growth;
 
-import static dev.requorum.core.model.Look.healthy;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.requorum.core.Decision;
-import dev.requorum.core.internal.recovery.Steady;
 import dev.requorum.core.model.Look;
-import dev.requorum.core.model.Pods;
 import dev.requorum.core.model.Recorded;
 import dev.requorum.ports.Reason;
-import dev.requorum.ports.kubernetes.WorkloadPart;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("A member whose pod is being replaced is waited for, and nobody is told of a trouble")
 class PodRestartTest {
 
-  private static final int STARTED_SECONDS_AGO = 59;
-
-  @ParameterizedTest(name = "{0}")
-  @MethodSource("restarts")
-  void restarting(String how, Look look) {
-    Decision decision = decide(look);
-    assertThat(decision.reason()).isEqualTo(Reason.ROLLING_OUT);
-    assertThat(decision.message()).isEqualTo("Waiting for demo-0 to restart");
-    assertThat(decision.blocked()).isFalse();
-  }
-
-  static Stream<Arguments> restarts() {
-    return Stream.of(
-        arguments(
-            "one of three is being deleted",
-            young(healthy(3).led(1).down(0)).pod(0, Pods.terminating())),
-        arguments("the only one is being deleted", alone().pod(0, Pods.terminating())),
-        arguments(
-            "it is being deleted, and Kubernetes still calls it Ready",
-            alone().pod(0, true, true).pod(0, Pods.terminating())),
-        arguments("its next pod does not run yet", young(alone())),
-        arguments(
-            "its next pod runs, and does not answer yet", young(alone().pod(0, true, false))));
-  }
-
-  @ParameterizedTest(name = "{0}")
-  @MethodSource("troubles")
-  @DisplayName("but not where")
-  void trouble(String why, Look look) {
-    assertThat(decide(look).reason()).isNotEqualTo(Reason.ROLLING_OUT);
-  }
-
-  static Stream<Arguments> troubles() {
-    return Stream.of(
-        arguments("it crashed in its pod", alone()),
-        arguments(
-            "its next pod does not run after a minute",
-            alone().pod(0, Pods.made(Look.AT.minusSeconds(STARTED_SECONDS_AGO + 1)))),
-        arguments("it hangs", alone().pod(0, true, false)),
-        arguments(
-            "its next pod does not start", young(alone()).pod(0, Pods.detail("ImagePullBackOff"))),
-        arguments("nobody makes its next pod", alone().noPod(0)),
-        arguments("its volume is gone, too", alone().gone(0)),
-        arguments("its node is silent", alone().pod(0, Pods.terminating()).node(0, false, false)),
-        arguments("its next pod is on no node, and nodes are unknown", unknownNodes()),
-        arguments(
-            "another one is down", healthy(5).led(2).down(0).pod(0, Pods.terminating()).down(1)));
-  }
-
-  private static Look alone() {
-    return healthy(1).leaderless().down(0);
-  }
-
-  private static Look unknownNodes() {
-    return young(alone()).hidden(WorkloadPart.NODES);
-  }
-
-  private static Look young(Look look) {
-    return look.pod(0, Pods.made(Look.AT.minusSeconds(STARTED_SECONDS_AGO)));
-  }
-
-  private static Decision decide(Look look) {
-    return Steady.decide(look, Recorded.noIncident(look));
+  @ParameterizedTest(name = "{0}: {1}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          3 voters; 1 leads; 0 down; 0 pod ends               | true
+          1 voter; 0 down; 0 pod ends                         | true
+          1 voter; 0 down; 0 pod Ready; 0 pod ends            | true
+          1 voter; 0 down; 0 pod 59 s old                     | true
+          1 voter; 0 down; 0 pod runs; 0 pod 59 s old         | true
+          # it crashed, hangs, or does not start
+          1 voter; 0 down                                     | false
+          1 voter; 0 down; 0 pod 60 s old                     | false
+          1 voter; 0 down; 0 pod runs                         | false
+          1 voter; 0 down; 0 pod 59 s old; 0 ImagePullBackOff | false
+          1 voter; 0 no pod                                   | false
+          # more is wrong than its pod
+          1 voter; 0 gone                                     | false
+          1 voter; 0 down; 0 pod ends; 0 node silent          | false
+          1 voter; 0 down; 0 pod 59 s old; NODES hidden       | false
+          5 voters; 2 leads; 0 1 down; 0 pod ends             | false
+          """)
+  void restarts(Look look, boolean restarts) {
+    Decision decision = look.decide(Recorded.noIncident(look));
+    assertThat(decision.reason() == Reason.ROLLING_OUT).isEqualTo(restarts);
+    if (restarts) {
+      assertThat(decision.message()).isEqualTo("Waiting for demo-0 to restart");
+      assertThat(decision.blocked()).isFalse();
+    }
   }
 }

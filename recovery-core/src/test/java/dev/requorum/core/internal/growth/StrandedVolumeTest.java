@@ -7,7 +7,6 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.requorum.core.Action;
 import dev.requorum.core.internal.NextStep;
-import dev.requorum.core.internal.quorum.QuorumAssessor;
 import dev.requorum.core.model.Look;
 import dev.requorum.ports.Fact;
 import dev.requorum.ports.Reason;
@@ -16,7 +15,6 @@ import dev.requorum.ports.kubernetes.PersistentVolumeView.Reach;
 import dev.requorum.ports.kubernetes.VolumeMarks;
 import dev.requorum.ports.record.LastKnown;
 import dev.requorum.ports.record.Missing;
-import dev.requorum.ports.record.RecoveryRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -46,15 +44,15 @@ class StrandedVolumeTest {
   @MethodSource("stranded")
   @DisplayName("is waited for with its voter until the grace period is over, and replaced then,")
   void voter(Missing missing, Look look) {
-    assertThat(QuorumAssessor.assess(look.seen(), look.lastKnown()).missing(missing)).hasSize(1);
+    assertThat(look.assess().missing(missing)).hasSize(1);
 
-    NextStep wait = next(look, strandedSince(look, Look.AT.minus(PATIENCE).plusSeconds(1)));
+    NextStep wait = look.growth(strandedSince(look, Look.AT.minus(PATIENCE).plusSeconds(1)));
     assertThat(wait.action()).isEqualTo(Action.none());
     assertThat(wait.reason()).isEqualTo(Reason.MEMBER_UNHEALTHY);
     assertThat(wait.message())
         .endsWith("It is replaced at 2026-01-31T12:00:01Z unless its volume comes back");
 
-    NextStep replaced = next(look, strandedSince(look, Look.AT.minus(PATIENCE)));
+    NextStep replaced = look.growth(strandedSince(look, Look.AT.minus(PATIENCE)));
     assertThat(replaced.action()).isEqualTo(new Action.Remove(Look.id(1), Optional.of(ITS_VOLUME)));
     assertThat(replaced.reason()).isEqualTo(Reason.MEMBER_REPLACED);
     assertThat(replaced.message()).contains("volume pv-1, which is kept");
@@ -64,7 +62,7 @@ class StrandedVolumeTest {
   @DisplayName("is waited for where it was not recorded yet since when it is so")
   void notRecordedYet() {
     Look look = healthy(3).stranded(1);
-    assertThat(next(look, look.lastKnown()).reason()).isEqualTo(Reason.MEMBER_UNHEALTHY);
+    assertThat(look.growth(look.lastKnown()).reason()).isEqualTo(Reason.MEMBER_UNHEALTHY);
   }
 
   @Test
@@ -75,7 +73,7 @@ class StrandedVolumeTest {
     LastKnown withoutVolumes =
         known.withMembers(
             known.members().stream().map(m -> with(m, "volumeUid", Optional.empty())).toList());
-    assertThat(next(look, withoutVolumes).action())
+    assertThat(look.growth(withoutVolumes).action())
         .isEqualTo(new Action.Remove(Look.id(1), Optional.of(ITS_VOLUME)));
   }
 
@@ -83,7 +81,8 @@ class StrandedVolumeTest {
   @DisplayName("is not waited for where it is not the one that held the voter's data")
   void anotherClaim() {
     Look look = healthy(3).volume(1, "new").stranded(1);
-    assertThat(next(look, strandedSince(look, Look.AT)).reason()).isEqualTo(Reason.MEMBER_REPLACED);
+    assertThat(look.growth(strandedSince(look, Look.AT)).reason())
+        .isEqualTo(Reason.MEMBER_REPLACED);
   }
 
   @Test
@@ -92,11 +91,11 @@ class StrandedVolumeTest {
           + " never started stays")
   void learner() {
     Look look = healthy(3).notAMember(1).member(1, true).stranded(1);
-    assertThat(next(look, look.knownNow()).action())
+    assertThat(look.growth(look.knownNow()).action())
         .isEqualTo(new Action.Remove(Look.id(1), Optional.of(ITS_VOLUME)));
 
     Look neverStarted = healthy(3).newLearner(1).stranded(1);
-    assertThat(next(neverStarted, neverStarted.lastKnown()).action()).isEqualTo(ITS_VOLUME);
+    assertThat(neverStarted.growth(neverStarted.lastKnown()).action()).isEqualTo(ITS_VOLUME);
   }
 
   @Test
@@ -111,7 +110,7 @@ class StrandedVolumeTest {
     Look atTheEdge = healthy(3).notAMember(2).stranded(2).window(0, 2);
 
     for (Look look : List.of(inTheMiddle, atTheEdge)) {
-      NextStep step = next(look, look.lastKnown());
+      NextStep step = look.growth(look.lastKnown());
       assertThat(step.action()).isInstanceOf(Action.ReplaceVolume.class);
       assertThat(step.reason()).isEqualTo(Reason.REPLACING_VOLUME);
       assertThat(step.message()).endsWith("which is kept");
@@ -124,9 +123,9 @@ class StrandedVolumeTest {
     PersistentVolumeView deleted =
         new PersistentVolumeView("pv-1", Fact.known(Reach.GONE), Optional.empty(), true);
     Look look = healthy(3).stranded(1).volume(1, volume -> volume.boundTo(deleted));
-    assertThat(next(look, look.lastKnown()).message())
+    assertThat(look.growth(look.lastKnown()).message())
         .startsWith("Waiting for member demo-1: its volume pv-1 was deleted");
-    assertThat(next(look, strandedSince(look, Look.AT.minus(PATIENCE))).message())
+    assertThat(look.growth(strandedSince(look, Look.AT.minus(PATIENCE))).message())
         .endsWith("its volume pv-1 was deleted");
   }
 
@@ -136,14 +135,5 @@ class StrandedVolumeTest {
         known.members().stream()
             .map(member -> with(member, "strandedSince", Optional.of(since)))
             .toList());
-  }
-
-  private static NextStep next(Look look, LastKnown known) {
-    return Growth.next(
-            look.seen(),
-            QuorumAssessor.assess(look.seen(), known),
-            RecoveryRecord.empty().withLastKnown(known),
-            PATIENCE)
-        .orElseThrow();
   }
 }

@@ -4,82 +4,54 @@ import static dev.requorum.core.model.Look.healthy;
 import static dev.requorum.core.model.Look.name;
 import static dev.requorum.ports.Copy.with;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.requorum.core.Action;
 import dev.requorum.core.internal.NextStep;
 import dev.requorum.core.model.Look;
-import dev.requorum.core.model.Pods;
-import dev.requorum.ports.kubernetes.WorkloadPart;
-import java.util.stream.Stream;
+import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
-@DisplayName("A pod that never starts as it is is made anew")
+@DisplayName("A pod that can never start is created again")
 class UnstartedPodTest {
 
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "CrashLoopBackOff: back-off 20s restarting failed container",
-        "ImagePullBackOff: Back-off pulling image etcd:v3.6.999",
-        "Unschedulable: 0/3 nodes are available: 3 Insufficient cpu"
-      })
-  @DisplayName("where it was made of another template than today's")
-  void madeAnew(String trouble) {
-    Look look = stuck(trouble);
-    assertThat(UnstartedPod.makeAnew(look.seen(), look.lastKnown()))
-        .map(NextStep::action)
-        .contains(new Action.RestartPod(name(1), "pod-1"));
+  @ParameterizedTest(name = "{0}: {1}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          1 down; 1 pod outdated; 1 crashed once                 | true
+          1 down; 1 pod outdated; 1 ImagePullBackOff             | true
+          1 down; 1 pod outdated; 1 Unschedulable                | true
+          1 down; 1 crashed once                                 | false
+          1 pod outdated                                         | false
+          # it starts again by itself
+          1 down; 1 pod outdated; 1 OOMKilled                    | false
+          1 down; 1 pod outdated; 1 crashed once; 1 pod ends     | false
+          # it would lose its data, or may be alive
+          1 down; 1 pod outdated; 1 crashed once; 1 claim doomed | false
+          1 down; 1 pod outdated; 1 crashed once; 1 node silent  | false
+          1 down; 1 pod outdated; 1 crashed once; NODES hidden   | false
+          # nothing runs it any more, unless it answers
+          1 silent; 1 no node                                    | true
+          1 silent; 1 node off                                   | true
+          1 down; 1 no node; 1 pod ends                          | true
+          1 no node                                              | false
+          1 restarted; 1 no node                                 | false
+          """)
+  void createdAgain(String given, boolean deleted) {
+    Look look = healthy(3).but(given);
+    assertThat(UnstartedPod.makeAnew(look.seen(), look.lastKnown()).map(NextStep::action))
+        .isEqualTo(
+            deleted ? Optional.of(new Action.RestartPod(name(1), "pod-1")) : Optional.empty());
   }
 
-  @ParameterizedTest(name = "{0}")
-  @MethodSource("orphaned")
-  @DisplayName("where nothing runs it any more:")
-  void madeAnewElsewhere(String why, Look look) {
-    assertThat(UnstartedPod.makeAnew(look.seen(), look.lastKnown()))
-        .map(NextStep::action)
-        .contains(new Action.RestartPod(name(1), "pod-1"));
-  }
-
-  static Stream<Arguments> orphaned() {
-    return Stream.of(
-        arguments("its node was deleted", healthy(3).silent(1).noNode(1)),
-        arguments("its node is out of service", healthy(3).silent(1).node(1, false, true)),
-        arguments("it is being deleted", healthy(3).down(1).noNode(1).pod(1, Pods.terminating())));
-  }
-
-  @ParameterizedTest(name = "{0}")
-  @MethodSource("untouched")
-  @DisplayName("but not where")
-  void leftAlone(String why, Look look) {
+  @Test
+  @DisplayName("unless a member's data is in the pod itself")
+  void withData() {
+    Look look = healthy(3).but("1 silent; 1 no node").pod(1, pod -> with(pod, "uid", "claim-1"));
     assertThat(UnstartedPod.makeAnew(look.seen(), look.lastKnown())).isEmpty();
-  }
-
-  static Stream<Arguments> untouched() {
-    String trouble = "CrashLoopBackOff";
-    return Stream.of(
-        arguments("it is of today's template", healthy(3).down(1).pod(1, Pods.detail(trouble))),
-        arguments("it runs", healthy(3).pod(1, Pods.outdated())),
-        arguments("it answers, though its node was deleted", healthy(3).noNode(1)),
-        arguments(
-            "it answers its peers, though its node was deleted", healthy(3).restarted(1).noNode(1)),
-        arguments(
-            "it has just crashed and starts again by itself",
-            stuck("container etcd ended with exit code 137 (OOMKilled)")),
-        arguments("it is being deleted", stuck(trouble).pod(1, Pods.terminating())),
-        arguments("its claim would go with it", stuck(trouble).but("1 claim doomed")),
-        arguments("its node is silent", stuck(trouble).node(1, false, false)),
-        arguments("its node is not known", stuck(trouble).hidden(WorkloadPart.NODES)),
-        arguments(
-            "a member's data is in the pod itself",
-            stuck(trouble).pod(1, pod -> with(pod, "uid", "claim-1"))));
-  }
-
-  private static Look stuck(String trouble) {
-    return healthy(3).down(1).pod(1, Pods.outdated()).pod(1, Pods.detail(trouble));
   }
 }

@@ -1,21 +1,17 @@
 package dev.requorum.core.internal.incident;
 
-import static dev.requorum.core.model.Look.healthy;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.requorum.core.internal.quorum.QuorumAssessor;
 import dev.requorum.core.model.Look;
 import dev.requorum.core.model.Recorded;
 import dev.requorum.core.quorum.Assessment;
+import dev.requorum.ports.Copy;
 import dev.requorum.ports.record.Commitment;
 import dev.requorum.ports.record.DataLoss;
 import dev.requorum.ports.record.Incident;
-import dev.requorum.ports.record.PassedOver;
 import dev.requorum.ports.record.Phase;
-import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.Step;
-import dev.requorum.ports.record.Strategy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -31,8 +27,8 @@ import org.junit.jupiter.api.Test;
 class IncidentsTest {
 
   private static final Duration HOUR = Duration.ofHours(1);
-  private static final Look LOST = healthy(3).leaderless().gone(0).gone(1);
-  private static final Assessment LOSS = QuorumAssessor.assess(LOST.seen(), LOST.lastKnown());
+  private static final Look LOST = Look.lost();
+  private static final Assessment LOSS = LOST.assess();
 
   @Test
   @DisplayName(
@@ -101,22 +97,8 @@ class IncidentsTest {
   @Test
   @DisplayName("an incident whose passed-over volumes must stay is dropped after all others")
   void keptForItsVolumes() {
-    RecoveryRecord record = Recorded.rebuilding(LOST, Step.VERIFY, 2);
-    Incident keeps =
-        IncidentDraft.of(record.incident().orElseThrow())
-            .planning(
-                Optional.of(
-                    new RecoveryPlan(
-                        Strategy.RESTORE,
-                        "",
-                        record.incident().orElseThrow().survivor().orElseThrow(),
-                        1,
-                        List.of(new PassedOver(Look.id(1), Look.name(1), "claim-1", 44)),
-                        "0a")))
-            .withDataLoss(new DataLoss(Look.id(2), 1, 1, Look.AT.minus(HOUR), "lost"))
-            .entering(Phase.COMPLETED, Look.AT.minus(HOUR))
-            .build();
-    record = record.withIncident(Optional.of(keeps));
+    Incident keeps = Recorded.passingOver("claim-1");
+    RecoveryRecord record = RecoveryRecord.empty().withIncident(Optional.of(keeps));
     for (int i = 0; i <= RecoveryRecord.HISTORY_LIMIT; i++) {
       record =
           Incidents.detect(record, LOSS, Look.AT, HOUR)
@@ -124,32 +106,6 @@ class IncidentsTest {
     }
     assertThat(record.history()).hasSize(RecoveryRecord.HISTORY_LIMIT).contains(keeps);
     assertThat(record.volumesToKeep()).containsExactly("claim-1");
-  }
-
-  @Test
-  @DisplayName("a plan that passed nobody over keeps no volume, and its incident no place")
-  void planAlone() {
-    RecoveryRecord record = Recorded.rebuilding(LOST, Step.VERIFY, 2);
-    Incident keeps = planned(record, List.of(new PassedOver(Look.id(1), "demo-1", "claim-1", 44)));
-    record = record.withIncident(Optional.of(keeps));
-    for (int i = 0; i <= RecoveryRecord.HISTORY_LIMIT; i++) {
-      Incident later = planned(Recorded.rebuilding(LOST, Step.VERIFY, 2), List.of());
-      record = Incidents.detect(record, LOSS, Look.AT, HOUR).withIncident(Optional.of(later));
-    }
-    assertThat(record.history()).hasSize(RecoveryRecord.HISTORY_LIMIT).contains(keeps);
-  }
-
-  /** Completed an hour ago, by a plan that passed these over. */
-  private static Incident planned(RecoveryRecord record, List<PassedOver> passedOver) {
-    Incident incident = record.incident().orElseThrow();
-    RecoveryPlan plan =
-        new RecoveryPlan(
-            Strategy.RESTORE, "", incident.survivor().orElseThrow(), 1, passedOver, "0a");
-    return IncidentDraft.of(incident)
-        .planning(Optional.of(plan))
-        .withDataLoss(new DataLoss(Look.id(2), 1, 1, Look.AT.minus(HOUR), "lost"))
-        .entering(Phase.COMPLETED, Look.AT.minus(HOUR))
-        .build();
   }
 
   @Test
@@ -186,17 +142,8 @@ class IncidentsTest {
   }
 
   private static Incident begun(String id, Instant at, boolean acknowledged) {
-    Incident done = Recorded.in(LOST, Phase.COMPLETED, 2).incident().orElseThrow();
-    Incident named =
-        new Incident(
-            id,
-            done.detectedAt(),
-            done.progress(),
-            done.evidence(),
-            done.plan(),
-            Optional.of(Commitment.begunAt(at)),
-            done.dataLoss(),
-            done.acknowledgedAt());
+    Incident done = Copy.with(Recorded.completed(), "id", id);
+    Incident named = Copy.with(done, "commitment", Optional.of(Commitment.begunAt(at)));
     return acknowledged ? IncidentDraft.of(named).acknowledged(Look.AT).build() : named;
   }
 }

@@ -3,7 +3,6 @@ package dev.requorum.core.internal.incident;
 import static dev.requorum.core.model.Look.healthy;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.requorum.core.internal.quorum.QuorumAssessor;
 import dev.requorum.core.model.Answers;
 import dev.requorum.core.model.Look;
 import dev.requorum.core.model.Recorded;
@@ -257,7 +256,6 @@ class LastKnownUpdateTest {
   }
 
   private static LastKnown after(Look look, LastKnown before) {
-    return LastKnownUpdate.after(
-        look.seen(), QuorumAssessor.assess(look.seen(), before), before, INTERVAL);
+    return LastKnownUpdate.after(look.seen(), look.assess(before), before, INTERVAL);
   }
 }

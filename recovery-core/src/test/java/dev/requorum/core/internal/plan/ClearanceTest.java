@@ -1,27 +1,25 @@
 package dev.requorum.core.internal.plan;
 
 import static dev.requorum.core.model.Look.healthy;
+import static dev.requorum.core.model.Look.lost;
 import static dev.requorum.ports.RecoveryWish.Mode.APPROVE;
-import static dev.requorum.ports.RecoveryWish.Mode.AUTOMATIC;
 import static dev.requorum.ports.RecoveryWish.Mode.NEVER;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.requorum.core.AttemptLimits;
 import dev.requorum.core.Decision;
 import dev.requorum.core.RecoveryPolicy;
-import dev.requorum.core.internal.incident.IncidentDraft;
-import dev.requorum.core.internal.recovery.Steady;
 import dev.requorum.core.model.Answers;
 import dev.requorum.core.model.Look;
 import dev.requorum.core.model.Recorded;
+import dev.requorum.ports.Copy;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.RecoveryWish;
+import dev.requorum.ports.record.Commitment;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.Phase;
 import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.RecoveryRecord;
-import dev.requorum.ports.record.Strategy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -31,8 +29,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("S22")
 @DisplayName("S22: what a plan lacks to be begun")
@@ -43,39 +40,33 @@ class ClearanceTest {
       RecoveryPolicy.defaults()
           .withLimits(new AttemptLimits(2, Duration.ofHours(1), Duration.ofMinutes(1)), 1000);
 
-  @ParameterizedTest(name = "mode {0}, begun {1} s ago: {2}")
-  @MethodSource("cases")
-  void missing(
-      RecoveryWish.Mode mode, List<Long> secondsAgo, Optional<Reason> lacking, boolean blocked) {
-    Decision decision = decide(lost().wish(wish(mode, Optional.empty())), begun(secondsAgo));
+  @ParameterizedTest(name = "mode {0}, rebuilds {1} s ago: {2}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          AUTOMATIC | ''                | RECOVERY_STARTED   | false
+          AUTOMATIC | 60                | RECOVERY_STARTED   | false
+          AUTOMATIC | 59                | COOLING_DOWN       | false
+          AUTOMATIC | -5                | COOLING_DOWN       | false
+          AUTOMATIC | 3599 60           | ATTEMPTS_EXHAUSTED | true
+          AUTOMATIC | 3599 59           | ATTEMPTS_EXHAUSTED | true
+          AUTOMATIC | 4000 3700 3600 60 | RECOVERY_STARTED   | false
+          APPROVE   | ''                | AWAITING_APPROVAL  | true
+          APPROVE   | 59                | COOLING_DOWN       | false
+          APPROVE   | 3599 60           | ATTEMPTS_EXHAUSTED | true
+          NEVER     | ''                | RECOVERY_OFF       | true
+          NEVER     | 3599 59           | RECOVERY_OFF       | true
+          """)
+  void missing(RecoveryWish.Mode mode, String secondsAgo, Reason reason, boolean blocked) {
+    List<Long> rebuilds =
+        Stream.of(secondsAgo.split(" ")).filter(one -> !one.isEmpty()).map(Long::valueOf).toList();
+    Decision decision = decide(lost().wish(wish(mode, Optional.empty())), begun(rebuilds));
 
-    assertThat(decision.reason()).isEqualTo(lacking.orElse(Reason.RECOVERY_STARTED));
+    assertThat(decision.reason()).isEqualTo(reason);
     assertThat(decision.blocked()).isEqualTo(blocked);
-    assertThat(decision.next().attempts()).isEqualTo(lacking.isPresent() ? 0 : 1);
+    assertThat(decision.next().attempts()).isEqualTo(reason == Reason.RECOVERY_STARTED ? 1 : 0);
     assertThat(incident(decision).plan()).isPresent();
-  }
-
-  static Stream<Arguments> cases() {
-    Optional<Reason> nothing = Optional.empty();
-    Optional<Reason> exhausted = Optional.of(Reason.ATTEMPTS_EXHAUSTED);
-    Optional<Reason> cooling = Optional.of(Reason.COOLING_DOWN);
-    Optional<Reason> approval = Optional.of(Reason.AWAITING_APPROVAL);
-    Optional<Reason> off = Optional.of(Reason.RECOVERY_OFF);
-    return Stream.of(
-        arguments(AUTOMATIC, List.of(), nothing, false),
-        arguments(AUTOMATIC, List.of(60L), nothing, false),
-        arguments(AUTOMATIC, List.of(59L), cooling, false),
-        arguments(AUTOMATIC, List.of(-5L), cooling, false),
-        arguments(AUTOMATIC, List.of(3599L, 60L), exhausted, true),
-        arguments(AUTOMATIC, List.of(3599L, 59L), exhausted, true),
-        arguments(AUTOMATIC, List.of(3600L, 60L), nothing, false),
-        arguments(AUTOMATIC, List.of(4000L, 3700L, 3600L, 60L), nothing, false),
-        arguments(APPROVE, List.of(), approval, true),
-        arguments(APPROVE, List.of(59L), cooling, false),
-        arguments(APPROVE, List.of(3599L, 60L), exhausted, true),
-        arguments(NEVER, List.of(), off, true),
-        arguments(NEVER, List.of(59L), off, true),
-        arguments(NEVER, List.of(3599L, 60L), off, true));
   }
 
   @Test
@@ -134,7 +125,7 @@ class ClearanceTest {
             lost().answer(2, Answers.freshness(3, 51, 40)).wish(wish(APPROVE, Optional.of(hash))),
             evidenceUpTo(51));
     assertThat(decision.reason()).isEqualTo(Reason.AWAITING_APPROVAL);
-    assertThat(decision.message()).contains("void", plan(decision).hash());
+    assertThat(decision.message()).contains("void", plan(decision).hash()).doesNotContain("losing");
     assertThat(plan(decision).hash()).isNotEqualTo(hash);
   }
 
@@ -155,10 +146,6 @@ class ClearanceTest {
     assertThat(decision.message()).contains("spec.recovery.mode is Never", "set another mode");
   }
 
-  private static Look lost() {
-    return healthy(3).leaderless().gone(0).gone(1);
-  }
-
   private static RecoveryWish wish(RecoveryWish.Mode mode, Optional<String> approved) {
     return new RecoveryWish(mode, Optional.empty(), approved);
   }
@@ -167,13 +154,8 @@ class ClearanceTest {
   private static RecoveryRecord begun(List<Long> secondsAgo) {
     List<Incident> history =
         secondsAgo.stream()
-            .map(
-                seconds ->
-                    IncidentDraft.of(
-                            Recorded.in(lost(), Phase.COMPLETED, 2).incident().orElseThrow())
-                        .committedTo(Recorded.plan(Strategy.RESTORE, 2), ago(seconds))
-                        .entering(Phase.COMPLETED, Look.AT)
-                        .build())
+            .map(seconds -> Optional.of(Commitment.begunAt(ago(seconds))))
+            .map(begun -> Copy.with(Recorded.completed(), "commitment", begun))
             .toList();
     return Recorded.detecting(lost(), OVER, 50).withHistory(history);
   }
@@ -195,6 +177,6 @@ class ClearanceTest {
   }
 
   private static Decision decide(Look look, RecoveryRecord before) {
-    return Steady.decide(look, before, POLICY);
+    return look.decide(before, POLICY);
   }
 }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.core.Decision;
 import dev.requorum.core.RecoveryPolicy;
-import dev.requorum.core.internal.recovery.Steady;
 import dev.requorum.core.model.Answers;
 import dev.requorum.core.model.Look;
 import dev.requorum.core.model.Recorded;
@@ -35,7 +34,7 @@ class FresherVolumesTest {
     assertThat(decision.reason()).isEqualTo(Reason.FRESHER_VOLUME);
     assertThat(decision.blocked()).isFalse();
     assertThat(decision.message())
-        .contains("demo-1 (revision 40)", "until " + Look.AT.plusSeconds(99));
+        .contains("demo-1 (revision 40)", "until " + Look.AT.plusSeconds(99), "Start its pod");
     assertThat(incident(decision).phase()).isEqualTo(Phase.DETECTING);
     assertThat(incident(decision).plan()).isEmpty();
   }
@@ -65,7 +64,7 @@ class FresherVolumesTest {
     RecoveryRecord before =
         Recorded.detecting(look, POLICY.downGracePeriod(), 60).withLastKnown(look.knownNow());
     look.down(1).down(3).answer(2, Answers.freshness(3, 50, 39)).gone(4);
-    assertThat(incident(decide(look, before)).plan().orElseThrow().passedOver())
+    assertThat(incident(look.decide(before)).plan().orElseThrow().passedOver())
         .extracting(PassedOver::name)
         .containsExactly("demo-1", "demo-3");
   }
@@ -74,16 +73,9 @@ class FresherVolumesTest {
   @DisplayName(
       "are neither waited for nor passed over where they are gone, nor where they are not later")
   void neither() {
-    Look gone = healthy(3).leaderless().gone(0).gone(1).answer(2, Answers.freshness(3, 50, 39));
-    Look replaced =
-        healthy(3)
-            .leaderless()
-            .gone(0)
-            .noPod(1)
-            .volume(1, "new")
-            .answer(2, Answers.freshness(3, 50, 39));
-    Look level = healthy(3).leaderless().gone(0).down(1);
-    for (Look look : List.of(gone, replaced, level)) {
+    for (String given :
+        List.of("1 gone; 2 at 3/50/39", "1 no pod; 1 new volume; 2 at 3/50/39", "1 down")) {
+      Look look = Look.of("3 voters; no leader; 0 gone; " + given);
       assertThat(after(look, Duration.ofSeconds(30)).reason())
           .isEqualTo(Reason.WAITING_GRACE_PERIOD);
       assertThat(incident(after(look, POLICY.downGracePeriod())).plan().orElseThrow().passedOver())
@@ -96,14 +88,10 @@ class FresherVolumesTest {
   }
 
   private static Decision after(Look look, Duration observed) {
-    return decide(look, Recorded.detecting(look, observed, 50));
+    return look.decide(Recorded.detecting(look, observed, 50));
   }
 
   private static Incident incident(Decision decision) {
     return decision.next().incident().orElseThrow();
-  }
-
-  private static Decision decide(Look look, RecoveryRecord before) {
-    return Steady.decide(look, before, POLICY);
   }
 }

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.requorum.core.Action;
 import dev.requorum.core.Decision;
 import dev.requorum.core.RecoveryPolicy;
-import dev.requorum.core.internal.recovery.Steady;
 import dev.requorum.core.model.Look;
 import dev.requorum.core.model.Recorded;
 import dev.requorum.ports.Fact;
@@ -17,7 +16,6 @@ import dev.requorum.ports.kubernetes.Remains;
 import dev.requorum.ports.record.Backup;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.LastKnown;
-import dev.requorum.ports.record.PassedOver;
 import dev.requorum.ports.record.Phase;
 import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.RecoveryRecord;
@@ -64,7 +62,7 @@ class LastBackupTest {
                     volume == null ? Map.of() : Map.of(volume, "pv-1"),
                     Set.of())));
 
-    Decision decision = Steady.decide(look, Recorded.detecting(look, OVER, 50));
+    Decision decision = look.decide(Recorded.detecting(look, OVER, 50));
 
     assertThat(decision.reason()).isEqualTo(reason);
     assertThat(decision.next().attempts()).isEqualTo(reason == Reason.RECOVERY_STARTED ? 1 : 0);
@@ -78,8 +76,7 @@ class LastBackupTest {
     LastKnown known = look.knownNow();
     look.but("0 1 2 3 gone").leaderless().remains(left("claim-3"));
 
-    Decision decision =
-        Steady.decide(look, Recorded.detecting(look, OVER, 50).withLastKnown(known));
+    Decision decision = look.decide(Recorded.detecting(look, OVER, 50).withLastKnown(known));
 
     assertThat(decision.reason()).isEqualTo(Reason.FRESHER_VOLUME);
   }
@@ -89,16 +86,9 @@ class LastBackupTest {
   @DisplayName("is not used while a volume is left that an earlier rebuild passed over")
   void passedOver() {
     Look look = lost(3).remains(left("claim-of-old"));
-    Incident earlier = Recorded.in(look, Phase.COMPLETED, 2).incident().orElseThrow();
-    List<PassedOver> passedOver =
-        List.of(new PassedOver(Look.id(1), Look.name(1), "claim-of-old", 44));
-    RecoveryPlan plan = with(earlier.plan().orElseThrow(), "passedOver", passedOver);
+    List<Incident> earlier = List.of(Recorded.passingOver("claim-of-old"));
 
-    Decision decision =
-        Steady.decide(
-            look,
-            Recorded.detecting(look, OVER, 50)
-                .withHistory(List.of(with(earlier, "plan", Optional.of(plan)))));
+    Decision decision = look.decide(Recorded.detecting(look, OVER, 50).withHistory(earlier));
 
     assertThat(decision.reason()).isEqualTo(Reason.FRESHER_VOLUME);
   }
@@ -108,14 +98,14 @@ class LastBackupTest {
   void takenAfterTheLoss() {
     Look look = lost(3).remains(newest(0));
     RecoveryRecord waited = Recorded.detecting(look, OVER, 50);
-    Decision held = Steady.decide(look, waited);
+    Decision held = look.decide(waited);
     assertThat(held.reason()).isEqualTo(Reason.MEMBER_UNREACHABLE);
     String hash = held.next().incident().flatMap(Incident::plan).orElseThrow().hash();
     assertThat(held.message()).endsWith("approve-recovery=" + hash);
 
     look.wish(with(RecoveryWish.defaults(), "approvedPlan", Optional.of(hash)));
 
-    assertThat(Steady.decide(look, waited).reason()).isEqualTo(Reason.RECOVERY_STARTED);
+    assertThat(look.decide(waited).reason()).isEqualTo(Reason.RECOVERY_STARTED);
   }
 
   @Test
@@ -125,13 +115,13 @@ class LastBackupTest {
     Look look = lost(3).remains(left("claim-9"));
     RecoveryRecord waited = Recorded.detecting(look, OVER, 50);
 
-    Decision held = Steady.decide(look, waited);
+    Decision held = look.decide(waited);
 
     assertThat(held.reason()).isEqualTo(Reason.AWAITING_APPROVAL);
     String hash = held.next().incident().flatMap(Incident::plan).orElseThrow().hash();
     assertThat(held.message()).contains("pv-1").endsWith("approve-recovery=" + hash);
     look.wish(with(RecoveryWish.defaults(), "approvedPlan", Optional.of(hash)));
-    assertThat(Steady.decide(look, waited).reason()).isEqualTo(Reason.RECOVERY_STARTED);
+    assertThat(look.decide(waited).reason()).isEqualTo(Reason.RECOVERY_STARTED);
   }
 
   @Test
@@ -139,7 +129,7 @@ class LastBackupTest {
   void emptyVolume() {
     Look look = lost(3).volume(1, "new-claim").remains(left("new-claim"));
 
-    assertThat(Steady.decide(look, Recorded.detecting(look, OVER, 50)).reason())
+    assertThat(look.decide(Recorded.detecting(look, OVER, 50)).reason())
         .isEqualTo(Reason.RECOVERY_STARTED);
   }
 
@@ -148,7 +138,7 @@ class LastBackupTest {
   void unknown() {
     Look look = lost(3).remains(Fact.unknown("timed out"));
 
-    Decision decision = Steady.decide(look, Recorded.detecting(look, OVER, 50));
+    Decision decision = look.decide(Recorded.detecting(look, OVER, 50));
 
     assertThat(decision.reason()).isEqualTo(Reason.EVIDENCE_INCOMPLETE);
   }
@@ -168,8 +158,7 @@ class LastBackupTest {
   }
 
   private static long bumped(Look look, RecoveryRecord record) {
-    RecoveryPlan plan =
-        Steady.decide(look, record).next().incident().flatMap(Incident::plan).orElseThrow();
+    RecoveryPlan plan = look.decide(record).next().incident().flatMap(Incident::plan).orElseThrow();
     return plan.survivor().revision() + plan.revisionBump();
   }
 
@@ -177,12 +166,11 @@ class LastBackupTest {
   @DisplayName("also saves the data of an only member")
   void onlyMember() {
     Look look = lost(1);
-    assertThat(Steady.decide(look, Recorded.noIncident(look)).reason())
-        .isEqualTo(Reason.SINGLE_MEMBER);
+    assertThat(look.decide(Recorded.noIncident(look)).reason()).isEqualTo(Reason.SINGLE_MEMBER);
 
     look.remains(newest(10));
 
-    assertThat(Steady.decide(look, Recorded.noIncident(look)).next().incident())
+    assertThat(look.decide(Recorded.noIncident(look)).next().incident())
         .map(Incident::phase)
         .contains(Phase.DETECTING);
   }
@@ -191,12 +179,10 @@ class LastBackupTest {
   @DisplayName("is restored into a claim of the first member, though there is none yet")
   void restored() {
     Look look = lost(3).window(0, 0);
-    for (int member = 0; member < 3; member++) {
-      look.noPod(member);
-    }
+
     RecoveryPlan plan = plan(look);
 
-    Decision decision = Steady.decide(look, Recorded.rebuilding(look, Step.STOP, plan, 0));
+    Decision decision = look.decide(Recorded.rebuilding(look, Step.STOP, plan, 0));
 
     assertThat(decision.action())
         .isInstanceOfSatisfying(
@@ -215,7 +201,7 @@ class LastBackupTest {
     RecoveryPlan plan = plan(look);
     RecoveryRecord rebuilding = Recorded.rebuilding(look, Step.STOP, plan, 0);
 
-    Decision decision = Steady.decide(look.volume(1, "claim-1").down(1), rebuilding);
+    Decision decision = look.volume(1, "claim-1").down(1).decide(rebuilding);
 
     assertThat(decision.next().incident().orElseThrow().abandoned()).isTrue();
   }
@@ -227,7 +213,7 @@ class LastBackupTest {
     Look look = lost(3);
     RecoveryRecord rebuilding = Recorded.rebuilding(look, Step.STOP, plan(look), 0);
 
-    Decision decision = Steady.decide(look.but(phrase), rebuilding);
+    Decision decision = look.but(phrase).decide(rebuilding);
 
     assertThat(decision.reason()).isEqualTo(Reason.EVIDENCE_INCOMPLETE);
     assertThat(decision.next().incident().orElseThrow().abandoned()).isFalse();
@@ -239,7 +225,7 @@ class LastBackupTest {
     Look look = lost(3);
     RecoveryRecord rebuilding = Recorded.rebuilding(look, Step.STOP, plan(look), 0);
 
-    Decision decision = Steady.decide(look.remains(newest(9)), rebuilding);
+    Decision decision = look.remains(newest(9)).decide(rebuilding);
 
     assertThat(decision.next().incident().orElseThrow().abandoned()).isTrue();
   }
@@ -249,7 +235,7 @@ class LastBackupTest {
   void survivorLost() {
     Look look = lost(3).remains(newest(10));
 
-    Decision decision = Steady.decide(look, Recorded.rebuilding(look, Step.STOP, 2));
+    Decision decision = look.decide(Recorded.rebuilding(look, Step.STOP, 2));
 
     assertThat(decision.next().incident().orElseThrow().abandoned()).isTrue();
   }
@@ -264,7 +250,7 @@ class LastBackupTest {
 
   private static RecoveryPlan plan(Look look) {
     look.remains(newest(10));
-    return Steady.decide(look, Recorded.detecting(look, OVER, 50))
+    return look.decide(Recorded.detecting(look, OVER, 50))
         .next()
         .incident()
         .flatMap(Incident::plan)

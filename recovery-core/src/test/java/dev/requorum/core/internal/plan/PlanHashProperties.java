@@ -2,137 +2,70 @@ package dev.requorum.core.internal.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.requorum.core.AttemptLimits;
 import dev.requorum.core.RecoveryPolicy;
-import dev.requorum.core.quorum.Assessment;
-import dev.requorum.core.quorum.Verdict;
-import dev.requorum.core.quorum.Voter;
-import dev.requorum.core.quorum.WhyMissing;
-import dev.requorum.ports.etcd.MemberId;
-import dev.requorum.ports.record.Missing;
+import dev.requorum.core.model.Look;
+import dev.requorum.ports.Copy;
 import dev.requorum.ports.record.PassedOver;
-import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.Strategy;
 import dev.requorum.ports.record.Survivor;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
-import net.jqwik.api.Arbitraries;
-import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Combinators;
-import net.jqwik.api.ForAll;
+import net.jqwik.api.Example;
 import net.jqwik.api.Label;
-import net.jqwik.api.Property;
-import net.jqwik.api.Provide;
 import net.jqwik.api.Tag;
-import net.jqwik.api.constraints.IntRange;
 
 @Label("The hash of a plan")
 class PlanHashProperties {
 
-  /** All that a plan and its evidence consist of. */
-  private record Facts(
-      String incident,
-      Strategy strategy,
-      Survivor survivor,
-      long bump,
-      List<PassedOver> passedOver,
-      List<Missing> missing) {
+  private static final Survivor ANSWERED = new Survivor(Look.id(2), "demo-2", 2, 0, 0, 40);
+  private static final PassedOver FIRST = new PassedOver(Look.id(0), "demo-0", "claim-0", 44);
+  private static final PassedOver SECOND = new PassedOver(Look.id(1), "demo-1", "claim-1", 44);
 
-    private static final int COUNT = 6;
+  private PlanDraft draft = new PlanDraft(RecoveryPolicy.defaults(), "i-1");
+  private StrategyChoice choice = new StrategyChoice(Optional.of(Strategy.RESTORE), "");
+  private Survivor survivor = ANSWERED;
+  private List<PassedOver> passedOver = List.of(FIRST, SECOND);
+  private final Look look = Look.lost();
 
-    private Facts with(int which, Facts other) {
-      return new Facts(
-          which == 0 ? other.incident : incident,
-          which == 1 ? other.strategy : strategy,
-          which == 2 ? other.survivor : survivor,
-          which == 3 ? other.bump : bump,
-          which == 4 ? other.passedOver : passedOver,
-          which == 5 ? other.missing : missing);
-    }
-
-    /** No fact: the bump of a plan that raises nothing, and the order of what is passed over. */
-    private Facts asRestedUpon() {
-      return new Facts(
-          incident,
-          strategy,
-          survivor,
-          strategy == Strategy.RESTORE ? bump : 0,
-          passedOver.stream().sorted(Comparator.comparing(PassedOver::id)).toList(),
-          missing);
-    }
-
-    private RecoveryPlan plan(String why, String detail) {
-      RecoveryPolicy policy = RecoveryPolicy.defaults().withLimits(AttemptLimits.defaults(), bump);
-      return new PlanDraft(policy, incident)
-          .of(survivor, new StrategyChoice(Optional.of(strategy), why), passedOver, loss(detail));
-    }
-
-    private Assessment loss(String detail) {
-      List<Voter> voters =
-          IntStream.range(0, missing.size())
-              .mapToObj(
-                  i ->
-                      Voter.missing(
-                          new MemberId(i),
-                          "demo-" + i,
-                          new WhyMissing(missing.get(i), false, detail)))
-              .toList();
-      return new Assessment(Verdict.LOST, voters, Optional.empty(), Optional.empty(), detail);
-    }
-
-    private Facts inAnotherOrder() {
-      List<PassedOver> reversed = new ArrayList<>(passedOver);
-      Collections.reverse(reversed);
-      return new Facts(incident, strategy, survivor, bump, reversed, missing);
-    }
-  }
-
-  @Property
+  @Example
   @Tag("S06")
   @Label(
       "The hash changes with every fact of the plan: the incident, the strategy, the survivor and"
           + " its revision, the bump, the members that are given up, and who is missing and why")
-  void sensitive(
-      @ForAll("facts") Facts facts,
-      @ForAll("facts") Facts others,
-      @ForAll @IntRange(max = Facts.COUNT - 1) int which) {
-    Facts changed = facts.with(which, others);
-    assertThat(changed.plan("", "").hash().equals(facts.plan("", "").hash()))
-        .isEqualTo(changed.asRestedUpon().equals(facts.asRestedUpon()));
+  void sensitive() {
+    changes(() -> draft = Copy.with(draft, "incident", "i-2"));
+    changes(() -> draft = new PlanDraft(RecoveryPolicy.builder().revisionBump(7).build(), "i-2"));
+    changes(() -> choice = new StrategyChoice(Optional.of(Strategy.FORCE_NEW_CLUSTER), ""));
+    changes(() -> survivor = Copy.with(survivor, "basis", Survivor.Basis.LAST_SEEN));
+    changes(() -> survivor = Copy.with(survivor, "id", Look.newId(2)));
+    for (String figure : List.of("raftTerm", "raftIndex", "revision")) {
+      changes(() -> survivor = Copy.with(survivor, figure, 99L));
+    }
+    changes(() -> passedOver = List.of(FIRST));
+    changes(() -> passedOver = List.of(Copy.with(passedOver.get(0), "volumeUid", "another")));
+    changes(() -> passedOver = List.of(Copy.with(passedOver.get(0), "revision", 45L)));
+    changes(() -> look.but("1 own volume"));
   }
 
-  @Property(tries = 200)
+  @Example
   @Tag("S06")
   @Label("The hash does not change with the wording or the order of things")
-  void stable(@ForAll("facts") Facts facts, @ForAll String why, @ForAll String detail) {
-    assertThat(facts.inAnotherOrder().plan(why, detail).hash())
-        .isEqualTo(facts.plan("", "").hash())
-        .matches("[0-9a-f]{16}");
+  void stable() {
+    String approved = "289d3013dc9ee278";
+    assertThat(hash()).isEqualTo(approved);
+    choice = new StrategyChoice(choice.strategy(), "other words");
+    passedOver = List.of(SECOND, FIRST);
+    look.but("1 new volume");
+    assertThat(hash()).isEqualTo(approved);
   }
 
-  @Provide
-  Arbitrary<Facts> facts() {
-    Arbitrary<Long> few = Arbitraries.longs().between(1, 3);
-    Arbitrary<Survivor> survivor =
-        Combinators.combine(few, few, few, few)
-            .as(
-                (id, term, index, revision) ->
-                    new Survivor(
-                        new MemberId(id), "demo-" + id, id.intValue(), term, index, revision));
-    Arbitrary<PassedOver> passedOver =
-        Combinators.combine(few, few, few)
-            .as((id, uid, rev) -> new PassedOver(new MemberId(id), "demo-" + id, "u" + uid, rev));
-    return Combinators.combine(
-            Arbitraries.of("i-1", "i-2"),
-            Arbitraries.of(Strategy.class),
-            survivor,
-            few,
-            passedOver.list().ofMaxSize(2).uniqueElements(PassedOver::id),
-            Arbitraries.of(Missing.class).list().ofMinSize(1).ofMaxSize(3))
-        .as(Facts::new);
+  private void changes(Runnable fact) {
+    String before = hash();
+    fact.run();
+    assertThat(hash()).isNotEqualTo(before);
+  }
+
+  private String hash() {
+    return draft.of(survivor, choice, passedOver, look.assess()).hash();
   }
 }

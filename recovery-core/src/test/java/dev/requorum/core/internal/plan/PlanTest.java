@@ -1,6 +1,7 @@
 package dev.requorum.core.internal.plan;
 
 import static dev.requorum.core.model.Look.healthy;
+import static dev.requorum.core.model.Look.lost;
 import static dev.requorum.ports.Copy.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -53,9 +54,10 @@ class PlanTest {
           """)
   void plan(Look look, Reason reason) {
     look.leaderless();
-    Assessment loss = QuorumAssessor.assess(look.seen(), look.lastKnown());
+    Assessment loss = look.assess();
     Plan plan = Plan.of(look.seen(), loss, record(look), POLICY);
     assertThat(plan.hold().map(NextStep::reason).orElse(Reason.RECOVERY_STARTED)).isEqualTo(reason);
+    assertThat(plan.hold().stream()).allMatch(NextStep::blocked);
     assertThat(plan.plan().isPresent()).isEqualTo(plan.hold().isEmpty());
   }
 
@@ -67,7 +69,7 @@ class PlanTest {
   @DisplayName("a plan is not carried out if Kubernetes refuses its pods, or nobody knows")
   void refused(String tried, Reason reason, String inWords) {
     Look look = lost().leaderless().but(tried);
-    Assessment loss = QuorumAssessor.assess(look.seen(), look.lastKnown());
+    Assessment loss = look.assess();
     Plan plan = Plan.of(look.seen(), loss, record(look), POLICY);
 
     assertThat(plan.plan()).isPresent();
@@ -80,7 +82,7 @@ class PlanTest {
   @DisplayName("the plan keeps how large the survivor's database is, where it says so")
   void databaseSize(long bytes) {
     Look look = lost().answer(2, status -> with(status, "dbSize", bytes)).leaderless();
-    Assessment loss = QuorumAssessor.assess(look.seen(), look.lastKnown());
+    Assessment loss = look.assess();
     Plan plan = Plan.of(look.seen(), loss, record(look), POLICY);
 
     assertThat(plan.plan().orElseThrow().databaseBytes())
@@ -91,7 +93,7 @@ class PlanTest {
   @DisplayName("every member that may be alive is named, and every silent node")
   void namesAllThatMayBeAlive() {
     Look look = healthy(5).gone(0).gone(1).gone(2).unreachable(3).unreachable(4).leaderless();
-    Assessment loss = QuorumAssessor.assess(look.seen(), look.lastKnown());
+    Assessment loss = look.assess();
     assertThat(
             Plan.mayBeAlive(
                 loss.missing(Missing.UNREACHABLE), look.seen().workload(), look.lastKnown()))
@@ -111,9 +113,5 @@ class PlanTest {
 
   private static RecoveryRecord record(Look look) {
     return Recorded.detecting(look, Duration.ofMinutes(20), 50);
-  }
-
-  private static Look lost() {
-    return healthy(3).gone(0).gone(1);
   }
 }

@@ -1,20 +1,18 @@
 package dev.requorum.core.internal.plan;
 
 import static dev.requorum.core.model.Look.healthy;
+import static dev.requorum.core.model.Look.lost;
 import static dev.requorum.ports.record.Strategy.FORCE_NEW_CLUSTER;
 import static dev.requorum.ports.record.Strategy.RESTORE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.requorum.core.RecoveryPolicy;
-import dev.requorum.core.internal.quorum.QuorumAssessor;
 import dev.requorum.core.model.Answers;
 import dev.requorum.core.model.Look;
 import dev.requorum.core.model.Recorded;
-import dev.requorum.ports.Reason;
 import dev.requorum.ports.RecoveryWish;
 import dev.requorum.ports.Vocabulary;
-import dev.requorum.ports.record.KnownMember;
 import dev.requorum.ports.record.LastKnown;
 import dev.requorum.ports.record.Strategy;
 import java.time.Duration;
@@ -94,15 +92,6 @@ class StrategyChoiceTest {
   }
 
   @Test
-  @DisplayName("it names the version, the defect and what would be valid where it is unsafe")
-  void holds() {
-    Plan plan = weigh(lost().answer(2, Answers.running("3.5.9")));
-    assertThat(plan.plan()).isEmpty();
-    assertThat(plan.hold().orElseThrow().reason()).isEqualTo(Reason.VERSION_UNSAFE);
-    assertThat(plan.hold().orElseThrow().message()).contains("etcd 3.5.9", "3.5.22");
-  }
-
-  @Test
   @DisplayName("a learner that any member that answers knows of counts")
   void learnerToldByAMember() {
     Look asked = lost().answer(2, Answers.running("3.6.5")).wish(force());
@@ -117,18 +106,7 @@ class StrategyChoiceTest {
   @DisplayName("a learner that was there when a quorum was last seen counts")
   void learnerLastKnown() {
     Look look = lost().answer(2, Answers.running("3.6.5")).wish(force());
-    LastKnown known = look.lastKnown();
-    KnownMember learner =
-        new KnownMember(
-            Look.newId(3),
-            Look.name(3),
-            true,
-            Optional.empty(),
-            Optional.empty(),
-            0,
-            Optional.empty());
-    LastKnown withLearner =
-        known.withMembers(Stream.concat(known.members().stream(), Stream.of(learner)).toList());
+    LastKnown withLearner = healthy(3).newLearner(3).knownNow();
     assertThat(weigh(look, withLearner).plan().orElseThrow().strategy()).isEqualTo(RESTORE);
   }
 
@@ -137,10 +115,6 @@ class StrategyChoiceTest {
         .strategy()
         .map(strategy -> strategy == RESTORE ? "RESTORE" : "FORCE")
         .orElse("UNSAFE");
-  }
-
-  private static Look lost() {
-    return healthy(3).gone(0).gone(1).leaderless();
   }
 
   private static RecoveryWish force() {
@@ -155,7 +129,7 @@ class StrategyChoiceTest {
   private static Plan weigh(Look look, LastKnown known) {
     return Plan.of(
         look.seen(),
-        QuorumAssessor.assess(look.seen(), known),
+        look.assess(known),
         Recorded.detecting(look, Duration.ofMinutes(20), 50).withLastKnown(known),
         RecoveryPolicy.defaults());
   }

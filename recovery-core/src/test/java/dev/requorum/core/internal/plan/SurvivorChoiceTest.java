@@ -4,7 +4,6 @@ import static dev.requorum.core.model.Look.healthy;
 import static dev.requorum.ports.Copy.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.requorum.core.internal.quorum.QuorumAssessor;
 import dev.requorum.core.model.Look;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.core.quorum.Verdict;
@@ -51,10 +50,7 @@ class SurvivorChoiceTest {
     look.leaderless().gone(1).gone(2).gone(4);
     Optional<Survivor> survivor =
         SurvivorChoice.choose(
-            Look.CLUSTER,
-            QuorumAssessor.assess(look.seen(), look.lastKnown()),
-            look.lastKnown(),
-            look.seen().workload());
+            Look.CLUSTER, look.assess(), look.lastKnown(), look.seen().workload());
     assertThat(survivor.map(Survivor::ordinal)).isEqualTo(Optional.ofNullable(ordinal));
   }
 

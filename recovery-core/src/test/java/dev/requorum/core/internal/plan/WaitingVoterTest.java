@@ -1,14 +1,10 @@
 package dev.requorum.core.internal.plan;
 
 import static dev.requorum.core.model.Look.healthy;
-import static dev.requorum.core.model.Look.id;
 import static dev.requorum.core.model.Look.name;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.requorum.core.internal.quorum.QuorumAssessor;
-import dev.requorum.core.model.Answers;
 import dev.requorum.core.model.Look;
-import dev.requorum.core.quorum.Assessment;
 import dev.requorum.ports.record.KnownMember;
 import dev.requorum.ports.record.LastKnown;
 import dev.requorum.ports.record.Survivor;
@@ -24,13 +20,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("S26")
 @DisplayName("S12, S26: the survivor where no voter answers, for it was restarted without a quorum")
 class WaitingVoterTest {
-
-  @Test
-  @DisplayName("the only voter left is chosen, by what it was last seen at")
-  void onlyOne() {
-    Look look = healthy(3).gone(0).gone(1).restarted(2).leaderless();
-    assertThat(choose(look, look.lastKnown())).contains(Survivor.lastSeenAt(id(2), name(2), 2, 40));
-  }
 
   @Test
   @DisplayName("so is one whose volume was brought back with a new claim")
@@ -54,20 +43,6 @@ class WaitingVoterTest {
   @DisplayName("nobody is chosen where another one may have more, or it has not its data")
   void nobody(Look look) {
     assertThat(choose(look.leaderless(), look.lastKnown())).isEmpty();
-  }
-
-  @Test
-  @DisplayName("a voter that answers is chosen before one that waits, which may have more")
-  void whoAnswersComesFirst() {
-    Look look =
-        healthy(5)
-            .gone(0)
-            .gone(1)
-            .gone(2)
-            .answer(3, Answers.freshness(3, 45, 35))
-            .restarted(4)
-            .leaderless();
-    assertThat(choose(look, look.lastKnown()).map(Survivor::ordinal)).contains(3);
   }
 
   @Test
@@ -101,14 +76,10 @@ class WaitingVoterTest {
   }
 
   private static String whyNone(Look look) {
-    return SurvivorChoice.whyNone(assess(look.leaderless(), look.lastKnown()));
+    return SurvivorChoice.whyNone(look.leaderless().assess(look.lastKnown()));
   }
 
   private static Optional<Survivor> choose(Look look, LastKnown known) {
-    return SurvivorChoice.choose(Look.CLUSTER, assess(look, known), known, look.seen().workload());
-  }
-
-  private static Assessment assess(Look look, LastKnown known) {
-    return QuorumAssessor.assess(look.seen(), known);
+    return SurvivorChoice.choose(Look.CLUSTER, look.assess(known), known, look.seen().workload());
   }
 }

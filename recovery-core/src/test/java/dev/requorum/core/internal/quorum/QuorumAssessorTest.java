@@ -15,9 +15,7 @@ import dev.requorum.ports.Fact;
 import dev.requorum.ports.etcd.EtcdView;
 import dev.requorum.ports.etcd.Member;
 import dev.requorum.ports.etcd.MemberAnswer;
-import dev.requorum.ports.record.KnownMember;
 import dev.requorum.ports.record.LastKnown;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -74,7 +72,7 @@ class QuorumAssessorTest {
           2 voters; 7 votes elsewhere; no leader; 1 gone                  | UNDETERMINED
           """)
   void verdict(Look given, Verdict verdict) {
-    assertThat(assess(given).verdict()).isEqualTo(verdict);
+    assertThat(given.assess().verdict()).isEqualTo(verdict);
   }
 
   @Test
@@ -84,7 +82,7 @@ class QuorumAssessorTest {
     LastKnown fiveVoters = look.lastKnown();
     look.notAMember(3).notAMember(4).leaderless().gone(0).gone(1);
 
-    Assessment assessment = QuorumAssessor.assess(look.seen(), fiveVoters);
+    Assessment assessment = look.assess(fiveVoters);
 
     assertThat(assessment.verdict()).isEqualTo(UNDETERMINED);
   }
@@ -112,35 +110,16 @@ class QuorumAssessorTest {
   @Test
   @DisplayName("S05: all who answer have to say so themselves, not the freshest alone")
   void eachSaysSo() {
-    LastKnown three = healthy(3).knownNow();
+    LastKnown three = healthy(5).but("3 4 a learner").knownNow();
     List<Member> five = healthy(5).seen().etcd().linearizableMembers().value().orElseThrow();
     Observation seen = healthy(5).leaderless().gone(2).gone(3).gone(4).seen();
     Fact<List<Member>> stale = Fact.known(five);
 
-    assertThat(verdict(telling(seen, stale), known(three, five))).isEqualTo(LOST);
+    assertThat(verdict(telling(seen, stale), three)).isEqualTo(LOST);
     for (Fact<List<Member>> told :
         List.of(Fact.known(five.subList(0, 3)), Fact.<List<Member>>unknown("timed out"))) {
-      assertThat(verdict(telling(seen, told), known(three, five))).isEqualTo(UNDETERMINED);
+      assertThat(verdict(telling(seen, told), three)).isEqualTo(UNDETERMINED);
     }
-  }
-
-  /** The others were learners, as far as the record goes. */
-  private static LastKnown known(LastKnown voters, List<Member> all) {
-    List<KnownMember> members = new ArrayList<>(voters.members());
-    all.stream()
-        .filter(member -> voters.member(member.id()).isEmpty())
-        .map(
-            m ->
-                new KnownMember(
-                    m.id(),
-                    m.name(),
-                    true,
-                    Optional.empty(),
-                    Optional.empty(),
-                    0,
-                    Optional.empty()))
-        .forEach(members::add);
-    return voters.withMembers(members);
   }
 
   /** What demo-0 tells of the members, while demo-1 is ahead of it. */
@@ -155,12 +134,7 @@ class QuorumAssessorTest {
                 was.endpoint(),
                 was.status().map(Answers.freshness(9, 50, 40)),
                 was.membersAsKnown()));
-    return new Observation(
-        seen.at(),
-        seen.goal(),
-        seen.workload(),
-        new EtcdView(answers, seen.etcd().linearizableMembers()),
-        seen.restore());
+    return seen.with(seen.at(), new EtcdView(answers, seen.etcd().linearizableMembers()));
   }
 
   private static Verdict verdict(Observation seen, LastKnown known) {
@@ -170,8 +144,8 @@ class QuorumAssessorTest {
   @Test
   @DisplayName("with no membership known at all nothing is certain")
   void nothingKnown() {
-    Look look = healthy(3).leaderless().gone(0).gone(1).gone(2);
-    Assessment assessment = QuorumAssessor.assess(look.seen(), LastKnown.nothing());
+    Look look = Look.lost().gone(2);
+    Assessment assessment = look.assess(LastKnown.nothing());
     assertThat(assessment.verdict()).isEqualTo(UNDETERMINED);
     assertThat(assessment.voters()).isEmpty();
     assertThat(assessment.why()).contains("no membership is known");
@@ -181,10 +155,9 @@ class QuorumAssessorTest {
   @DisplayName("the leader is the one that a majority follows; without one there is none")
   void leader() {
     Look look = healthy(3).led(1);
-    assertThat(QuorumAssessor.assess(look.seen(), look.lastKnown()).leader())
-        .isEqualTo(Optional.of(id(1)));
+    assertThat(look.assess().leader()).isEqualTo(Optional.of(id(1)));
     look.leaderless();
-    assertThat(QuorumAssessor.assess(look.seen(), look.lastKnown()).leader()).isEmpty();
+    assertThat(look.assess().leader()).isEmpty();
   }
 
   @Test
@@ -192,9 +165,9 @@ class QuorumAssessorTest {
   void peersAloneBesidesALeader() {
     Look look = healthy(3).restarted(0).restarted(1);
     look.memberList(Fact.unknown("timed out")).answer(2, Answers.leader(Optional.of(id(0))));
-    assertThat(assess(look).voter(id(1)).orElseThrow().awaitsLeader()).isFalse();
+    assertThat(look.assess().voter(id(1)).orElseThrow().awaitsLeader()).isFalse();
     look.leaderless();
-    assertThat(assess(look).voter(id(1)).orElseThrow().awaitsLeader()).isTrue();
+    assertThat(look.assess().voter(id(1)).orElseThrow().awaitsLeader()).isTrue();
   }
 
   @Test
@@ -203,8 +176,8 @@ class QuorumAssessorTest {
     assertThat(verdict(healthy(3).leaderless().restarted(0).restarted(1))).isEqualTo(UNDETERMINED);
     assertThat(verdict(healthy(3).leaderless().gone(0).restarted(1))).isEqualTo(UNDETERMINED);
     assertThat(verdict(healthy(2).leaderless().restarted(0))).isEqualTo(UNDETERMINED);
-    assertThat(verdict(healthy(3).leaderless().gone(0).gone(1).restarted(2))).isEqualTo(LOST);
-    Assessment alone = assess(healthy(1).leaderless().restarted(0));
+    assertThat(verdict(Look.lost().restarted(2))).isEqualTo(LOST);
+    Assessment alone = healthy(1).leaderless().restarted(0).assess();
     assertThat(alone.verdict()).as("it would lead itself").isEqualTo(LOST);
     assertThat(alone.why()).startsWith("1 of 1 voters");
   }
@@ -214,10 +187,6 @@ class QuorumAssessorTest {
   }
 
   private static Verdict verdict(Look look, LastKnown known) {
-    return QuorumAssessor.assess(look.seen(), known).verdict();
-  }
-
-  private static Assessment assess(Look look) {
-    return QuorumAssessor.assess(look.seen(), look.lastKnown());
+    return look.assess(known).verdict();
   }
 }

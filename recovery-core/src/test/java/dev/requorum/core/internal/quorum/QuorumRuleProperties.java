@@ -113,7 +113,7 @@ class QuorumRuleProperties {
         case UNREACHABLE -> look.unreachable(ordinal);
       }
     }
-    return QuorumAssessor.assess(look.seen(), look.lastKnown()).verdict();
+    return look.assess().verdict();
   }
 
   private static Verdict bruteForceVerdict(List<Sight> sights) {

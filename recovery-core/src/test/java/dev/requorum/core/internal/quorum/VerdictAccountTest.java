@@ -34,21 +34,21 @@ class VerdictAccountTest {
           3 voters; no leader; member list empty     | agree on no leader, and the member list: it is empty
           """)
   void why(Look given, String why) {
-    assertThat(assess(given).why()).contains(why);
+    assertThat(given.assess().why()).contains(why);
   }
 
   @Test
   @DisplayName("one that answers and knows of no members does not hide the loss of the others")
   void amnesiac() {
     Look look = Look.of("3 voters; no leader; 0 1 gone; 0 1 2 not a member");
-    assertThat(assess(look.answer(2, status -> status)).verdict()).isEqualTo(Verdict.LOST);
+    assertThat(look.answer(2, status -> status).assess().verdict()).isEqualTo(Verdict.LOST);
   }
 
   @Test
   @DisplayName("who answers in a member's place is said")
   void stranger() {
     Look look = healthy(3).leaderless().gone(0).answer(1, Answers.as(new MemberId(9)));
-    assertThat(assess(look).voter(Look.id(1)).orElseThrow().detail())
+    assertThat(look.assess().voter(Look.id(1)).orElseThrow().detail())
         .contains("(member 9 answers there)");
   }
 
@@ -58,7 +58,7 @@ class VerdictAccountTest {
     Look look = healthy(2).member(2, true).runs(2).member(3, true).runs(3);
     LastKnown known = look.knownNow();
     look.leaderless().gone(0);
-    Assessment assessment = QuorumAssessor.assess(look.seen(), known);
+    Assessment assessment = look.assess(known);
     assertThat(assessment.verdict()).isEqualTo(Verdict.LOST);
     assertThat(assessment.voters()).hasSize(2);
   }
@@ -69,7 +69,7 @@ class VerdictAccountTest {
     Look look = healthy(3).leaderless();
     look.notAMember(0).gone(0).notAMember(1).gone(1);
     look.answer(2, Answers.ofCluster(new ClusterId(9)));
-    assertThat(assess(look).voters()).hasSize(3);
+    assertThat(look.assess().voters()).hasSize(3);
   }
 
   @Test
@@ -77,10 +77,6 @@ class VerdictAccountTest {
   void tellsNothing() {
     Look look = healthy(2).member(2, true).runs(2).leaderless();
     look.answer(2, Answers.freshness(9, 90, 90));
-    assertThat(QuorumAssessor.assess(look.seen(), LastKnown.nothing()).voters()).hasSize(2);
-  }
-
-  private static Assessment assess(Look look) {
-    return QuorumAssessor.assess(look.seen(), look.lastKnown());
+    assertThat(look.assess(LastKnown.nothing()).voters()).hasSize(2);
   }
 }

@@ -84,7 +84,7 @@ class ForcedInPlaceTest {
 
   private static Decision next(Look look, Step step) {
     RecoveryRecord record =
-        Recorded.rebuilding(Rebuilds.lost(), step, Recorded.plan(Strategy.FORCE_NEW_CLUSTER, 2), 0);
+        Recorded.rebuilding(Look.lost(), step, Recorded.plan(Strategy.FORCE_NEW_CLUSTER, 2), 0);
     Incident incident = record.incident().orElseThrow();
     Commitment copied = Copy.with(incident.commitment().orElseThrow(), "copy", Optional.of(COPY));
     return Rebuilds.next(

@@ -1,13 +1,10 @@
 package dev.requorum.core.internal.rebuild;
 
-import static dev.requorum.core.internal.recovery.Steady.decide;
 import static dev.requorum.core.model.Look.healthy;
-import static dev.requorum.ports.Copy.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.core.Action;
 import dev.requorum.core.Decision;
-import dev.requorum.core.internal.incident.IncidentDraft;
 import dev.requorum.core.model.Answers;
 import dev.requorum.core.model.Look;
 import dev.requorum.core.model.Recorded;
@@ -15,15 +12,11 @@ import dev.requorum.ports.Reason;
 import dev.requorum.ports.kubernetes.OrdinalWindow;
 import dev.requorum.ports.kubernetes.WorkloadPart;
 import dev.requorum.ports.record.Incident;
-import dev.requorum.ports.record.KnownMember;
 import dev.requorum.ports.record.Phase;
 import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.Step;
 import dev.requorum.ports.record.Strategy;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -66,7 +59,7 @@ class LostSurvivorTest {
   void nobodyElse() {
     Look emptied = cutToSurvivor().but("3 new volume; 3 down");
     check(emptied, withLearner(at(Step.STOP)), "None", Step.STOP, Reason.NO_SURVIVOR);
-    check(emptied, pastNoReturn(at(Step.ADOPT)), "None", Step.ADOPT, Reason.NO_SURVIVOR);
+    check(emptied, at(Step.ADOPT), "None", Step.ADOPT, Reason.NO_SURVIVOR);
   }
 
   private static void check(
@@ -92,7 +85,7 @@ class LostSurvivorTest {
   @DisplayName(
       "S22: the loss is observed anew; what was given up is kept, and its attempt stays counted")
   void chosenAnew() {
-    Decision decision = decide(lost().gone(3), at(Step.FENCE));
+    Decision decision = lost().gone(3).decide(at(Step.FENCE));
     Incident anew = decision.next().incident().orElseThrow();
     Incident before = decision.next().history().get(0);
 
@@ -107,9 +100,9 @@ class LostSurvivorTest {
   @Test
   @DisplayName("what was given up goes on to say why, whatever is done or fails meanwhile")
   void givenUpFor() {
-    RecoveryRecord record = decide(cutToSurvivor().node(4, false, false), at(Step.FENCE)).next();
-    record = decide(cutToSurvivor().hidden(WorkloadPart.STATEFUL_SET), record).next();
-    record = decide(lost(), record).next();
+    RecoveryRecord record = cutToSurvivor().node(4, false, false).decide(at(Step.FENCE)).next();
+    record = cutToSurvivor().hidden(WorkloadPart.STATEFUL_SET).decide(record).next();
+    record = lost().decide(record).next();
 
     assertThat(record.history())
         .singleElement()
@@ -122,19 +115,10 @@ class LostSurvivorTest {
   @DisplayName("all voters are run again, and no learner that was cut off with them")
   void noLearners() {
     RecoveryRecord before = at(Step.ABANDON);
-    List<KnownMember> members = new ArrayList<>(before.lastKnown().members());
-    members.add(
-        new KnownMember(
-            Look.newId(5),
-            Look.name(5),
-            true,
-            Optional.empty(),
-            Optional.empty(),
-            0,
-            Optional.empty()));
+
     Look look = cutToSurvivor().calledOff(Recorded.INCIDENT).gone(3);
     Action act =
-        Rebuilds.next(look, before.withLastKnown(before.lastKnown().withMembers(members))).action();
+        Rebuilds.next(look, before.withLastKnown(healthy(5).newLearner(5).knownNow())).action();
     assertThat(((Action.Resize) act).window()).isEqualTo(new OrdinalWindow(0, 5));
   }
 
@@ -144,15 +128,14 @@ class LostSurvivorTest {
     Look look = cutToSurvivor().volume(3, "new").down(3).noVolume(4);
     assertThat(Rebuilds.next(look, at(Step.STOP)).message())
         .contains("volume of demo-3", "no other voter has its volume");
-    assertThat(Rebuilds.next(look, pastNoReturn(at(Step.ADOPT))).message())
-        .contains("written since the rebuild");
+    assertThat(Rebuilds.next(look, at(Step.ADOPT)).message()).contains("written since the rebuild");
   }
 
   @Test
   @DisplayName("what was given up does not come back where the loss that followed it heals")
   void heals() {
-    RecoveryRecord anew = decide(lost().gone(3), at(Step.FENCE)).next();
-    RecoveryRecord healed = decide(healthy(5), anew).next();
+    RecoveryRecord anew = lost().gone(3).decide(at(Step.FENCE)).next();
+    RecoveryRecord healed = healthy(5).decide(anew).next();
     assertThat(healed.incident()).isEmpty();
     assertThat(healed.history()).hasSize(1);
     assertThat(healed.attempts()).isEqualTo(1);
@@ -164,13 +147,8 @@ class LostSurvivorTest {
   void measured() {
     RecoveryRecord before = at(Step.ABANDON);
     Look look = lost().gone(3).answer(4, Answers.freshness(3, 49, 39));
-    RecoveryRecord stale =
-        before.withLastKnown(
-            before
-                .lastKnown()
-                .withMembers(
-                    before.lastKnown().members().stream().map(member -> member.at(7)).toList()));
-    RecoveryRecord next = decide(look, stale).next();
+    RecoveryRecord stale = before.withLastKnown(healthy(5).but("3 4 at 3/9/7").knownNow());
+    RecoveryRecord next = look.decide(stale).next();
     assertThat(next.lastKnown().member(Look.id(3)).orElseThrow().revision()).isEqualTo(40);
     assertThat(next.lastKnown().member(Look.id(4)).orElseThrow().revision()).isEqualTo(7);
   }
@@ -181,20 +159,7 @@ class LostSurvivorTest {
 
   /** As if demo-4 had been a learner all along. */
   private static RecoveryRecord withLearner(RecoveryRecord record) {
-    return record.withLastKnown(
-        record
-            .lastKnown()
-            .withMembers(
-                record.lastKnown().members().stream()
-                    .map(m -> m.name().equals(Look.name(4)) ? with(m, "learner", true) : m)
-                    .toList()));
-  }
-
-  private static RecoveryRecord pastNoReturn(RecoveryRecord record) {
-    return record.withIncident(
-        record
-            .incident()
-            .map(incident -> IncidentDraft.of(incident).passingNoReturn(Look.AT).build()));
+    return record.withLastKnown(healthy(5).but("4 a learner").knownNow());
   }
 
   /** The rebuild was called off already. */

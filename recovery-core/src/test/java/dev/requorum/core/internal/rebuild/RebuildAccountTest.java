@@ -4,7 +4,6 @@ import static dev.requorum.core.internal.rebuild.Rebuilds.at;
 import static dev.requorum.core.internal.rebuild.Rebuilds.fenced;
 import static dev.requorum.core.internal.rebuild.Rebuilds.started;
 import static dev.requorum.core.internal.rebuild.Rebuilds.stopped;
-import static dev.requorum.core.internal.recovery.Steady.decide;
 import static dev.requorum.core.model.Look.healthy;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -35,7 +34,7 @@ class RebuildAccountTest {
   @DisplayName("a StatefulSet that was deleted is to be made again around the survivor")
   void withoutStatefulSet() {
     Look look = healthy(3).leaderless().noStatefulSet();
-    assertThat(decide(look, at(Step.STOP, Strategy.RESTORE)).message())
+    assertThat(look.decide(at(Step.STOP, Strategy.RESTORE)).message())
         .contains("spec.ordinals.start 2 and spec.replicas 1", "demo-2 alone");
   }
 

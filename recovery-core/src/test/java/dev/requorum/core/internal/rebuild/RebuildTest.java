@@ -5,11 +5,11 @@ import static dev.requorum.core.internal.rebuild.Rebuilds.NEW_CLUSTER;
 import static dev.requorum.core.internal.rebuild.Rebuilds.NEW_ID;
 import static dev.requorum.core.internal.rebuild.Rebuilds.at;
 import static dev.requorum.core.internal.rebuild.Rebuilds.disarmed;
-import static dev.requorum.core.internal.rebuild.Rebuilds.lost;
 import static dev.requorum.core.internal.rebuild.Rebuilds.made;
 import static dev.requorum.core.internal.rebuild.Rebuilds.ready;
 import static dev.requorum.core.internal.rebuild.Rebuilds.serves;
 import static dev.requorum.core.internal.rebuild.Rebuilds.stopped;
+import static dev.requorum.core.model.Look.lost;
 import static dev.requorum.ports.record.Strategy.FORCE_NEW_CLUSTER;
 import static dev.requorum.ports.record.Strategy.RESTORE;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -22,6 +22,7 @@ import dev.requorum.core.internal.recovery.Recovery;
 import dev.requorum.core.model.Look;
 import dev.requorum.core.model.Recorded;
 import dev.requorum.core.rebuild.SurvivorHealth;
+import dev.requorum.ports.Copy;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.kubernetes.OrdinalWindow;
 import dev.requorum.ports.record.DataLoss;
@@ -32,7 +33,6 @@ import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.Step;
 import dev.requorum.ports.record.Strategy;
-import dev.requorum.ports.record.Survivor;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -97,6 +97,7 @@ class RebuildTest {
       made; marked; INITIAL_CLUSTER hidden               | ADOPT        | both    | None                | ADOPT        | EVIDENCE_INCOMPLETE
       made; marked; 1 pod waits                          | ADOPT        | both    | None                | STOP         | STOPPING
       made; 0 1 own volume; 0 1 pod runs; 0 1 node off   | ADOPT        | both    | None                | ADOPT        | QUORUM_UNDETERMINED
+      made; marked; told; of this cluster                | ADOPT        | both    | Resize/Arm          | ADOPT        | ADOPTING
       made; marked; told                                 | ADOPT        | both    | Resize/Arm          | ADOPT        | ADOPTING
       ready                                              | ADOPT        | both    | Resize/Arm          | ADOPT        | ADOPTING
       3 voters; called off; told                         | ADOPT        | both    | WriteInitialCluster | ADOPT        | HEALED
@@ -235,13 +236,7 @@ class RebuildTest {
   void neverWrittenTo() {
     RecoveryPlan planned = Recorded.plan(RESTORE, 2);
     RecoveryPlan plan =
-        new RecoveryPlan(
-            RESTORE,
-            "",
-            new Survivor(Look.id(2), Look.name(2), 2, 3, 4, 1),
-            planned.revisionBump(),
-            List.of(),
-            planned.hash());
+        Copy.with(planned, "survivor", Copy.with(planned.survivor(), "revision", 1L));
     Decision decision =
         Rebuilds.next(
             Rebuilds.restored(Optional.of(NEW_ID), planned.revisionBump()),

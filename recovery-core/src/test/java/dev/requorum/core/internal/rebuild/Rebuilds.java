@@ -1,14 +1,15 @@
 package dev.requorum.core.internal.rebuild;
 
 import static dev.requorum.core.model.Look.healthy;
+import static dev.requorum.core.model.Look.lost;
 
 import dev.requorum.core.Decision;
 import dev.requorum.core.RecoveryPolicy;
-import dev.requorum.core.internal.quorum.QuorumAssessor;
 import dev.requorum.core.model.Look;
 import dev.requorum.core.model.Pods;
 import dev.requorum.core.model.Recorded;
 import dev.requorum.core.rebuild.SurvivorHealth;
+import dev.requorum.ports.Copy;
 import dev.requorum.ports.Fact;
 import dev.requorum.ports.etcd.ClusterId;
 import dev.requorum.ports.etcd.Member;
@@ -60,6 +61,9 @@ public final class Rebuilds {
       look =
           switch (phrase) {
             case "marked" -> marked(look);
+            case "of this cluster" ->
+                look.volume(
+                    2, one -> one.marked(Copy.with(one.marks(), "cluster", Optional.of("uid"))));
             case "told" -> told(look, strategy);
             case "restoring" -> look.restore(pod(DIRECTORY, RestoreView.State.UNDER_WAY, ""));
             case "restored by another" ->
@@ -69,10 +73,6 @@ public final class Rebuilds {
           };
     }
     return look;
-  }
-
-  public static Look lost() {
-    return healthy(3).leaderless().gone(0).gone(1);
   }
 
   public static Look fenced() {
@@ -176,7 +176,7 @@ public final class Rebuilds {
   public static Decision next(Look look, RecoveryRecord before) {
     return Rebuild.next(
         look.seen(),
-        QuorumAssessor.assess(look.seen(), before.lastKnown()),
+        look.assess(before.lastKnown()),
         before,
         RecoveryPolicy.defaults(),
         SurvivorHealth.leadsItself());

@@ -2,10 +2,10 @@ package dev.requorum.core.internal.rebuild;
 
 import static dev.requorum.core.internal.rebuild.Rebuilds.DIRECTORY;
 import static dev.requorum.core.internal.rebuild.Rebuilds.fenced;
-import static dev.requorum.core.internal.rebuild.Rebuilds.lost;
 import static dev.requorum.core.internal.rebuild.Rebuilds.next;
 import static dev.requorum.core.internal.rebuild.Rebuilds.pod;
 import static dev.requorum.core.internal.rebuild.Rebuilds.stopped;
+import static dev.requorum.core.model.Look.lost;
 import static dev.requorum.ports.Copy.with;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
@@ -13,7 +13,6 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 import dev.requorum.core.Action;
 import dev.requorum.core.Decision;
 import dev.requorum.core.internal.incident.IncidentDraft;
-import dev.requorum.core.internal.recovery.Steady;
 import dev.requorum.core.model.Look;
 import dev.requorum.core.model.Recorded;
 import dev.requorum.ports.Fact;
@@ -38,6 +37,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -59,58 +59,31 @@ class RestoringTest {
     assertThat(order.from()).isEmpty();
     assertThat(order.directory()).isEqualTo(DIRECTORY);
     assertThat(order.newCluster().map(RestoreOrder.NewCluster::revisionBump))
-        .isEqualTo(Optional.of(Recorded.BUMP).filter(any -> strategy == Strategy.RESTORE));
+        .isEqualTo(strategy == Strategy.RESTORE ? Optional.of(Recorded.BUMP) : Optional.empty());
+    assertThat(decision.message())
+        .startsWith(strategy == Strategy.RESTORE ? "Restoring" : "Copying");
   }
 
-  @ParameterizedTest(name = "{0}: {2} ({3})")
-  @MethodSource("pods")
-  void follows(
-      String story, Fact<Optional<RestoreView>> pod, String act, Reason reason, String inWords) {
-    Decision decision = next(stopped().restore(pod), tries(Strategy.RESTORE, 1));
+  @ParameterizedTest(name = "its pod is {0} {1}: {2} ({3})")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          UNDER_WAY | ''            | None           | RESTORING | to make directory i-1-1
+          UNDER_WAY | Unschedulable | None           | RESTORING | Unschedulable
+          STALLED   | ErrImagePull  | None           | RESTORING | cannot start: ErrImagePull
+          SUCCEEDED | ''            | MarkVolumes    | ADOPTING  | directory i-1-1
+          FAILED    | killed        | DiscardRestore | RESTORING | failed and is repeated: killed
+          FAILED    | deleted       | None           | RESTORING | pod demo-2-restore to be deleted
+          """)
+  void follows(RestoreView.State state, String detail, String act, Reason reason, String inWords) {
+    Fact<Optional<RestoreView>> pod = pod(DIRECTORY, state, detail);
+    Look look = stopped().restore(detail.equals("deleted") ? going(pod) : pod);
+    Decision decision = next(look, tries(Strategy.RESTORE, 1));
 
     assertThat(decision.action().getClass().getSimpleName()).isEqualTo(act);
     assertThat(decision.reason()).isEqualTo(reason);
     assertThat(decision.message()).contains(inWords);
-  }
-
-  static Stream<Arguments> pods() {
-    return Stream.of(
-        arguments(
-            "under way",
-            pod(DIRECTORY, RestoreView.State.UNDER_WAY, ""),
-            "None",
-            Reason.RESTORING,
-            "to make directory i-1-1"),
-        arguments(
-            "not scheduled",
-            pod(DIRECTORY, RestoreView.State.UNDER_WAY, "Unschedulable"),
-            "None",
-            Reason.RESTORING,
-            "Unschedulable"),
-        arguments(
-            "without an image",
-            pod(DIRECTORY, RestoreView.State.STALLED, "ErrImagePull"),
-            "None",
-            Reason.RESTORING,
-            "cannot start: ErrImagePull"),
-        arguments(
-            "complete",
-            pod(DIRECTORY, RestoreView.State.SUCCEEDED, ""),
-            "MarkVolumes",
-            Reason.ADOPTING,
-            "directory i-1-1"),
-        arguments(
-            "failed once",
-            pod(DIRECTORY, RestoreView.State.FAILED, "killed"),
-            "DiscardRestore",
-            Reason.RESTORING,
-            "Try 1 to make a new directory failed and is repeated: killed"),
-        arguments(
-            "being deleted",
-            going(pod(DIRECTORY, RestoreView.State.FAILED, "")),
-            "None",
-            Reason.RESTORING,
-            "Waiting for pod demo-2-restore to be deleted"));
   }
 
   @Test
@@ -154,12 +127,12 @@ class RestoringTest {
               .restoring(new RestoreTry(3, OptionalLong.of(bytes - 1_000_000), false))
               .build();
       Look same = ofBytes(bytes - 1_000_000).restore(FAILED);
-      Decision held = Steady.decide(same, record.withIncident(Optional.of(full)));
+      Decision held = same.decide(record.withIncident(Optional.of(full)));
       assertThat(held.reason()).isEqualTo(Reason.RESTORE_FAILED);
 
-      Decision again = Steady.decide(ofBytes(bytes).restore(FAILED), held.next());
+      Decision again = ofBytes(bytes).restore(FAILED).decide(held.next());
       assertThat(again.action()).isInstanceOf(Action.DiscardRestore.class);
-      Decision next = Steady.decide(ofBytes(bytes), again.next());
+      Decision next = ofBytes(bytes).decide(again.next());
       assertThat(directory(next)).isEqualTo("i-1-4");
       assertThat(next.next().incident().flatMap(Incident::restore).orElseThrow().capacity())
           .hasValue(bytes);
@@ -172,9 +145,9 @@ class RestoringTest {
   void triedAgain(String story, List<Look> looks) {
     RecoveryRecord record = tries(Strategy.RESTORE, 3);
     for (Look look : looks) {
-      record = Steady.decide(look, record).next();
+      record = look.decide(record).next();
     }
-    assertThat(directory(Steady.decide(stopped(), record))).isEqualTo("i-1-4");
+    assertThat(directory(stopped().decide(record))).isEqualTo("i-1-4");
   }
 
   static Stream<Arguments> ways() {

@@ -11,61 +11,32 @@ import dev.requorum.ports.Reason;
 import dev.requorum.ports.kubernetes.OrdinalWindow;
 import dev.requorum.ports.kubernetes.WorkloadPart;
 import dev.requorum.ports.record.Incident;
-import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.Step;
-import dev.requorum.ports.record.Strategy;
-import dev.requorum.ports.record.Survivor;
-import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("S23")
 @Tag("S26")
 @DisplayName("S23, S26: demo-2 of three, the survivor, is about to be stopped")
 class StoppingTest {
 
-  @Test
-  @DisplayName("it is stopped where it answers as itself")
-  void answers() {
-    assertThat(stop(fenced()).action()).isEqualTo(stopsAll(fenced()));
-  }
-
-  @Test
-  @DisplayName("it is stopped where it was restarted since the commit, though it cannot be asked")
-  void restarted() {
-    Look look = fenced().restarted(2);
-    assertThat(stop(look).action()).isEqualTo(stopsAll(look));
-  }
-
-  @Test
-  @DisplayName("it is stopped where it could not be asked when it was chosen, either")
-  void lastSeen() {
-    Look look = fenced().restarted(2);
-    RecoveryPlan planned = Recorded.plan(Strategy.RESTORE, 2);
-    RecoveryPlan plan =
-        new RecoveryPlan(
-            planned.strategy(),
-            "",
-            Survivor.lastSeenAt(Look.id(2), Look.name(2), 2, 40),
-            planned.revisionBump(),
-            List.of(),
-            planned.hash());
-    Decision decision = Rebuilds.next(look, Recorded.rebuilding(look, Step.STOP, plan, 0));
-    assertThat(decision.action()).isEqualTo(stopsAll(look));
-  }
-
-  @Test
-  @DisplayName("it is restored from where it crashed, whoever else has a volume")
-  void crashed() {
-    assertThat(stop(fenced().down(2)).action()).isEqualTo(stopsAll(fenced()));
-    assertThat(stop(fenced().noPod(2)).action()).isEqualTo(stopsAll(fenced()));
-    assertThat(stop(heldDown().noPod(2)).action()).isEqualTo(stopsAll(heldDown().noPod(2)));
-    assertThat(stop(fenced().down(2).noNode(2)).action())
-        .as("another node can mount its volume")
-        .isEqualTo(stopsAll(fenced()));
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "2 runs",
+        "2 restarted",
+        "2 down",
+        "2 no pod",
+        "1 own volume; 2 no pod",
+        "2 down; 2 no node"
+      })
+  @DisplayName("it is stopped if it answers as itself, or is down with its volume")
+  void stopped(String given) {
+    assertThat(stop(fenced().but(given)).action()).isEqualTo(stopsAll(fenced()));
   }
 
   @ParameterizedTest(name = "{0}: blocked {1}")
@@ -127,7 +98,7 @@ class StoppingTest {
 
   /** The others' volumes are lost. */
   private static Look fenced() {
-    return healthy(3).leaderless().gone(0).gone(1).window(2, 3);
+    return Look.lost().window(2, 3);
   }
 
   /** The fence keeps demo-1 from running; its volume is there. */

@@ -1,17 +1,15 @@
 package dev.requorum.core.internal.recovery;
 
 import static dev.requorum.core.model.Look.healthy;
+import static dev.requorum.core.model.Look.lost;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.requorum.core.Decision;
 import dev.requorum.core.RecoveryPolicy;
 import dev.requorum.core.internal.incident.Decisions;
 import dev.requorum.core.internal.incident.IncidentDraft;
-import dev.requorum.core.internal.quorum.QuorumAssessor;
 import dev.requorum.core.model.Look;
 import dev.requorum.core.model.Recorded;
-import dev.requorum.core.quorum.Assessment;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.kubernetes.InitialCluster;
 import dev.requorum.ports.record.Incident;
@@ -26,13 +24,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.MethodSource;
 
 @Tag("S01")
 @Tag("S02")
@@ -47,10 +41,10 @@ class PatienceTest {
   @DisplayName("after an act is looked again at once, while waiting at the incident's pace")
   void pace() {
     Look uncut = lost();
-    assertThat(decide(uncut, Recorded.rebuilding(uncut, Step.FENCE, 2)).recheckAfter())
+    assertThat(uncut.decide(Recorded.rebuilding(uncut, Step.FENCE, 2)).recheckAfter())
         .isEqualTo(Decisions.AT_ONCE);
     Look unfenced = lost().window(2, 3).pod(1, false, false);
-    assertThat(decide(unfenced, Recorded.rebuilding(unfenced, Step.FENCE, 2)).recheckAfter())
+    assertThat(unfenced.decide(Recorded.rebuilding(unfenced, Step.FENCE, 2)).recheckAfter())
         .isEqualTo(POLICY.incidentInterval());
   }
 
@@ -66,7 +60,7 @@ class PatienceTest {
   @Test
   @DisplayName("after a recovery is looked again at once: there may be pods to restart")
   void completed() {
-    Decision end = decide(healthy(3), Recorded.in(healthy(3), Phase.SCALING_OUT, 2));
+    Decision end = healthy(3).decide(Recorded.in(healthy(3), Phase.SCALING_OUT, 2));
     assertThat(end.reason()).isEqualTo(Reason.RECOVERY_COMPLETED);
     assertThat(end.recheckAfter()).isEqualTo(Decisions.AT_ONCE);
   }
@@ -77,8 +71,8 @@ class PatienceTest {
     Look look = lost().window(2, 3).pod(1, false, false);
     RecoveryRecord before = Recorded.rebuilding(look, Step.FENCE, 2);
     Instant limit = before.incident().orElseThrow().progress().since().plus(POLICY.stepLimit());
-    assertThat(decide(look.at(limit), before).blocked()).isFalse();
-    assertThat(decide(look.at(limit.plusMillis(1)), before).blocked()).isTrue();
+    assertThat(look.at(limit).decide(before).blocked()).isFalse();
+    assertThat(look.at(limit.plusMillis(1)).decide(before).blocked()).isTrue();
   }
 
   @Test
@@ -88,13 +82,13 @@ class PatienceTest {
     RecoveryRecord before = Recorded.in(look, Phase.SCALING_OUT, 2);
     Look later =
         look.at(before.incident().orElseThrow().progress().since().plus(Duration.ofHours(1)));
-    assertThat(decide(later, before).blocked()).isTrue();
+    assertThat(later.decide(before).blocked()).isTrue();
 
     LastKnown known = before.lastKnown();
     RecoveryRecord oneLess = before.withLastKnown(known.withMembers(known.members().subList(1, 3)));
-    Decision joined = decide(later, oneLess);
+    Decision joined = later.decide(oneLess);
     assertThat(joined.blocked()).isFalse();
-    assertThat(decide(later, joined.next()).blocked()).isFalse();
+    assertThat(later.decide(joined.next()).blocked()).isFalse();
   }
 
   @Test
@@ -102,16 +96,16 @@ class PatienceTest {
   void overdue() {
     Look look = outOfSight();
     RecoveryRecord before = Recorded.detecting(look, ALMOST, 50);
-    assertThat(decide(look, before).blocked()).isFalse();
-    assertThat(decide(look.at(Look.AT.plusMillis(1)), before).blocked()).isTrue();
+    assertThat(look.decide(before).blocked()).isFalse();
+    assertThat(look.at(Look.AT.plusMillis(1)).decide(before).blocked()).isTrue();
   }
 
   @Test
   @DisplayName("a window that is suspended begins anew where a commit was seen, and only then")
   void suspended() {
     Look look = outOfSight();
-    assertThat(observed(decide(look, Recorded.detecting(look, ALMOST, 50)))).isEqualTo(ALMOST);
-    assertThat(observed(decide(look, Recorded.detecting(look, ALMOST, 49)))).isZero();
+    assertThat(observed(look.decide(Recorded.detecting(look, ALMOST, 50)))).isEqualTo(ALMOST);
+    assertThat(observed(look.decide(Recorded.detecting(look, ALMOST, 49)))).isZero();
   }
 
   @Test
@@ -120,7 +114,7 @@ class PatienceTest {
     RecoveryRecord before = Recorded.detecting(lost(), ALMOST, 50);
     for (Missing how : Missing.values()) {
       RecoveryRecord missed = missed(before, new MissingVoter(Look.id(2), Look.name(2), how, ""));
-      Decision decision = decide(lost(), missed);
+      Decision decision = lost().decide(missed);
       if (how == Missing.DOWN) {
         assertThat(observed(decision)).isZero();
       } else {
@@ -141,7 +135,7 @@ class PatienceTest {
   @Test
   @DisplayName("the first answer of anybody is no proof of a commit in between")
   void firstAnswer() {
-    Decision decision = decide(lost(), Recorded.detecting(lost(), ALMOST, 0));
+    Decision decision = lost().decide(Recorded.detecting(lost(), ALMOST, 0));
     assertThat(decision.reason()).isEqualTo(Reason.RECOVERY_STARTED);
   }
 
@@ -149,12 +143,12 @@ class PatienceTest {
   @DisplayName("a survivor that is lost while it is alone is no loss of a quorum of others")
   void aloneWhileScalingOut() {
     Look look = healthy(1).leaderless().gone(0);
-    Decision decision = decide(look, Recorded.in(look, Phase.SCALING_OUT, 0));
+    Decision decision = look.decide(Recorded.in(look, Phase.SCALING_OUT, 0));
     assertThat(decision.reason()).isEqualTo(Reason.SINGLE_MEMBER);
     assertThat(decision.next().incident().map(Incident::phase)).contains(Phase.SCALING_OUT);
     assertThat(decision.blocked()).as("gone").isTrue();
     Look restarts = healthy(1).leaderless().down(0);
-    assertThat(decide(restarts, Recorded.in(restarts, Phase.SCALING_OUT, 0)).blocked())
+    assertThat(restarts.decide(Recorded.in(restarts, Phase.SCALING_OUT, 0)).blocked())
         .as("may come back")
         .isFalse();
   }
@@ -167,9 +161,9 @@ class PatienceTest {
     RecoveryRecord never =
         RecoveryRecord.empty()
             .withLastKnown(new LastKnown(false, known.clusterId(), known.members()));
-    assertThat(decide(lost(), never).message()).contains("over the volumes of a former cluster");
+    assertThat(lost().decide(never).message()).contains("over the volumes of a former cluster");
     Look first = lost().initialCluster(Optional.of(started()));
-    assertThat(decide(first, never).message())
+    assertThat(first.decide(never).message())
         .contains("healthy for the first time")
         .doesNotContain("former cluster");
   }
@@ -177,37 +171,13 @@ class PatienceTest {
   @Test
   @DisplayName("a rebuild that begins says from whom, how, and at which revision")
   void planInWords() {
-    RecoveryRecord started = decide(lost(), Recorded.detecting(lost(), ALMOST, 50)).next();
+    RecoveryRecord started = lost().decide(Recorded.detecting(lost(), ALMOST, 50)).next();
     assertThat(started.incident().orElseThrow().message())
         .isEqualTo("Restore from demo-2 at revision 40");
   }
 
-  @ParameterizedTest(name = "{0}: {2} s")
-  @MethodSource("windows")
-  void window(String story, Look look, long seconds) {
-    Assessment loss = QuorumAssessor.assess(look.leaderless().seen(), look.lastKnown());
-    assertThat(GraceWindow.length(loss, POLICY)).isEqualTo(Duration.ofSeconds(seconds));
-  }
-
-  static Stream<Arguments> windows() {
-    return Stream.of(
-        arguments("all missing voters are gone", lost(), 60),
-        arguments("one missing voter may come back", healthy(3).gone(0).down(1), 600),
-        arguments("all missing voters may come back", healthy(3).down(0).down(1), 600),
-        arguments(
-            "the only one left waits for a leader", healthy(3).gone(0).gone(1).restarted(2), 600),
-        arguments(
-            "gone but for one that may be alive",
-            healthy(5).gone(0).gone(1).gone(2).unreachable(3),
-            60));
-  }
-
   private static InitialCluster started() {
     return new InitialCluster(InitialCluster.State.NEW, java.util.Map.of());
-  }
-
-  private static Look lost() {
-    return healthy(3).leaderless().gone(0).gone(1);
   }
 
   /** One is gone; one may be alive, and is not called Ready. */
@@ -220,10 +190,6 @@ class PatienceTest {
   }
 
   private static Decision steady(Look look) {
-    return decide(look, Recorded.noIncident(look));
-  }
-
-  private static Decision decide(Look look, RecoveryRecord before) {
-    return Steady.decide(look, before, POLICY);
+    return look.decide(Recorded.noIncident(look));
   }
 }

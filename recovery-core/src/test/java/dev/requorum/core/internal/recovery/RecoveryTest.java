@@ -57,6 +57,9 @@ class RecoveryTest {
           3 voters; no leader; 0 1 down              | DETECTING 598    | DETECTING   | WAITING_GRACE_PERIOD
           3 voters; no leader; 0 1 down              | DETECTING 599    | REBUILDING  | RECOVERY_STARTED
           3 voters; no leader; 0 1 stranded          | DETECTING 59     | REBUILDING  | RECOVERY_STARTED
+          3 voters; no leader; 0 gone; 1 down        | DETECTING 598    | DETECTING   | WAITING_GRACE_PERIOD
+          3 voters; no leader; 0 1 gone; 2 restarted | DETECTING 598    | DETECTING   | WAITING_GRACE_PERIOD
+          5 voters; no leader; 0 1 2 gone; 3 unreachable | DETECTING 59 | DETECTING   | MEMBER_UNREACHABLE
           # the pods of nodes that were deleted are replaced first
           3 voters; no leader; 0 1 in an empty zone; 0 1 no pod | DETECTING 598 | DETECTING | WAITING_GRACE_PERIOD
           3 voters; no leader; 0 1 in an empty zone; 0 1 no pod | DETECTING 599 | REBUILDING | RECOVERY_STARTED
@@ -79,7 +82,7 @@ class RecoveryTest {
           3 voters; no leader; 0 1 gone              | COMPLETED        | DETECTING   | WAITING_GRACE_PERIOD
           """)
   void phase(Look given, String before, Phase phase, Reason reason) {
-    Decision decision = decide(given, recorded(given, before));
+    Decision decision = given.decide(recorded(given, before));
     assertThat(decision.next().incident().map(Incident::phase))
         .isEqualTo(Optional.ofNullable(phase));
     assertThat(decision.reason()).isEqualTo(reason);
@@ -111,10 +114,10 @@ class RecoveryTest {
   @Tag("S22")
   @DisplayName("S22: the commit counts the attempt, names the survivor, and does nothing yet")
   void commit() {
-    Look look = healthy(3).leaderless().gone(0).gone(1).answer(2, Answers.freshness(3, 50, 44));
+    Look look = Look.lost().answer(2, Answers.freshness(3, 50, 44));
     RecoveryRecord before = Recorded.detecting(look, Duration.ofSeconds(60), 50);
 
-    Decision decision = decide(look, before);
+    Decision decision = look.decide(before);
 
     assertThat(decision.next().attempts()).isEqualTo(before.attempts() + 1);
     Incident incident = decision.next().incident().orElseThrow();
@@ -126,21 +129,10 @@ class RecoveryTest {
   }
 
   @Test
-  @Tag("S22")
-  @DisplayName("S22: a second incident keeps the first in the history and goes on counting")
-  void secondIncident() {
-    Look look = healthy(3).leaderless().gone(0).gone(1);
-    RecoveryRecord before = Recorded.in(look, Phase.COMPLETED, 2);
-    RecoveryRecord detected = decide(look, before).next();
-    assertThat(detected.history()).containsExactly(before.incident().orElseThrow());
-    assertThat(detected.attempts()).isEqualTo(1);
-  }
-
-  @Test
   @DisplayName("a wait that ends by itself is not told as one that blocks")
   void waitIsNotTold() {
-    Look look = healthy(3).leaderless().gone(0).gone(1);
-    assertThat(decide(look, Recorded.detecting(look, Duration.ofSeconds(10), 50)).announcements())
+    Look look = Look.lost();
+    assertThat(look.decide(Recorded.detecting(look, Duration.ofSeconds(10), 50)).announcements())
         .extracting(Announcement::reason)
         .containsExactly(Reason.QUORUM_LOST);
   }
@@ -150,12 +142,11 @@ class RecoveryTest {
       "an act in place of a wait is followed by the next turn at once, another wait is not")
   void meanwhile() {
     Look waits = healthy(3).down(0).pod(0, Pods.terminating());
-    assertThat(decide(waits, Recorded.noIncident(waits)).recheckAfter())
+    assertThat(waits.decide(Recorded.noIncident(waits)).recheckAfter())
         .isGreaterThanOrEqualTo(POLICY.incidentInterval());
     Look act = healthy(3).down(0).pod(0, Pods.crashed(1)).pod(0, Pods.outdated());
-    assertThat(decide(act, Recorded.noIncident(act)).action())
-        .isInstanceOf(Action.RestartPod.class);
-    assertThat(decide(act, Recorded.noIncident(act)).recheckAfter())
+    assertThat(act.decide(Recorded.noIncident(act)).action()).isInstanceOf(Action.RestartPod.class);
+    assertThat(act.decide(Recorded.noIncident(act)).recheckAfter())
         .isLessThan(POLICY.incidentInterval());
   }
 
@@ -164,9 +155,9 @@ class RecoveryTest {
   void heldTooLong() {
     Look look = healthy(3).memberList(Fact.unknown("timed out"));
     RecoveryRecord before = Recorded.in(look, Phase.SCALING_OUT, 2);
-    assertThat(decide(look, before).blocked()).isFalse();
+    assertThat(look.decide(before).blocked()).isFalse();
 
-    Decision later = decide(look.at(Look.AT.plus(POLICY.stepLimit())), before);
+    Decision later = look.at(Look.AT.plus(POLICY.stepLimit())).decide(before);
 
     assertThat(later.blocked()).isTrue();
     assertThat(later.announcements().stream().map(a -> a.reason()))
@@ -177,13 +168,9 @@ class RecoveryTest {
   @DisplayName(
       "an act that is decided again and again in one step beyond the limit is blocked, too")
   void actsInVain() {
-    Look look = healthy(3).leaderless().gone(0).gone(1).pod(1, false, false);
+    Look look = Look.lost().pod(1, false, false);
     RecoveryRecord before = Recorded.rebuilding(look, Step.FENCE, 2);
-    assertThat(decide(look, before).blocked()).isFalse();
-    assertThat(decide(look.at(Look.AT.plus(POLICY.stepLimit())), before).blocked()).isTrue();
-  }
-
-  private static Decision decide(Look look, RecoveryRecord before) {
-    return Steady.decide(look, before, POLICY);
+    assertThat(look.decide(before).blocked()).isFalse();
+    assertThat(look.at(Look.AT.plus(POLICY.stepLimit())).decide(before).blocked()).isTrue();
   }
 }

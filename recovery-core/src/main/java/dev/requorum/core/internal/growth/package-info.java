@@ -1,0 +1,2 @@
+/** Who joins, leaves and restarts. Start at {@code Growth} and {@code Rollout}. */
+package dev.requorum.core.internal.growth;

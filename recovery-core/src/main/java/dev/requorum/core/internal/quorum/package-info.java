@@ -1,0 +1,2 @@
+/** Whether there is a quorum. Start at {@code QuorumAssessor}. */
+package dev.requorum.core.internal.quorum;

@@ -1,0 +1,2 @@
+/** The steps of a rebuild. Start at {@code Rebuild}. */
+package dev.requorum.core.internal.rebuild;
