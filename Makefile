@@ -19,7 +19,6 @@ DEMO := dev.requorum.e2e.demo.Demo
 BENCH := dev.requorum.e2e.bench.Bench
 BACKUP_BENCH := dev.requorum.e2e.bench.BackupBench
 CLUSTER_BENCH := dev.requorum.e2e.bench.ClusterBench
-BENCHMARKS := dev.requorum.e2e.bench
 # What the binaries are for; the demo needs one version of etcd.
 WORLD := local
 FLEET ?= 1000
@@ -30,7 +29,7 @@ RUN := -DLOG_LEVEL=OFF -cp "$$(cat $(CLASSPATH_FILE))"
 in_the_world = REQUORUM_BIN="$$(cat $(BIN_FILE))" $(WORLD_JAVA) $(RUN)
 on_a_cluster = scripts/on-cluster $(PLAIN_JAVA) $(RUN)
 
-.PHONY: help demo picture test bench binaries package ready image format clean tools world-tools cluster cluster-down cluster-tools e2e
+.PHONY: help demo picture test bench binaries package ready image format lint clean tools world-tools cluster cluster-down cluster-tools e2e
 .PHONY: release install-library assurance scenarios sim sim-mutants histories chaos crashpoints upgrades mutation coverage
 
 help:
@@ -41,6 +40,7 @@ help:
 	@echo 'make test           all tests, on a real Kubernetes if there is one. The last line counts them'
 	@echo '                    KUBERNETES=required fails if there is none'
 	@echo 'make format         formats all sources'
+	@echo 'make lint           compiles all sources with Error Prone and NullAway, as make test does'
 	@echo 'make image          builds the image of the operator, without Docker: $(IMAGE_TAR)'
 	@echo 'make install-library  puts the libraries for other operators into the local Maven repository (docs/embedding.md)'
 	@echo 'make release        VERSION=1.2.3 writes images, chart, manifests, plugin and libraries into target/release (CONTRIBUTING.md)'
@@ -111,8 +111,6 @@ bench: ready
 	  scripts/bench fleet $(PLAIN_JAVA) -DLOG_LEVEL=OFF dev.requorum.operator.fleet.CalmFleet $(FLEET) $(FLEET_NODES) 60 \
 	  -XX:MaxRAM=512m $$(grep '^-[XD]' operator-app/src/main/image/jvm.options)
 	@scripts/bench
-	@echo 'bench: JMH, for one decision (decide), the verdict on one look (assess) and one whole turn (turn)'
-	@$(PLAIN_JAVA) -cp "$$(cat $(CLASSPATH_FILE))" org.openjdk.jmh.Main $(BENCHMARKS) -rf json -rff target/bench/jmh.json
 endif
 
 picture:
@@ -196,6 +194,10 @@ sim-mutants: tools
 
 format: tools
 	@scripts/maven target/format.log spotless:apply -pl '!bom'
+
+lint: tools
+	@rm -rf */target/classes */target/test-classes $(CLASSPATH_FILE)
+	@scripts/maven target/lint.log package -Plint -DskipTests
 
 clean:
 	@rm -rf target */target

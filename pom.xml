@@ -46,7 +46,7 @@
     <jqwik.version>1.9.3</jqwik.version>
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.4.1</archunit.version>
-    <jmh.version>1.37</jmh.version>
+    <awaitility.version>4.3.0</awaitility.version>
     <!-- Plugins -->
     <compiler-plugin.version>3.14.1</compiler-plugin.version>
     <surefire-plugin.version>3.5.4</surefire-plugin.version>
@@ -65,6 +65,9 @@
     <cyclonedx-plugin.version>2.9.1</cyclonedx-plugin.version>
     <spotless-plugin.version>3.0.0</spotless-plugin.version>
     <google-java-format.version>1.28.0</google-java-format.version>
+    <!-- Later versions need JDK 21. -->
+    <error-prone.version>2.42.0</error-prone.version>
+    <nullaway.version>0.13.2</nullaway.version>
     <jacoco-plugin.version>0.8.15</jacoco-plugin.version>
     <pitest-plugin.version>1.30.2</pitest-plugin.version>
     <pitest-junit5.version>1.2.3</pitest-junit5.version>
@@ -180,9 +183,9 @@
         <version>${archunit.version}</version>
       </dependency>
       <dependency>
-        <groupId>org.openjdk.jmh</groupId>
-        <artifactId>jmh-core</artifactId>
-        <version>${jmh.version}</version>
+        <groupId>org.awaitility</groupId>
+        <artifactId>awaitility</artifactId>
+        <version>${awaitility.version}</version>
       </dependency>
     </dependencies>
   </dependencyManagement>
@@ -355,6 +358,62 @@
     </plugins>
   </build>
   <profiles>
+    <profile>
+      <!-- make lint and make test: Error Prone for all code, NullAway for the product. -->
+      <id>lint</id>
+      <properties>
+        <!-- Off are matters of taste, and checks that do not understand records or String.formatted. -->
+        <error-prone.off>-Xep:StringSplitter:OFF -Xep:AddressSelection:OFF -Xep:MissingSummary:OFF -Xep:InvalidParam:OFF -Xep:CanonicalDuration:OFF -Xep:ArrayRecordComponent:OFF -Xep:InlineFormatString:OFF -Xep:AnnotateFormatMethod:OFF -Xep:ImmutableEnumChecker:OFF -Xep:UnnecessaryLambda:OFF</error-prone.off>
+        <!-- Test code, and classes that mirror JSON, in which any field can be null. -->
+        <nullaway.unchecked>dev.requorum.e2e,dev.requorum.fabric8.status,dev.requorum.operator.api</nullaway.unchecked>
+        <error-prone>-Xplugin:ErrorProne ${error-prone.off} -XepExcludedPaths:.*/target/.* -XepOpt:NullAway:AnnotatedPackages=dev.requorum -XepOpt:NullAway:UnannotatedSubPackages=${nullaway.unchecked}</error-prone>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${error-prone.version}</version>
+                </path>
+                <path>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>${nullaway.version}</version>
+                </path>
+              </annotationProcessorPaths>
+              <compilerArgs combine.children="append">
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+              </compilerArgs>
+            </configuration>
+            <executions>
+              <execution>
+                <id>default-compile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>${error-prone}</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+              <execution>
+                <id>default-testCompile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>${error-prone} -Xep:NullAway:OFF</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <!-- make install-library: with jars of the sources and the Javadoc -->
       <id>library</id>

@@ -133,7 +133,7 @@
               <threads>2</threads>
               <!-- Milliseconds; a busy machine must not look like an endless loop, which counts as killed. -->
               <timeoutConstant>30000</timeoutConstant>
-              <mutationThreshold>90</mutationThreshold>
+              <mutationThreshold>98</mutationThreshold>
               <outputFormats>
                 <param>XML</param>
                 <param>HTML</param>
