@@ -1,27 +1,25 @@
 package dev.requorum.fabric8.status;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.Worded;
 import dev.requorum.ports.record.Phase;
 import dev.requorum.ports.record.Step;
 import dev.requorum.ports.record.Strategy;
-import java.util.Arrays;
-import java.util.Objects;
+import dev.requorum.ports.record.Survivor;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What {@link IncidentMapper} needs to know of other releases: where they store what is stored
- * elsewhere today, what follows from other fields if they did not store it, and what older ones
- * have to find. {@code docs/decisions} describes the formats.
- *
- * <p>A label that is not known here, such as a reason, is replaced by what the phase says. What a
- * decision rests upon, such as the phase or the strategy, is not replaced.
+ * Translates between today's format of an incident and those of other releases ({@code
+ * docs/decisions/0019}). An unknown label, such as a reason, becomes the usual one of its phase.
+ * What a decision depends on, such as the phase or the strategy, is never guessed.
  */
 final class OtherReleases {
 
-  /** The step of format 1 in which the survivor was abandoned. */
-  private static final String RELEASE = "Release";
+  private static final Set<String> ONLY_FORMAT_1 = Set.of("survivor", "armedAt", "preservedCopy");
 
   private OtherReleases() {}
 
@@ -36,71 +34,64 @@ final class OtherReleases {
     }
   }
 
-  /** No loss is recorded before the point of no return. */
-  static String noReturnAt(IncidentStatus status) {
-    return first(
-        status.noReturnAt,
-        status.armedAt,
-        status.dataLoss == null ? null : status.dataLoss.recoveredAt);
+  /** Whether any field of an incident is there. All required ones must be there then. */
+  static boolean isIncident(ObjectNode fields) {
+    return fields.properties().stream().anyMatch(field -> !ONLY_FORMAT_1.contains(field.getKey()));
   }
 
-  static String abandonedAt(IncidentStatus status) {
-    return first(status.abandonedAt, RELEASE.equals(status.step) ? stepSince(status) : null);
+  /** Adds the fields that another release did not store, or stored elsewhere. */
+  static void upgrade(ObjectNode incident) {
+    derive(incident, "stepSince", "/completedAt", "/startedAt", "/detectedAt");
+    // No loss is recorded before the point of no return.
+    derive(incident, "noReturnAt", "/armedAt", "/dataLoss/recoveredAt");
+    if (incident.path("step").asText().equals("Release")) {
+      derive(incident.put("step", Step.ABANDON.word()), "abandonedAt", "/stepSince");
+    }
+    // Before there were plans, the survivor was always forced.
+    if (!incident.has("plan") && incident.has("survivor")) {
+      ObjectNode plan = incident.putObject("plan").put("why", "").put("hash", "");
+      plan.put("strategy", Strategy.FORCE_NEW_CLUSTER.word()).put("revisionBump", 0);
+      plan.set("survivor", incident.get("survivor"));
+    }
+    if (incident.at("/plan/survivor") instanceof ObjectNode survivor && !survivor.has("basis")) {
+      survivor.put("basis", Survivor.Basis.ANSWERED.word());
+    }
+    // Another try costs seconds, and is safe until the survivor is started.
+    if (incident.get("restore") instanceof ObjectNode restore && !restore.has("unusable")) {
+      restore.put("unusable", !incident.has("noReturnAt"));
+    }
+    replaceUnknownLabels(incident);
   }
 
-  static String stepSince(IncidentStatus status) {
-    return first(status.stepSince, status.completedAt, status.startedAt, status.detectedAt);
+  /** If the field is missing, takes it from the first of these sources that exists. */
+  private static void derive(ObjectNode incident, String field, String... sources) {
+    Stream.of(sources)
+        .map(incident::at)
+        .filter(JsonNode::isTextual)
+        .forEach(value -> incident.putIfAbsent(field, value));
   }
 
-  static Optional<Step> step(IncidentStatus status) {
-    return Optional.ofNullable(status.step)
-        .map(
-            word ->
-                known(Step.class, word).orElse(RELEASE.equals(word) ? Step.ABANDON : Step.FENCE));
+  private static void replaceUnknownLabels(ObjectNode incident) {
+    incident.put("message", incident.path("message").asText());
+    if (incident.has("step") && known(Step.values(), incident.get("step")).isEmpty()) {
+      incident.put("step", Step.FENCE.word());
+    }
+    if (known(Reason.values(), incident.path("reason")).isEmpty()) {
+      Optional<Phase> phase = known(Phase.values(), incident.path("phase"));
+      incident.put("reason", phase.map(OtherReleases::usualReason).map(Reason::word).orElse(null));
+    }
   }
 
-  static Reason reason(IncidentStatus status, Phase phase) {
-    return known(Reason.class, status.reason)
-        .orElseGet(
-            () ->
-                switch (phase) {
-                  case DETECTING -> Reason.QUORUM_LOST;
-                  case REBUILDING -> Reason.RECOVERY_STARTED;
-                  case SCALING_OUT -> Reason.RECOVERY_SCALING_OUT;
-                  case COMPLETED -> Reason.RECOVERY_COMPLETED;
-                });
+  private static Reason usualReason(Phase phase) {
+    return switch (phase) {
+      case DETECTING -> Reason.QUORUM_LOST;
+      case REBUILDING -> Reason.RECOVERY_STARTED;
+      case SCALING_OUT -> Reason.RECOVERY_SCALING_OUT;
+      case COMPLETED -> Reason.RECOVERY_COMPLETED;
+    };
   }
 
-  /** Before there were plans, the survivor was always forced. */
-  static Optional<PlanStatus> plan(IncidentStatus status) {
-    return Optional.ofNullable(status.plan)
-        .or(() -> Optional.ofNullable(status.survivor).map(OtherReleases::planToForce));
-  }
-
-  private static PlanStatus planToForce(IncidentStatus.Survivor survivor) {
-    PlanStatus plan = new PlanStatus();
-    plan.strategy = Strategy.FORCE_NEW_CLUSTER.word();
-    plan.why = "";
-    plan.survivor = survivor;
-    plan.revisionBump = 0L;
-    plan.hash = "";
-    return plan;
-  }
-
-  /**
-   * If it is not recorded, another try costs seconds, and is safe until the survivor is started.
-   */
-  static boolean unusable(IncidentStatus status) {
-    return Optional.ofNullable(status.restore.unusable).orElseGet(() -> noReturnAt(status) == null);
-  }
-
-  private static String first(String... values) {
-    return Stream.of(values).filter(Objects::nonNull).findFirst().orElse(null);
-  }
-
-  private static <E extends Enum<E> & Worded> Optional<E> known(Class<E> kind, String word) {
-    return Arrays.stream(kind.getEnumConstants())
-        .filter(one -> one.word().equals(word))
-        .findFirst();
+  private static <E extends Worded> Optional<E> known(E[] all, JsonNode word) {
+    return Stream.of(all).filter(one -> one.word().equals(word.asText())).findFirst();
   }
 }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Between {@link RecoveryStatus} and generic JSON (maps, lists, numbers, strings), as untyped
@@ -24,34 +25,45 @@ public final class RecoveryStatusJson {
   private RecoveryStatusJson() {}
 
   /**
-   * @param stored the value of {@code status.recovery}; null where it is not there
-   * @throws UnreadableStatusException where a field has another type
+   * @param stored the value of {@code status.recovery}; null if it is missing
+   * @throws UnreadableStatusException if a field has the wrong type
    */
   public static Optional<RecoveryStatus> read(Object stored) {
-    if (stored == null) {
-      return Optional.empty();
-    }
-    try {
-      return Optional.of(MAPPER.convertValue(stored, RecoveryStatus.class));
-    } catch (IllegalArgumentException e) {
-      throw e.getCause() instanceof JsonMappingException cause
-          ? new UnreadableStatusException(path(cause) + ": " + cause.getOriginalMessage(), e)
-          : new UnreadableStatusException(Field.root().path() + ": " + e.getMessage(), e);
-    }
+    return Optional.ofNullable(stored)
+        .map(
+            json ->
+                convert(MAPPER, json, RecoveryStatus.class, e -> ": " + e.getOriginalMessage()));
   }
 
-  /** The value to store as {@code status.recovery}. */
+  /** Returns the value to store as {@code status.recovery}. */
   public static Map<?, ?> write(RecoveryStatus status) {
     return MAPPER.convertValue(status, Map.class);
   }
 
+  /** An error has the path of the field, followed by the problem. */
+  static <T> T convert(
+      ObjectMapper mapper,
+      Object json,
+      Class<T> type,
+      Function<JsonMappingException, String> problem) {
+    try {
+      return mapper.convertValue(json, type);
+    } catch (IllegalArgumentException e) {
+      String what =
+          e.getCause() instanceof JsonMappingException cause
+              ? path(cause) + problem.apply(cause)
+              : ": " + e.getMessage();
+      throw new UnreadableStatusException("status.recovery" + what, e);
+    }
+  }
+
   private static String path(JsonMappingException e) {
-    StringBuilder path = new StringBuilder(Field.root().path());
-    for (JsonMappingException.Reference reference : e.getPath()) {
-      if (reference.getFieldName() != null) {
-        path.append('.').append(reference.getFieldName());
-      } else {
-        path.append('[').append(reference.getIndex()).append(']');
+    StringBuilder path = new StringBuilder();
+    for (JsonMappingException.Reference part : e.getPath()) {
+      if (part.getFieldName() == null) {
+        path.append('[').append(part.getIndex()).append(']');
+      } else if (!RecoveryStatusMapper.INLINED.contains(part.getFieldName())) {
+        path.append('.').append(part.getFieldName());
       }
     }
     return path.toString();

@@ -1,108 +1,88 @@
 package dev.requorum.fabric8.status;
 
+import static dev.requorum.fabric8.status.RecordBinding.JSON;
+
+import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.exc.MismatchedInputException;
+import com.fasterxml.jackson.databind.exc.ValueInstantiationException;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.requorum.ports.record.Incident;
-import dev.requorum.ports.record.KnownMember;
-import dev.requorum.ports.record.LastKnown;
 import dev.requorum.ports.record.RecoveryRecord;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Between the recovery's own record and the JSON of {@code status.recovery}. Nothing is lost on the
- * way there and back.
- *
- * <p>What is stored must be complete: whatever cannot be understood is an {@link
- * UnreadableStatusException} whose message names the field, such as {@code
- * status.recovery.history[0].phase}. Only a list that is not there is taken for an empty one.
- */
+/** Converts the recovery record to {@code status.recovery} and back, without losing anything. */
 public final class RecoveryStatusMapper {
+
+  /** Components whose fields are stored in their parent object, the outermost first. */
+  static final List<String> INLINED = List.of("incident", "progress", "commitment");
 
   private RecoveryStatusMapper() {}
 
-  /** The record in the form in which it is stored. */
+  /** Returns the record in the form in which it is stored. */
   public static RecoveryStatus toStatus(RecoveryRecord record) {
-    RecoveryStatus status = new RecoveryStatus();
-    status.attempts = record.attempts();
-    record.incident().ifPresent(incident -> IncidentMapper.write(incident, status));
-    for (Incident earlier : record.history()) {
-      IncidentStatus entry = new IncidentStatus();
-      IncidentMapper.write(earlier, entry);
-      status.history.add(entry);
+    ObjectNode tree = JSON.valueToTree(record);
+    for (String name : INLINED) {
+      for (JsonNode parent : tree.findParents(name)) {
+        ObjectNode fields = (ObjectNode) parent;
+        fields.setAll((ObjectNode) fields.remove(name));
+      }
     }
-    status.lastKnown = lastKnownStatus(record.lastKnown());
+    RecoveryStatus status = RecoveryStatusJson.read(tree).orElseThrow();
+    record.incident().ifPresent(incident -> addDerivedFields(incident, status));
+    for (int i = 0; i < status.history.size(); i++) {
+      addDerivedFields(record.history().get(i), status.history.get(i));
+    }
     return status;
   }
 
+  private static void addDerivedFields(Incident incident, IncidentStatus status) {
+    incident.completedAt().ifPresent(at -> status.completedAt = at.toString());
+    incident.newDirectory().ifPresent(name -> status.restore.directory = name);
+    OtherReleases.addFormerFields(status);
+  }
+
   /**
-   * The record that was stored as this status; {@link RecoveryRecord#empty()} where there is no
-   * status at all.
+   * Returns the record that was stored as this status, or the empty record if there is no status.
    *
-   * @throws UnreadableStatusException where it cannot be understood
+   * @throws UnreadableStatusException if a field is missing or invalid
    */
   public static RecoveryRecord toRecord(Optional<RecoveryStatus> stored) {
     return stored.map(RecoveryStatusMapper::read).orElseGet(RecoveryRecord::empty);
   }
 
   private static RecoveryRecord read(RecoveryStatus status) {
-    Field root = Field.root();
-    int attempts = root.at("attempts").required(status.attempts);
-    Optional<Incident> incident =
-        IncidentMapper.isPresent(status)
-            ? Optional.of(IncidentMapper.read(status, root))
-            : Optional.empty();
-    List<Incident> history = new ArrayList<>();
-    for (IncidentStatus entry : Field.list(status.history)) {
-      Field field = root.at("history[" + history.size() + "]");
-      history.add(IncidentMapper.read(field.required(entry), field));
+    ObjectNode incident = JSON.valueToTree(status);
+    ObjectNode tree = JSON.createObjectNode();
+    for (String name : List.of("attempts", "history", "lastKnown")) {
+      tree.set(name, incident.remove(name));
     }
-    Field field = root.at("lastKnown");
-    LastKnown lastKnown = lastKnown(field.required(status.lastKnown), field);
-    return root.built(() -> new RecoveryRecord(attempts, incident, history, lastKnown));
+    if (OtherReleases.isIncident(incident)) {
+      tree.set("incident", nest(incident));
+    }
+    for (JsonNode entry : tree.get("history")) {
+      if (entry instanceof ObjectNode earlier) {
+        nest(earlier);
+      }
+    }
+    return RecoveryStatusJson.convert(
+        JSON, tree, RecoveryRecord.class, RecoveryStatusMapper::problem);
   }
 
-  private static RecoveryStatus.LastKnown lastKnownStatus(LastKnown known) {
-    RecoveryStatus.LastKnown status = new RecoveryStatus.LastKnown();
-    status.bootstrapped = known.bootstrapped();
-    status.clusterId = known.clusterId().map(Object::toString).orElse(null);
-    status.directory = known.dataDirectory().orElse(null);
-    for (KnownMember member : known.members()) {
-      RecoveryStatus.KnownMember entry = new RecoveryStatus.KnownMember();
-      entry.memberId = member.id().toString();
-      entry.name = member.name();
-      entry.learner = member.learner();
-      entry.volumeUid = member.volumeUid().orElse(null);
-      entry.node = member.node().orElse(null);
-      entry.revision = member.revision();
-      entry.seenAt = member.seenAt().map(Object::toString).orElse(null);
-      entry.strandedSince = member.strandedSince().map(Object::toString).orElse(null);
-      status.members.add(entry);
-    }
-    return status;
+  /** Gives each inlined component all fields of the incident. It skips those of the others. */
+  private static ObjectNode nest(ObjectNode incident) {
+    OtherReleases.upgrade(incident);
+    ObjectNode fields = JSON.createObjectNode().setAll(incident);
+    incident.set("progress", fields);
+    return incident.has("startedAt") ? incident.set("commitment", fields) : incident;
   }
 
-  private static LastKnown lastKnown(RecoveryStatus.LastKnown status, Field field) {
-    List<KnownMember> members = new ArrayList<>();
-    for (RecoveryStatus.KnownMember entry : Field.list(status.members)) {
-      Field at = field.at("members[" + members.size() + "]");
-      members.add(knownMember(at.required(entry), at));
+  /** The fields of a status have the right types, so a mismatch can only be a missing value. */
+  private static String problem(JsonMappingException e) {
+    if (e instanceof ValueInstantiationException) {
+      return " breaks a rule: " + e.getCause().getMessage();
     }
-    return new LastKnown(
-        field.at("bootstrapped").required(status.bootstrapped),
-        field.at("clusterId").optionalClusterId(status.clusterId),
-        members,
-        Optional.ofNullable(status.directory));
-  }
-
-  private static KnownMember knownMember(RecoveryStatus.KnownMember entry, Field at) {
-    return new KnownMember(
-        at.at("memberId").memberId(entry.memberId),
-        at.at("name").required(entry.name),
-        at.at("learner").required(entry.learner),
-        Optional.ofNullable(entry.volumeUid),
-        Optional.ofNullable(entry.node),
-        at.at("revision").required(entry.revision),
-        at.at("seenAt").optionalInstant(entry.seenAt),
-        at.at("strandedSince").optionalInstant(entry.strandedSince));
+    return e instanceof MismatchedInputException ? " is missing" : " " + e.getOriginalMessage();
   }
 }
