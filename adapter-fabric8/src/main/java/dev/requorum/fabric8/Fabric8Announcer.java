@@ -5,7 +5,6 @@ import com.google.common.cache.CacheBuilder;
 import com.google.common.hash.Hashing;
 import dev.requorum.fabric8.internal.ApiServer;
 import dev.requorum.fabric8.internal.ClusterReader;
-import dev.requorum.fabric8.internal.EtcdClusters;
 import dev.requorum.ports.Announcement;
 import dev.requorum.ports.Announcer;
 import dev.requorum.ports.ClusterRef;
@@ -14,19 +13,14 @@ import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.EventBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
-import java.util.Optional;
-import java.util.function.Function;
 
 /**
- * Announces by Kubernetes Events on the EtcdCluster (S09).
+ * Publishes announcements as Kubernetes Events on the EtcdCluster.
  *
- * <p>An Event's name is made of the cluster's uid and the announcement's key, so that a second one
- * of the same key collides, whoever makes it. The API server forgets Events (after an hour unless
- * told otherwise); this process remembers its own last {@value #REMEMBERED} announcements beyond
- * that, another process can't.
+ * <p>The name of an Event follows from the cluster's uid and the announcement's key, so no process
+ * can create it twice. The API server forgets Events, by default after an hour. This process still
+ * remembers its last {@value #REMEMBERED} announcements then.
  *
  * <p>RBAC: {@code etcdclusters} get; {@code events} create.
  */
@@ -35,45 +29,28 @@ public final class Fabric8Announcer implements Announcer {
   private static final int REMEMBERED = 1024;
   private static final String COMPONENT = "requorum";
 
-  private interface Subjects {
-    Optional<? extends HasMetadata> find(ClusterRef cluster);
-  }
-
   private record Made(ClusterRef cluster, String key) {}
 
   private final ApiServer api;
-  private final String kind;
-  private final Subjects subjects;
   private final String instance;
+  private final boolean onStatefulSets;
   private final Cache<Made, Boolean> made =
       CacheBuilder.newBuilder().maximumSize(REMEMBERED).build();
 
-  /**
-   * @param instance which of the operator's processes this is, such as its pod's name
-   */
+  /** {@code instance} names this process of the operator, for example by its pod. */
   public Fabric8Announcer(KubernetesClient client, String instance) {
-    this(new ApiServer(client), instance, EtcdClusters.KIND, api -> new EtcdClusters(api)::find);
+    this(client, instance, false);
   }
 
-  private Fabric8Announcer(
-      ApiServer api, String instance, String kind, Function<ApiServer, Subjects> subjects) {
-    this.api = api;
+  private Fabric8Announcer(KubernetesClient client, String instance, boolean onStatefulSets) {
+    this.api = new ApiServer(client);
     this.instance = instance;
-    this.kind = kind;
-    this.subjects = subjects.apply(api);
+    this.onStatefulSets = onStatefulSets;
   }
 
-  /**
-   * Returns an announcer for clusters without an EtcdCluster. Its Events are on their StatefulSets.
-   *
-   * @param instance which of the operator's processes this is, such as its pod's name
-   */
+  /** For clusters without an EtcdCluster: the Events are on their StatefulSets. */
   public static Fabric8Announcer onStatefulSets(KubernetesClient client, String instance) {
-    return new Fabric8Announcer(
-        new ApiServer(client),
-        instance,
-        "StatefulSet",
-        api -> cluster -> new ClusterReader(api, cluster).statefulSet());
+    return new Fabric8Announcer(client, instance, true);
   }
 
   @Override
@@ -82,41 +59,28 @@ public final class Fabric8Announcer implements Announcer {
     if (made.getIfPresent(mark) != null) {
       return;
     }
+    ClusterReader objects = new ClusterReader(api, cluster);
+    String kind = onStatefulSets ? "StatefulSet" : "EtcdCluster";
     String what = "announce " + announcement.reason().word() + " on " + kind + " " + cluster;
     HasMetadata subject =
-        subjects.find(cluster).orElseThrow(() -> new PortFailure(what, "it does not exist"));
-    Event event = event(subject, announcement);
-    api.call(what, () -> createOnce(event));
+        (onStatefulSets ? objects.statefulSet() : objects.etcdCluster())
+            .orElseThrow(() -> new PortFailure(what, "it does not exist"));
+    api.create(what, event(subject, announcement));
     made.put(mark, true);
-  }
-
-  private boolean createOnce(Event event) {
-    try {
-      api.client()
-          .v1()
-          .events()
-          .inNamespace(event.getMetadata().getNamespace())
-          .resource(event)
-          .create();
-      return true;
-    } catch (KubernetesClientException e) {
-      if (e.getCode() == HttpURLConnection.HTTP_CONFLICT) {
-        return false;
-      }
-      throw e;
-    }
   }
 
   private Event event(HasMetadata subject, Announcement announcement) {
     String at = announcement.at().toString();
+    String identity = subject.getMetadata().getUid() + "/" + announcement.key();
+    var hash = Hashing.sha256().hashString(identity, StandardCharsets.UTF_8);
     return new EventBuilder()
         .withNewMetadata()
-        .withName(eventName(subject, announcement.key()))
+        .withName("%s.%.16s".formatted(subject.getMetadata().getName(), hash))
         .withNamespace(subject.getMetadata().getNamespace())
         .endMetadata()
         .withNewInvolvedObject()
         .withApiVersion(subject.getApiVersion())
-        .withKind(kind)
+        .withKind(subject.getKind())
         .withNamespace(subject.getMetadata().getNamespace())
         .withName(subject.getMetadata().getName())
         .withUid(subject.getMetadata().getUid())
@@ -127,19 +91,9 @@ public final class Fabric8Announcer implements Announcer {
         .withFirstTimestamp(at)
         .withLastTimestamp(at)
         .withCount(1)
-        .withNewSource()
-        .withComponent(COMPONENT)
-        .endSource()
+        .withNewSource(COMPONENT, null)
         .withReportingComponent(COMPONENT)
         .withReportingInstance(instance)
         .build();
-  }
-
-  private static String eventName(HasMetadata subject, String key) {
-    String identity = subject.getMetadata().getUid() + "/" + key;
-    return "%s.%.16s"
-        .formatted(
-            subject.getMetadata().getName(),
-            Hashing.sha256().hashString(identity, StandardCharsets.UTF_8));
   }
 }

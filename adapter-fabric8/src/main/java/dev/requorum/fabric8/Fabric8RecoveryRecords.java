@@ -1,7 +1,7 @@
 package dev.requorum.fabric8;
 
 import dev.requorum.fabric8.internal.ApiServer;
-import dev.requorum.fabric8.internal.EtcdClusters;
+import dev.requorum.fabric8.internal.ClusterReader;
 import dev.requorum.fabric8.internal.JsonPatch;
 import dev.requorum.fabric8.status.RecoveryStatusJson;
 import dev.requorum.fabric8.status.RecoveryStatusMapper;
@@ -12,16 +12,14 @@ import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.RecoveryRecords;
 import dev.requorum.ports.record.UnreadableRecord;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Map;
 import java.util.Optional;
 
 /**
- * Recovery records in {@code status.recovery} of the EtcdCluster (S07).
- *
- * <p>The version of a record is the resource's {@code metadata.resourceVersion}, if the resource
- * has a status: any other change of the resource loses an update too, which costs one more look and
- * nothing else. Nothing of the status but {@code recovery} is ever written.
+ * Stores the record in {@code status.recovery} of the EtcdCluster, and writes nothing else. Its
+ * version is the resource version, so any other change of the resource costs one more look.
  *
  * <p>RBAC: {@code etcdclusters} get; {@code etcdclusters/status} patch.
  */
@@ -30,17 +28,17 @@ public final class Fabric8RecoveryRecords implements RecoveryRecords {
   /** At the end of a version: a patch has to add {@code status} first. */
   private static final String WITHOUT_STATUS = " without status";
 
-  private final EtcdClusters clusters;
+  private final ApiServer api;
 
   public Fabric8RecoveryRecords(KubernetesClient client) {
-    this.clusters = new EtcdClusters(new ApiServer(client));
+    this.api = new ApiServer(client);
   }
 
   @Override
   public Versioned load(ClusterRef cluster) {
     GenericKubernetesResource stored =
-        clusters
-            .find(cluster)
+        new ClusterReader(api, cluster)
+            .etcdCluster()
             .orElseThrow(() -> new PortFailure("read EtcdCluster " + cluster, "it does not exist"));
     try {
       return understood(stored);
@@ -56,32 +54,33 @@ public final class Fabric8RecoveryRecords implements RecoveryRecords {
       patch.set("/status", Map.of());
     }
     patch.set("/status/recovery", RecoveryStatusJson.write(RecoveryStatusMapper.toStatus(next)));
-    return clusters
-        .patchStatus(cluster, patch.lockedTo(version.replace(WITHOUT_STATUS, "")))
+    String locked = patch.lockedTo(version.replace(WITHOUT_STATUS, ""));
+    // With only a name, the client would read the resource before it patches it.
+    GenericKubernetesResource named = new GenericKubernetesResource();
+    named.setMetadata(new ObjectMetaBuilder().withName(cluster.name()).build());
+    var all = api.client().genericKubernetesResources(ClusterReader.ETCD_CLUSTER);
+    var status = all.inNamespace(cluster.namespace()).resource(named).subresource("status");
+    String what = "write status of EtcdCluster " + cluster;
+    return api.unlessOvertaken(what, () -> status.patch(JsonPatch.CONTEXT, locked))
         .map(written -> kept(cluster, next, written));
   }
 
-  /** The API server drops, without a word, what its schema does not know. */
+  /** The API server silently drops what its schema does not know. */
   private static Versioned kept(
       ClusterRef cluster, RecoveryRecord next, GenericKubernetesResource written) {
+    String why = "another record came back";
     try {
       Versioned kept = understood(written);
       if (kept.record().equals(next)) {
         return kept;
       }
-      throw incomplete(cluster, "another record came back");
     } catch (UnreadableStatusException e) {
-      throw incomplete(cluster, e.getMessage());
+      why = e.getMessage();
     }
-  }
-
-  private static PortFailure incomplete(ClusterRef cluster, String why) {
-    return new PortFailure(
+    throw new PortFailure(
         "write status.recovery of EtcdCluster " + cluster,
-        "the API server did not keep all of it ("
-            + why
-            + "); the installed CustomResourceDefinition is not the one that goes with this"
-            + " operator");
+        "the API server did not keep all of it (%s); the installed CustomResourceDefinition is not the one that goes with this operator"
+            .formatted(why));
   }
 
   private static Versioned understood(GenericKubernetesResource resource) {

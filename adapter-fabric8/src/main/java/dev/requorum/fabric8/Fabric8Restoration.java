@@ -221,7 +221,7 @@ public final class Fabric8Restoration implements Restoration {
   public Outcome discard(ClusterRef cluster, String uid) {
     Pod pod = pod(cluster).orElse(null);
     if (pod != null && pod.getMetadata().getUid().equals(uid) && isRestore(cluster, pod)) {
-      api.delete(Pod.class, cluster.namespace(), RestorePod.name(cluster), uid, false);
+      api.delete(pod, false);
     }
     return Outcome.done();
   }

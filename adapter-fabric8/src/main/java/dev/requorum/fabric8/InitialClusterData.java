@@ -1,16 +1,19 @@
 package dev.requorum.fabric8;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
+import com.google.common.base.Joiner;
+import com.google.common.base.Splitter;
 import dev.requorum.fabric8.internal.ClaimAnnotations;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.kubernetes.InitialCluster;
+import dev.requorum.ports.kubernetes.InitialCluster.State;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import java.net.URI;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /** The data of the ConfigMap {@code <name>-state}, which etcd reads as its environment. */
 public final class InitialClusterData {
@@ -18,6 +21,8 @@ public final class InitialClusterData {
   private static final String STATE = "ETCD_INITIAL_CLUSTER_STATE";
   private static final String MEMBERS = "ETCD_INITIAL_CLUSTER";
   private static final String DATA_DIR = "ETCD_DATA_DIR";
+  private static final Map<String, State> STATES =
+      Map.of("new", State.NEW, "existing", State.EXISTING);
 
   /** Where a member has its volume. */
   public static final String MOUNT = "/var/lib/etcd";
@@ -28,86 +33,43 @@ public final class InitialClusterData {
     return cluster.name() + "-state";
   }
 
-  /** The data that says this. */
+  /** Returns the data of a ConfigMap with this content. */
   public static Map<String, String> render(InitialCluster content) {
-    String members =
-        content.members().entrySet().stream()
-            .map(member -> member.getKey() + "=" + member.getValue())
-            .collect(Collectors.joining(","));
     return Map.of(
-        STATE,
-        word(content.state()),
-        MEMBERS,
-        members,
-        DATA_DIR,
-        content.directory().map(leaf -> MOUNT + "/" + leaf).orElse(MOUNT));
+        STATE, content.state() == State.NEW ? "new" : "existing",
+        MEMBERS, Joiner.on(',').withKeyValueSeparator('=').join(content.members()),
+        DATA_DIR, content.directory().map(leaf -> MOUNT + "/" + leaf).orElse(MOUNT));
   }
 
   /**
-   * What the data says. Whatever could not have been written by {@link #render}, be it garbage or a
-   * variable too many, says nothing that anybody could want: a content without members, so that it
-   * is written anew.
+   * Returns the content of the ConfigMap. If it has an invalid value or an additional variable, the
+   * content has no members, so that the engine writes it again.
    */
   public static InitialCluster parse(ConfigMap configMap) {
-    InitialCluster unusable = new InitialCluster(InitialCluster.State.EXISTING, Map.of());
-    Map<String, String> data = configMap.getData();
-    if (data == null
-        || !data.keySet().equals(Set.of(STATE, MEMBERS, DATA_DIR))
-        || !isDirectory(String.valueOf(data.get(DATA_DIR)))) {
-      return unusable;
-    }
-    Optional<String> directory =
-        Optional.of(data.get(DATA_DIR))
-            .filter(path -> !path.equals(MOUNT))
-            .map(path -> path.substring(MOUNT.length() + 1));
-    Optional<SortedMap<String, URI>> members = members(data.get(MEMBERS));
-    return state(data.get(STATE))
-        .flatMap(state -> members.map(known -> new InitialCluster(state, known, directory)))
-        .orElse(unusable);
+    Map<String, String> data = configMap.getData() == null ? Map.of() : configMap.getData();
+    State state = STATES.get(String.valueOf(data.get(STATE)));
+    SortedMap<String, URI> members = members(data.getOrDefault(MEMBERS, ""));
+    String path = String.valueOf(data.get(DATA_DIR));
+    String below = path.startsWith(MOUNT + "/") ? path.substring(MOUNT.length() + 1) : "";
+    Optional<String> directory = Optional.of(below).filter(ClaimAnnotations::isLeaf);
+    boolean validPath = path.equals(MOUNT) || directory.isPresent();
+    return data.size() == 3 && state != null && !members.isEmpty() && validPath
+        ? new InitialCluster(state, members, directory)
+        : new InitialCluster(State.EXISTING, Map.of());
   }
 
-  private static boolean isDirectory(String path) {
-    return path.equals(MOUNT)
-        || path.startsWith(MOUNT + "/")
-            && ClaimAnnotations.isLeaf(path.substring(MOUNT.length() + 1));
-  }
-
-  private static String word(InitialCluster.State state) {
-    return switch (state) {
-      case NEW -> "new";
-      case EXISTING -> "existing";
-    };
-  }
-
-  private static Optional<InitialCluster.State> state(String word) {
-    for (InitialCluster.State state : InitialCluster.State.values()) {
-      if (word(state).equals(word)) {
-        return Optional.of(state);
-      }
-    }
-    return Optional.empty();
-  }
-
-  private static Optional<SortedMap<String, URI>> members(String list) {
+  /** None if any entry is invalid, or a name is there twice. */
+  private static SortedMap<String, URI> members(String list) {
     SortedMap<String, URI> members = new TreeMap<>();
-    for (String entry : list.split(",", -1)) {
-      String[] parts = entry.split("=", 2);
-      if (parts.length < 2 || parts[0].isBlank()) {
-        return Optional.empty();
-      }
-      Optional<URI> url = url(parts[1]);
-      if (url.isEmpty() || members.put(parts[0], url.get()) != null) {
-        return Optional.empty();
-      }
-    }
-    return Optional.of(members);
-  }
-
-  private static Optional<URI> url(String text) {
     try {
-      return Optional.of(URI.create(text)).filter(url -> url.getHost() != null);
-    } catch (IllegalArgumentException e) {
-      return Optional.empty();
+      Splitter.on(',')
+          .withKeyValueSeparator(Splitter.on('=').limit(2))
+          .split(list)
+          .forEach((name, url) -> members.put(name, URI.create(url)));
+      members.forEach((name, url) -> checkArgument(!name.isBlank() && url.getHost() != null));
+    } catch (IllegalArgumentException invalid) {
+      members.clear();
     }
+    return members;
   }
 }

@@ -1,4 +1,4 @@
-/** The ports to Kubernetes, implemented with the fabric8 client. */
+/** The ports to Kubernetes, with the fabric8 client. Each {@code Fabric8*} class implements one. */
 @NullMarked
 package dev.requorum.fabric8;
 

@@ -5,9 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.requorum.fabric8.controlplane.ControlPlane;
 import dev.requorum.fabric8.controlplane.Manifests;
-import dev.requorum.fabric8.internal.ApiServer;
-import dev.requorum.fabric8.internal.EtcdClusters;
-import dev.requorum.fabric8.internal.JsonPatch;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.RecoveryRecords;
@@ -72,16 +69,10 @@ class Fabric8RecoveryRecordsTest extends RecoveryRecordsContract {
   @DisplayName("A change of anything in the EtcdCluster loses the update, at the API server itself")
   void conflictAtTheServer() {
     ClusterRef cluster = newCluster();
-    EtcdClusters clusters = new EtcdClusters(new ApiServer(plane.operator()));
-    GenericKubernetesResource seen = clusters.find(cluster).orElseThrow();
+    String seen = records().load(cluster).version();
     touch(cluster);
 
-    String patch =
-        new JsonPatch()
-            .set("/status", Map.of("recovery", Map.of("attempts", 1)))
-            .lockedTo(seen.getMetadata().getResourceVersion());
-
-    assertThat(clusters.patchStatus(cluster, patch)).isEmpty();
+    assertThat(records().store(cluster, SampleRecords.detecting(), seen)).isEmpty();
     assertThat(records().load(cluster).record()).isEqualTo(RecoveryRecord.empty());
   }
 

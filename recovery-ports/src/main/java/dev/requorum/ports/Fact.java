@@ -41,9 +41,11 @@ public sealed interface Fact<T> {
   }
 
   default <R> Fact<R> map(Function<? super T, ? extends R> function) {
-    if (this instanceof Known<T> known) {
-      return new Known<>(function.apply(known.seen()));
-    }
-    return new Unknown<>(why().orElseThrow());
+    return flatMap(seen -> known(function.apply(seen)));
+  }
+
+  /** Returns the fact that follows from the value; unknown if this one is. */
+  default <R> Fact<R> flatMap(Function<? super T, Fact<R>> next) {
+    return value().map(next).orElseGet(() -> unknown(why().orElseThrow()));
   }
 }

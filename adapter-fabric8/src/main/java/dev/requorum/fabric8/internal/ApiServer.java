@@ -1,15 +1,17 @@
 package dev.requorum.fabric8.internal;
 
 import com.google.common.base.Strings;
+import dev.requorum.ports.Fact;
+import dev.requorum.ports.Outcome;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.PortRefusal;
 import io.fabric8.kubernetes.api.model.DeleteOptions;
-import io.fabric8.kubernetes.api.model.DeleteOptionsBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ListOptions;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeList;
+import io.fabric8.kubernetes.api.model.Preconditions;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.RequestConfig;
@@ -31,8 +33,10 @@ public final class ApiServer {
   /** How long one request may take; the client allows itself as much again to notice. */
   public static final Duration REQUEST_LIMIT = Duration.ofSeconds(5);
 
-  /** Of 15 KB each, so that no page takes long, or much memory. */
+  /** A node has about 15 KB, so that no page takes long or much memory. */
   private static final long NODES_PER_PAGE = 500;
+
+  private static final int TRIES = 5;
 
   private final KubernetesClient client;
   private final SharedRead<List<Node>> nodes;
@@ -52,10 +56,7 @@ public final class ApiServer {
     return client;
   }
 
-  /**
-   * @param what the call in words, for the failure's message
-   * @throws PortFailure if the request failed
-   */
+  /** Sends a request. {@code what} describes it in the message of a failure. */
   public <T> T call(String what, Supplier<T> request) {
     try {
       return request.get();
@@ -64,11 +65,16 @@ public final class ApiServer {
     }
   }
 
-  /**
-   * Reads an object; empty if it does not exist.
-   *
-   * @throws PortFailure if the request failed
-   */
+  /** Returns what was read, or why that failed. */
+  public static <T> Fact<T> fact(Supplier<T> read) {
+    try {
+      return Fact.known(read.get());
+    } catch (PortFailure e) {
+      return Fact.unknown(String.valueOf(e.getMessage()));
+    }
+  }
+
+  /** Reads an object; empty if it does not exist. */
   public <T> Optional<T> find(String what, Gettable<T> object) {
     return Optional.ofNullable(call("read " + what, object::get));
   }
@@ -102,12 +108,18 @@ public final class ApiServer {
     }
   }
 
-  /**
-   * All nodes, as they are after this call. Who asks at the same time shares the list: it has 75 MB
-   * where there are 5,000 nodes.
-   *
-   * @throws PortFailure if a request failed
-   */
+  /** Repeats an attempt to read, decide and write while it is overtaken and returns empty. */
+  static Outcome retrying(String what, Supplier<Optional<Outcome>> attempt) {
+    for (int i = 0; i < TRIES; i++) {
+      Optional<Outcome> outcome = attempt.get();
+      if (outcome.isPresent()) {
+        return outcome.get();
+      }
+    }
+    throw new PortFailure(what, "it was changed meanwhile, " + TRIES + " times in a row");
+  }
+
+  /** Lists all nodes. Concurrent callers share the list: 5,000 nodes have 75 MB. */
   List<Node> nodes() {
     return nodes.get();
   }
@@ -124,52 +136,28 @@ public final class ApiServer {
     return all;
   }
 
-  public boolean delete(HasMetadata live, boolean atOnce) {
-    var data = live.getMetadata();
-    return delete(live.getClass(), data.getNamespace(), data.getName(), data.getUid(), atOnce)
-        != Deletion.ANOTHER_OBJECT;
-  }
-
-  /** What became of a deletion. */
-  public enum Deletion {
-    DELETED,
-    NOT_THERE,
-    ANOTHER_OBJECT
-  }
-
   /**
-   * Deletes exactly the object of this uid.
+   * Deletes an object of the core API group, such as a pod.
    *
-   * @param kind of the core API group, such as Pod
-   * @param atOnce without a grace period: a pod's object goes though no kubelet says that it ended
+   * @param atOnce without a grace period, so that no kubelet has to confirm the end of a pod
+   * @return false if an object with another uid has its name by now
    */
-  public Deletion delete(
-      Class<? extends HasMetadata> kind,
-      String namespace,
-      String name,
-      String uid,
-      boolean atOnce) {
-    DeleteOptions options =
-        new DeleteOptionsBuilder()
-            .withGracePeriodSeconds(atOnce ? 0L : null)
-            .withNewPreconditions()
-            .withUid(uid)
-            .endPreconditions()
-            .build();
+  public boolean delete(HasMetadata live, boolean atOnce) {
+    String namespace = live.getMetadata().getNamespace();
+    String name = live.getMetadata().getName();
+    DeleteOptions options = new DeleteOptions();
+    options.setPreconditions(new Preconditions(null, live.getMetadata().getUid()));
+    options.setGracePeriodSeconds(atOnce ? 0L : null);
     try {
-      client.raw(
-          "/api/v1/namespaces/%s/%s/%s".formatted(namespace, HasMetadata.getPlural(kind), name),
-          "DELETE",
-          options);
-      return Deletion.DELETED;
+      String path = "/api/v1/namespaces/%s/%s/%s".formatted(namespace, live.getPlural(), name);
+      client.raw(path, "DELETE", options);
+      return true;
     } catch (KubernetesClientException e) {
-      if (e.getCode() == HttpURLConnection.HTTP_NOT_FOUND) {
-        return Deletion.NOT_THERE;
-      }
-      if (e.getCode() == HttpURLConnection.HTTP_CONFLICT) {
-        return Deletion.ANOTHER_OBJECT;
-      }
-      throw failure("delete %s %s/%s".formatted(HasMetadata.getKind(kind), namespace, name), e);
+      return switch (e.getCode()) {
+        case HttpURLConnection.HTTP_NOT_FOUND -> true;
+        case HttpURLConnection.HTTP_CONFLICT -> false;
+        default -> throw failure("delete %s %s/%s".formatted(live.getKind(), namespace, name), e);
+      };
     }
   }
 

@@ -17,12 +17,15 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Why pods are not there or do not run. Kubernetes says in events alone why it creates no pod,
+ * Finds out why pods are missing or do not run. Only Events say why Kubernetes creates no pod,
  * binds no claim or mounts no volume, and only etcd knows why it ended.
+ *
+ * @param events lists those of an object; none if they cannot be read
  */
-final class Causes {
+record Causes(StatefulSet set, Function<HasMetadata, List<Event>> events) {
 
   private static final Pattern CREATED_OR_NOT =
       Pattern.compile(
@@ -37,42 +40,22 @@ final class Causes {
       Set.of(
           "WaitForFirstConsumer", "WaitForPodScheduled", "Provisioning", "ProvisioningSucceeded");
 
-  private final Function<HasMetadata, List<Event>> events;
-
-  /**
-   * @param events lists those of an object; none where they cannot be read
-   */
-  Causes(Function<HasMetadata, List<Event>> events) {
-    this.events = events;
-  }
-
-  /**
-   * The causes by pod, as far as they are known.
-   *
-   * @param wanted the names of the pods that the StatefulSet runs
-   * @param claims by the names of their pods
-   */
+  /** Returns the known causes. All keys, and the wanted names, are those of pods. */
   Map<String, String> of(
-      StatefulSet set,
-      Set<String> wanted,
-      Map<String, Pod> pods,
-      Map<String, PersistentVolumeClaim> claims) {
+      Set<String> wanted, Map<String, Pod> pods, Map<String, PersistentVolumeClaim> claims) {
     Map<String, String> causes = new TreeMap<>();
     pods.forEach(
-        (name, pod) ->
-            ofPod(set, pod, Optional.ofNullable(claims.get(name)))
-                .ifPresent(cause -> causes.put(name, Quotation.of(cause))));
+        (name, pod) -> ofPod(pod, claims.get(name)).ifPresent(cause -> causes.put(name, cause)));
     List<String> missing = wanted.stream().filter(name -> !pods.containsKey(name)).toList();
     if (!missing.isEmpty()) {
-      refusal(set, missing)
-          .map(Quotation::of)
-          .ifPresent(cause -> missing.forEach(name -> causes.put(name, cause)));
+      refusal(missing).ifPresent(cause -> missing.forEach(name -> causes.put(name, cause)));
     }
+    causes.replaceAll((name, cause) -> Quotation.of(cause));
     return causes;
   }
 
   /** Kubernetes tries one of them, and the others only once that one is created. */
-  private Optional<String> refusal(StatefulSet set, List<String> missing) {
+  private Optional<String> refusal(List<String> missing) {
     return events.apply(set).stream()
         .sorted(Comparator.comparing(Causes::at))
         .map(event -> CREATED_OR_NOT.matcher(String.valueOf(event.getMessage())))
@@ -83,16 +66,17 @@ final class Causes {
         .map(why -> FORBIDDEN.matcher(why).replaceFirst(""));
   }
 
-  private Optional<String> ofPod(StatefulSet set, Pod pod, Optional<PersistentVolumeClaim> claim) {
-    if (Pods.runs(pod) || pod.getMetadata().getDeletionTimestamp() != null) {
+  private Optional<String> ofPod(Pod pod, @Nullable PersistentVolumeClaim claim) {
+    if (Pods.runs(pod) || pod.isMarkedForDeletion()) {
       return Optional.empty();
     }
-    if (pod.getSpec().getNodeName() == null) {
-      return claim.isEmpty()
-          ? refusal(set, List.of(pod.getMetadata().getName()))
-          : claim.filter(one -> ClusterReader.volumeName(one).isEmpty()).flatMap(this::unbound);
+    if (pod.getSpec().getNodeName() != null) {
+      return Pods.isBeingCreated(pod) ? lastWarning(events.apply(pod)) : Pods.lastWords(pod);
     }
-    return Pods.isBeingCreated(pod) ? lastWarning(pod) : Pods.lastWords(pod);
+    if (claim == null) {
+      return refusal(List.of(pod.getMetadata().getName()));
+    }
+    return Claims.volumeName(claim).isEmpty() ? unbound(claim) : Optional.empty();
   }
 
   private Optional<String> unbound(PersistentVolumeClaim claim) {
@@ -102,9 +86,9 @@ final class Causes {
         .map(Event::getMessage);
   }
 
-  /** Empty where the node has gone on since. */
-  Optional<String> lastWarning(Pod pod) {
-    return events.apply(pod).stream()
+  /** Empty if the node has gone on since. */
+  static Optional<String> lastWarning(List<Event> ofPod) {
+    return ofPod.stream()
         .max(Comparator.comparing(Causes::at).thenComparing(Causes::isWarning))
         .filter(Causes::isWarning)
         .map(Event::getMessage);
@@ -116,12 +100,9 @@ final class Causes {
 
   /** When it was last seen: each API of events writes that into another field. */
   private static Instant at(Event event) {
-    return Stream.of(
-            event.getLastTimestamp(),
-            event.getEventTime() == null ? null : event.getEventTime().getTime(),
-            event.getSeries() == null || event.getSeries().getLastObservedTime() == null
-                ? null
-                : event.getSeries().getLastObservedTime().getTime())
+    var repeated = event.getSeries() == null ? null : event.getSeries().getLastObservedTime();
+    var times = Stream.of(event.getEventTime(), repeated).filter(Objects::nonNull);
+    return Stream.concat(Stream.of(event.getLastTimestamp()), times.map(time -> time.getTime()))
         .filter(Objects::nonNull)
         .map(Instant::parse)
         .max(Comparator.naturalOrder())

@@ -1,5 +1,6 @@
 package dev.requorum.fabric8.internal;
 
+import com.google.common.base.Splitter;
 import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.ports.kubernetes.VolumeMarks;
 import dev.requorum.ports.kubernetes.VolumeMarks.KeptDirectory;
@@ -10,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * {@link VolumeMarks} as annotations of a PersistentVolumeClaim:
@@ -23,11 +23,10 @@ import java.util.stream.Collectors;
  *   <li>{@value #CLUSTER}: the uid of the EtcdCluster that the data belongs to
  * </ul>
  *
- * <p>Where any of the first three cannot be understood, the claim is one on which nobody is started
- * and which is never deleted as unused: its directory is not told, its member is nobody, and beside
- * the kept directories that can be understood it has one of the incident {@value #UNREADABLE},
- * which is no incident's id, so that no acknowledgement is about it. Whoever removes kept
- * directories goes by the incident, and leaves claims alone that are not {@link #readable}.
+ * <p>If one of the first three is invalid, no member starts on the claim and it is never deleted as
+ * unused: it has no directory, its member is nobody, and it keeps a directory for the incident
+ * {@value #UNREADABLE}, which cannot be acknowledged. Remove no directory from a claim that is not
+ * {@link #readable}.
  */
 public final class ClaimAnnotations {
 
@@ -64,36 +63,33 @@ public final class ClaimAnnotations {
   }
 
   static boolean isUnwanted(PersistentVolumeClaim claim) {
-    return Optional.ofNullable(claim.getMetadata().getAnnotations())
-        .filter(annotations -> "true".equals(annotations.get(REPLACE)))
-        .isPresent();
+    return annotation(claim, REPLACE).equals(Optional.of("true"));
   }
 
-  /** What is written on this claim; never throws. */
+  /** Returns the marks of this claim; never throws. */
   public static VolumeMarks of(PersistentVolumeClaim claim) {
-    Map<String, String> annotations =
-        Optional.ofNullable(claim.getMetadata().getAnnotations()).orElseGet(Map::of);
-    Optional<String> directory = Optional.ofNullable(annotations.get(DIRECTORY));
-    Optional<MemberId> member =
-        Optional.ofNullable(annotations.get(MEMBER)).map(ClaimAnnotations::member);
-    List<String> entries = entries(annotations.get(KEPT));
-    List<KeptDirectory> kept =
-        entries.stream().map(ClaimAnnotations::kept).flatMap(Optional::stream).toList();
-    boolean sound =
-        directory.filter(name -> !isLeaf(name)).isEmpty()
-            && member.filter(NOBODY::equals).isEmpty()
-            && kept.size() == entries.size();
-    Optional<String> cluster = Optional.ofNullable(annotations.get(CLUSTER));
-    return sound ? new VolumeMarks(directory, member, kept, cluster) : garbled(kept, cluster);
-  }
-
-  private static VolumeMarks garbled(List<KeptDirectory> understood, Optional<String> cluster) {
-    List<KeptDirectory> kept = new ArrayList<>(understood);
-    KeptDirectory something = new KeptDirectory(UNREADABLE, Optional.of(UNREADABLE));
-    if (!kept.contains(something)) {
-      kept.add(something);
+    Optional<String> directory = annotation(claim, DIRECTORY);
+    Optional<MemberId> member = annotation(claim, MEMBER).map(ClaimAnnotations::member);
+    boolean valid =
+        directory.stream().allMatch(ClaimAnnotations::isLeaf)
+            && !member.equals(Optional.of(NOBODY));
+    List<KeptDirectory> kept = new ArrayList<>();
+    for (String entry : annotation(claim, KEPT).map(Splitter.on(',')::split).orElse(List.of())) {
+      String[] parts = entry.trim().split("=", 2);
+      if (parts.length == 2 && !parts[0].isBlank() && isDirectory(parts[1])) {
+        kept.add(new KeptDirectory(parts[0], Optional.of(parts[1]).filter(name -> isLeaf(name))));
+      } else {
+        valid = false;
+      }
     }
-    return new VolumeMarks(Optional.empty(), Optional.of(NOBODY), kept, cluster);
+    if (valid) {
+      return new VolumeMarks(directory, member, kept, annotation(claim, CLUSTER));
+    }
+    KeptDirectory unreadable = new KeptDirectory(UNREADABLE, Optional.of(UNREADABLE));
+    if (!kept.contains(unreadable)) {
+      kept.add(unreadable);
+    }
+    return new VolumeMarks(Optional.empty(), Optional.of(NOBODY), kept, annotation(claim, CLUSTER));
   }
 
   /** False where, now or earlier, an annotation could not be understood. */
@@ -104,22 +100,18 @@ public final class ClaimAnnotations {
   /** These annotations, with the marks in place of those that are there. */
   public static Map<String, String> with(Map<String, String> annotations, VolumeMarks marks) {
     Map<String, String> all = new TreeMap<>(annotations == null ? Map.of() : annotations);
-    put(all, DIRECTORY, marks.directory());
-    put(all, MEMBER, marks.member().map(MemberId::toString));
-    put(
-        all,
-        KEPT,
-        Optional.of(
-                marks.kept().stream()
-                    .map(kept -> kept.incident() + "=" + kept.directory().orElse(TOP))
-                    .collect(Collectors.joining(",")))
-            .filter(text -> !text.isEmpty()));
+    all.keySet().removeAll(List.of(DIRECTORY, MEMBER, KEPT));
+    marks.directory().ifPresent(name -> all.put(DIRECTORY, name));
+    marks.member().ifPresent(id -> all.put(MEMBER, id.toString()));
     marks.cluster().ifPresent(uid -> all.put(CLUSTER, uid));
+    for (KeptDirectory kept : marks.kept()) {
+      all.merge(KEPT, kept.incident() + "=" + kept.directory().orElse(TOP), "%s,%s"::formatted);
+    }
     return all;
   }
 
-  private static void put(Map<String, String> all, String key, Optional<String> value) {
-    value.ifPresentOrElse(text -> all.put(key, text), () -> all.remove(key));
+  private static Optional<String> annotation(PersistentVolumeClaim claim, String name) {
+    return Optional.ofNullable(claim.getMetadata().getAnnotations()).map(all -> all.get(name));
   }
 
   private static MemberId member(String text) {
@@ -128,18 +120,5 @@ public final class ClaimAnnotations {
     } catch (NumberFormatException e) {
       return NOBODY;
     }
-  }
-
-  private static List<String> entries(String text) {
-    return text == null ? List.of() : List.of(text.split(",", -1));
-  }
-
-  private static Optional<KeptDirectory> kept(String entry) {
-    String[] parts = entry.trim().split("=", 2);
-    boolean sound = parts.length == 2 && !parts[0].isBlank() && isDirectory(parts[1]);
-    return sound
-        ? Optional.of(
-            new KeptDirectory(parts[0], Optional.of(parts[1]).filter(name -> !name.equals(TOP))))
-        : Optional.empty();
   }
 }

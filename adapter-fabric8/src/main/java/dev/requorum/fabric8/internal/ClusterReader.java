@@ -6,46 +6,44 @@ import dev.requorum.ports.kubernetes.OrdinalWindow;
 import dev.requorum.ports.kubernetes.PersistentVolumeView.Reach;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.KubernetesResourceList;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
-import io.fabric8.kubernetes.client.dsl.MixedOperation;
-import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 
 /**
- * The Kubernetes objects that make up one cluster, as the API server itself has them. Every method
- * throws {@link dev.requorum.ports.PortFailure} where it cannot tell.
+ * Reads the objects of one cluster from the API server, never from a cache. A method that cannot
+ * read them throws a {@link dev.requorum.ports.PortFailure}.
  */
-public final class ClusterReader {
+public record ClusterReader(ApiServer api, ClusterRef cluster) {
 
   static final String CLAIM_TEMPLATE = "etcd-data";
 
-  /** The kubelet's words for a local volume whose directory is not there. */
+  /** Untyped, because an operator that embeds this adapter has its own types. */
+  public static final ResourceDefinitionContext ETCD_CLUSTER =
+      new ResourceDefinitionContext.Builder()
+          .withGroup("operator.etcd.io")
+          .withVersion("v1alpha1")
+          .withKind("EtcdCluster")
+          .withPlural("etcdclusters")
+          .withNamespaced(true)
+          .build();
+
+  /** The kubelet's words for a local volume whose directory is missing. */
   private static final Pattern NO_PATH = Pattern.compile("path \".*\" does not exist");
 
-  private final ApiServer api;
-  private final ClusterRef cluster;
-
-  public ClusterReader(ApiServer api, ClusterRef cluster) {
-    this.api = api;
-    this.cluster = cluster;
-  }
-
-  /** The labels that a cluster's objects carry where nothing else is said. */
-  static Map<String, String> labels(ClusterRef cluster) {
+  /** The labels of a cluster's objects, unless its StatefulSet selects others. */
+  Map<String, String> defaultLabels() {
     return Map.of("app", cluster.name(), "controller", cluster.name());
   }
 
@@ -53,47 +51,56 @@ public final class ClusterReader {
     return CLAIM_TEMPLATE + "-" + member;
   }
 
+  public Optional<GenericKubernetesResource> etcdCluster() {
+    var all = api.client().genericKubernetesResources(ETCD_CLUSTER);
+    return api.find(
+        "EtcdCluster " + cluster, all.inNamespace(cluster.namespace()).withName(cluster.name()));
+  }
+
   public Optional<StatefulSet> statefulSet() {
-    return named("StatefulSet", api.client().apps().statefulSets(), cluster.name());
+    return api.find(StatefulSet.class, cluster.namespace(), cluster.name());
   }
 
   public Optional<Pod> pod(String name) {
-    return named("Pod", api.client().pods(), name);
+    return api.find(Pod.class, cluster.namespace(), name);
   }
 
   public Optional<PersistentVolumeClaim> claim(String name) {
-    return named("PersistentVolumeClaim", api.client().persistentVolumeClaims(), name);
+    return api.find(PersistentVolumeClaim.class, cluster.namespace(), name);
   }
 
   Optional<ConfigMap> initialCluster() {
-    return named("ConfigMap", api.client().configMaps(), InitialClusterData.configMapName(cluster));
-  }
-
-  public List<Node> nodes() {
-    return api.nodes();
+    return api.find(
+        ConfigMap.class, cluster.namespace(), InitialClusterData.configMapName(cluster));
   }
 
   Optional<PersistentVolume> persistentVolume(String name) {
-    return Optional.ofNullable(
-        api.call(
-            "read PersistentVolume " + name,
-            () -> api.client().persistentVolumes().withName(name).get()));
+    return api.find("PersistentVolume " + name, api.client().persistentVolumes().withName(name));
   }
 
-  /**
-   * Whether a pod can have a PersistentVolume.
-   *
-   * @param volume empty where it was deleted
-   * @param pod the one that waits for it
-   */
+  List<Event> events(HasMetadata object) {
+    var all = api.client().v1().events().inNamespace(cluster.namespace());
+    return api.call(
+        "list the Events of %s %s".formatted(object.getKind(), object.getMetadata().getName()),
+        () -> all.withField("involvedObject.uid", object.getMetadata().getUid()).list().getItems());
+  }
+
+  /** Returns what Events say keeps a pod from starting; empty also if they cannot be read. */
+  public Optional<String> startTrouble(Pod pod) {
+    return ApiServer.fact(() -> events(pod))
+        .value()
+        .flatMap(Causes::lastWarning)
+        .map(Quotation::of);
+  }
+
+  /** Whether a pod can mount a volume, which is empty if it was deleted. */
   Reach reach(Optional<PersistentVolume> volume, Optional<Pod> pod, List<Node> nodes) {
     Reach reach = VolumeReach.of(volume, nodes);
-    return !reach.isStranded() && pod.filter(this::missesItsPath).isPresent()
-        ? Reach.NOT_FOUND
-        : reach;
+    boolean notFound = !reach.isStranded() && pod.filter(this::missesItsPath).isPresent();
+    return notFound ? Reach.NOT_FOUND : reach;
   }
 
-  /** Kubernetes says in Events alone why a volume is not mounted. */
+  /** Only Events say why a volume is not mounted. */
   private boolean missesItsPath(Pod pod) {
     return Pods.isBeingCreated(pod)
         && events(pod).stream()
@@ -101,136 +108,54 @@ public final class ClusterReader {
             .anyMatch(event -> NO_PATH.matcher(String.valueOf(event.getMessage())).find());
   }
 
-  /** The Events of this very object. */
-  List<Event> events(HasMetadata object) {
-    return api.call(
-        "list the Events of %s %s".formatted(object.getKind(), object.getMetadata().getName()),
-        () ->
-            api.client()
-                .v1()
-                .events()
-                .inNamespace(cluster.namespace())
-                .withField("involvedObject.uid", object.getMetadata().getUid())
-                .list()
-                .getItems());
-  }
-
-  /** Makes the claim of a member that does not run, as the StatefulSet would. */
+  /** Creates the claim of a member that does not run, as the StatefulSet would. */
   public void makeClaim(StatefulSet set, String member) {
-    PersistentVolumeClaim claim =
-        set.getSpec().getVolumeClaimTemplates().stream()
-            .filter(template -> CLAIM_TEMPLATE.equals(template.getMetadata().getName()))
-            .map(template -> named(template, claimName(member), StatefulSets.podLabels(set)))
-            .findFirst()
-            .orElseThrow();
-    api.unlessOvertaken(
-        "create PersistentVolumeClaim " + claim.getMetadata().getName(),
-        () -> api.client().resource(claim).create());
+    PersistentVolumeClaim claim = StatefulSets.newClaim(set, member).orElseThrow();
+    claim.getMetadata().getLabels().putAll(StatefulSets.podLabels(set));
+    api.create("create PersistentVolumeClaim " + claimName(member), claim);
   }
 
-  /** What the StatefulSet makes of its template. */
-  PersistentVolumeClaim named(
-      PersistentVolumeClaim template, String name, Map<String, String> labels) {
-    return new PersistentVolumeClaimBuilder(template)
-        .withStatus(null)
-        .editMetadata()
-        .withNamespace(cluster.namespace())
-        .withName(name)
-        .addToLabels(labels)
-        .endMetadata()
-        .build();
-  }
-
-  /** What the claim is bound to, by name. */
-  static Optional<String> volumeName(PersistentVolumeClaim claim) {
-    return Optional.ofNullable(claim.getSpec().getVolumeName()).filter(name -> !name.isEmpty());
-  }
-
-  /**
-   * The pods of this cluster's members, by name. They are found by their labels, and those of the
-   * given members also by their names: a pod does not stop because somebody took its labels off. A
-   * pod that has ended for good and is only waiting for its deletion is left out.
-   */
-  SortedMap<String, Pod> pods(Map<String, String> labels, Set<String> members) {
-    SortedMap<String, Pod> pods = new TreeMap<>();
-    for (Pod pod : labelled("Pods", api.client().pods(), labels)) {
-      String name = pod.getMetadata().getName();
-      if (cluster.ordinalOf(name).isPresent()) {
-        pods.put(name, pod);
-      }
-    }
-    for (String member : members) {
-      if (!pods.containsKey(member)) {
-        pod(member).ifPresent(pod -> pods.put(member, pod));
-      }
-    }
-    pods.values().removeIf(Pods::hasEnded);
-    return pods;
-  }
-
-  /** What of this StatefulSet's members runs, or may; empty where none can. */
+  /** Returns why members of this StatefulSet may be running; empty if none can. */
   public Optional<String> running(StatefulSet set, String member) {
     OrdinalWindow window = StatefulSets.window(set);
     if (window.replicas() > 0) {
       return Optional.of("the StatefulSet runs pods " + window);
     }
-    SortedMap<String, Pod> pods = pods(StatefulSets.podLabels(set), Set.of(member));
-    if (!pods.isEmpty()) {
-      List<Node> nodes = nodes();
-      pods.values().removeIf(pod -> isOrphaned(pod, nodes));
-    }
+    Map<String, Pod> pods = pods(StatefulSets.podLabels(set), Set.of(member));
+    List<Node> nodes = pods.isEmpty() ? List.of() : api.nodes();
+    pods.values().removeIf(pod -> Nodes.isOrphaned(pod, nodes));
     return pods.isEmpty() ? Optional.empty() : Optional.of("these pods exist: " + pods.keySet());
   }
 
-  /** See {@link dev.requorum.ports.kubernetes.WorkloadView#isOrphaned}. */
-  public static boolean isOrphaned(Pod pod, List<Node> nodes) {
-    String name = pod.getSpec().getNodeName();
-    return name != null
-        && Nodes.inService(nodes).stream()
-            .noneMatch(node -> node.getMetadata().getName().equals(name));
+  /**
+   * Returns the members' pods, sorted by name, without those that have ended. Those of the given
+   * members are also found by name, because a pod keeps running if its labels are removed.
+   */
+  Map<String, Pod> pods(Map<String, String> labels, Set<String> members) {
+    Map<String, Pod> pods = new TreeMap<>();
+    list(Pod.class, labels).forEach(pod -> pods.put(pod.getMetadata().getName(), pod));
+    pods.keySet().removeIf(name -> cluster.ordinalOf(name).isEmpty());
+    members.forEach(member -> pods.computeIfAbsent(member, name -> pod(name).orElse(null)));
+    pods.values().removeIf(Pods::hasEnded);
+    return pods;
   }
 
-  /** The members' claims, by member; found as pods are. */
-  SortedMap<String, PersistentVolumeClaim> claims(Map<String, String> labels, Set<String> members) {
-    SortedMap<String, PersistentVolumeClaim> claims = new TreeMap<>();
-    String prefix = claimName("");
-    for (PersistentVolumeClaim claim :
-        labelled("PersistentVolumeClaims", api.client().persistentVolumeClaims(), labels)) {
-      String name = claim.getMetadata().getName();
-      if (name.startsWith(prefix)
-          && cluster.ordinalOf(name.substring(prefix.length())).isPresent()) {
-        claims.put(name.substring(prefix.length()), claim);
-      }
+  /** Returns the members' claims by member. They are found in the same way as the pods. */
+  Map<String, PersistentVolumeClaim> claims(Map<String, String> labels, Set<String> members) {
+    Map<String, PersistentVolumeClaim> claims = new TreeMap<>();
+    for (PersistentVolumeClaim claim : list(PersistentVolumeClaim.class, labels)) {
+      Claims.member(cluster, claim.getMetadata().getName())
+          .ifPresent(member -> claims.put(member, claim));
     }
-    for (String member : members) {
-      if (!claims.containsKey(member)) {
-        claim(claimName(member)).ifPresent(claim -> claims.put(member, claim));
-      }
-    }
+    members.forEach(
+        member -> claims.computeIfAbsent(member, name -> claim(claimName(name)).orElse(null)));
     return claims;
   }
 
-  /** The names of the members of these ordinals. */
-  Set<String> members(IntStream ordinals) {
-    return ordinals
-        .mapToObj(cluster::memberName)
-        .collect(java.util.stream.Collectors.toUnmodifiableSet());
-  }
-
-  private <T extends HasMetadata, L extends KubernetesResourceList<T>> Optional<T> named(
-      String kind, MixedOperation<T, L, ? extends Resource<T>> objects, String name) {
-    return Optional.ofNullable(
-        api.call(
-            "read %s %s/%s".formatted(kind, cluster.namespace(), name),
-            () -> objects.inNamespace(cluster.namespace()).withName(name).get()));
-  }
-
-  private <T extends HasMetadata, L extends KubernetesResourceList<T>> List<T> labelled(
-      String kind,
-      MixedOperation<T, L, ? extends Resource<T>> objects,
-      Map<String, String> labels) {
+  private <T extends HasMetadata> List<T> list(Class<T> kind, Map<String, String> labels) {
+    var all = api.client().resources(kind).inNamespace(cluster.namespace()).withLabels(labels);
     return api.call(
-        "list %s of %s".formatted(kind, cluster),
-        () -> objects.inNamespace(cluster.namespace()).withLabels(labels).list().getItems());
+        "list %ss of %s".formatted(HasMetadata.getKind(kind), cluster),
+        () -> all.list().getItems());
   }
 }

@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -37,9 +38,6 @@ public record EtcdContainer(int index, Container container) {
   /** After the last colon, which is no registry's port: no slash follows; before any digest. */
   private static final Pattern IMAGE_TAG = Pattern.compile("^[^@]*:([^/@:]+)(?:@.*)?$");
 
-  /**
-   * @param containers a pod's or a pod template's: one or more, by the API's own rules
-   */
   public static EtcdContainer of(List<Container> containers) {
     int index =
         IntStream.range(0, containers.size())
@@ -59,12 +57,12 @@ public record EtcdContainer(int index, Container container) {
 
   /** Whether etcd is started with {@link #FORCE}, in any spelling. */
   public boolean isForced() {
-    return args().stream().anyMatch(EtcdContainer::isForce);
+    return args().stream().anyMatch(ANY_FORCE.asMatchPredicate());
   }
 
   /** Whether etcd is started with the flag, in whatever spelling. */
   public static boolean forced(List<Container> containers) {
-    return of(containers).args().stream().anyMatch(EtcdContainer::isForce);
+    return of(containers).args().stream().anyMatch(ANY_FORCE.asMatchPredicate());
   }
 
   /** By the URLs that its etcd is given. */
@@ -87,17 +85,11 @@ public record EtcdContainer(int index, Container container) {
   public String option(String name) {
     String line = String.join(" ", Iterables.concat(container.getCommand(), args()));
     String variable = "ETCD_" + name.toUpperCase(Locale.ROOT).replace('-', '_');
-    return Streams.findLast(
-            Pattern.compile("(?:^|[\\s\"'])--?" + name + "(?:=|\\s+)[\"']?([^\\s\"']*)")
-                .matcher(line)
-                .results())
+    Pattern option = Pattern.compile("(?:^|[\\s\"'])--?" + name + "(?:=|\\s+)[\"']?([^\\s\"']*)");
+    var variables = container.getEnv().stream().filter(one -> variable.equals(one.getName()));
+    return Streams.findLast(option.matcher(line).results())
         .map(found -> found.group(1))
-        .or(
-            () ->
-                Streams.findLast(
-                        container.getEnv().stream().filter(one -> variable.equals(one.getName())))
-                    .map(EnvVar::getValue))
-        .orElse("");
+        .orElseGet(() -> Streams.findLast(variables).map(EnvVar::getValue).orElse(""));
   }
 
   /** The DNS domain in the member's name; empty if its peer URL has none. */
@@ -108,38 +100,23 @@ public record EtcdContainer(int index, Container container) {
 
   /** The tag of its image; empty where that has none, or a digest alone. */
   public Optional<String> imageTag() {
-    return Optional.ofNullable(container.getImage())
-        .map(IMAGE_TAG::matcher)
-        .filter(Matcher::find)
-        .map(found -> found.group(1));
+    Matcher tag = IMAGE_TAG.matcher(String.valueOf(container.getImage()));
+    return tag.find() ? Optional.of(tag.group(1)) : Optional.empty();
   }
 
-  void addForce(JsonPatch patch) {
-    if (args().isEmpty()) {
-      patch.set(path("args"), List.of(FORCE));
-    } else {
-      patch.set(path("args/-"), FORCE);
+  /** Adds {@link #FORCE} to the pod template, or removes it in all spellings. */
+  void setForced(boolean forced, JsonPatch patch) {
+    List<String> args = new ArrayList<>(args());
+    args.removeIf(ANY_FORCE.asMatchPredicate());
+    if (forced) {
+      args.add(FORCE);
     }
-  }
-
-  void removeForce(JsonPatch patch) {
-    List<String> args = args();
-    for (int i = args.size() - 1; i >= 0; i--) {
-      if (isForce(args.get(i))) {
-        patch.remove(path("args/" + i));
-      }
+    if (forced != isForced()) {
+      patch.set("/spec/template/spec/containers/" + index + "/args", args);
     }
   }
 
   private List<String> args() {
     return container.getArgs() == null ? List.of() : container.getArgs();
-  }
-
-  private String path(String field) {
-    return "/spec/template/spec/containers/" + index + "/" + field;
-  }
-
-  private static boolean isForce(String arg) {
-    return ANY_FORCE.matcher(arg).matches();
   }
 }

@@ -31,18 +31,11 @@ public final class JsonPatch {
     return this;
   }
 
-  boolean touches(String path) {
-    return operations.findValuesAsText("path").contains(path);
-  }
-
   public boolean isEmpty() {
     return operations.isEmpty();
   }
 
-  /**
-   * The patch, which the API server refuses with a conflict where the object is no longer of this
-   * resource version.
-   */
+  /** Returns a patch that fails with a conflict if the object has another resource version. */
   public String lockedTo(String resourceVersion) {
     JsonPatch locked = new JsonPatch().set("/metadata/resourceVersion", resourceVersion);
     locked.operations.addAll(operations);

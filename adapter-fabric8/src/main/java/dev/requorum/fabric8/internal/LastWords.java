@@ -1,5 +1,6 @@
 package dev.requorum.fabric8.internal;
 
+import com.google.common.collect.Streams;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -30,20 +31,12 @@ final class LastWords {
 
   static Optional<String> of(ContainerStateTerminated ended) {
     int code = ended.getExitCode() == null ? 0 : ended.getExitCode();
-    return Optional.ofNullable(ended.getMessage())
-        .filter(any -> code > 0 && code <= LAST_EXIT_CODE)
-        .flatMap(
-            log ->
-                Stream.of(FATAL, PANIC, LOGGED, OPTION)
-                    .flatMap(pattern -> last(pattern, log).stream())
-                    .findFirst());
-  }
-
-  private static Optional<String> last(Pattern pattern, String log) {
-    return pattern
-        .matcher(log)
-        .results()
-        .reduce((earlier, later) -> later)
+    if (ended.getMessage() == null || code <= 0 || code > LAST_EXIT_CODE) {
+      return Optional.empty();
+    }
+    return Stream.of(FATAL, PANIC, LOGGED, OPTION)
+        .flatMap(error -> Streams.findLast(error.matcher(ended.getMessage()).results()).stream())
+        .findFirst()
         .map(found -> found.group(1).replaceAll("\\\\[nt]", " ").replaceAll("\\\\(.)", "$1"));
   }
 }

@@ -2,29 +2,14 @@ package dev.requorum.fabric8.internal;
 
 import dev.requorum.ports.kubernetes.NodeView;
 import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
+import java.util.Optional;
 
-/** What a node says, in the words of the ports. */
+/** Describes nodes in the terms of the ports. */
 final class Nodes {
 
-  private static final String OUT_OF_SERVICE = "node.kubernetes.io/out-of-service";
-
   private Nodes() {}
-
-  /** Without those that are tainted as out of service: they are off, and are to stay off. */
-  static List<Node> inService(List<Node> nodes) {
-    return nodes.stream().filter(node -> !view(node).outOfService()).toList();
-  }
-
-  /** Those that take new pods. */
-  static List<Node> open(List<Node> nodes) {
-    return nodes.stream()
-        .filter(node -> !isTainted(node))
-        .filter(
-            node ->
-                node.getSpec() == null || !Boolean.TRUE.equals(node.getSpec().getUnschedulable()))
-        .toList();
-  }
 
   static NodeView view(Node node) {
     boolean reporting =
@@ -35,9 +20,30 @@ final class Nodes {
     return new NodeView(node.getMetadata().getName(), reporting, !reporting && isTainted(node));
   }
 
+  static boolean isInService(Node node) {
+    return !view(node).outOfService();
+  }
+
+  static boolean takesPods(Node node) {
+    return !isTainted(node)
+        && (node.getSpec() == null || !Boolean.TRUE.equals(node.getSpec().getUnschedulable()));
+  }
+
+  /** Returns the pod's node; empty if it has none, or that was deleted. */
+  static Optional<Node> of(Pod pod, List<Node> nodes) {
+    String name = pod.getSpec().getNodeName();
+    return nodes.stream().filter(node -> node.getMetadata().getName().equals(name)).findAny();
+  }
+
+  /** See {@link dev.requorum.ports.kubernetes.WorkloadView#isOrphaned}. */
+  static boolean isOrphaned(Pod pod, List<Node> nodes) {
+    return pod.getSpec().getNodeName() != null
+        && of(pod, nodes).filter(Nodes::isInService).isEmpty();
+  }
+
   private static boolean isTainted(Node node) {
     return node.getSpec() != null
         && node.getSpec().getTaints().stream()
-            .anyMatch(taint -> OUT_OF_SERVICE.equals(taint.getKey()));
+            .anyMatch(taint -> "node.kubernetes.io/out-of-service".equals(taint.getKey()));
   }
 }

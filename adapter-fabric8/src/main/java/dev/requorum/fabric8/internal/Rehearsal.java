@@ -18,8 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -29,121 +27,78 @@ import java.util.stream.Stream;
  * <p>Not guaranteed: that the same is accepted later, or that a webhook answers which does not
  * support dry runs.
  */
-public final class Rehearsal {
+public record Rehearsal(ApiServer api, ClusterRef cluster, StatefulSet set) {
 
-  /** The name of the pod and of the claim's member. */
-  private static final String SUFFIX = "-rehearsal";
+  private static final String NAME = "rehearsal";
 
-  private static final String LEAF = "rehearsal";
-
-  /** A webhook that has side effects is not asked in a dry run. */
-  private static final Pattern NO_DRY_RUN = Pattern.compile("does not support dry run");
-
-  /** An earlier role of the operator lacks this right, which the rebuild itself does not need. */
-  private static final Pattern NO_RIGHT = Pattern.compile("cannot create resource");
-
-  private static final PatchContext TRIED =
+  private static final PatchContext DRY_RUN =
       new PatchContext.Builder().withPatchType(PatchType.JSON).withDryRun(List.of("All")).build();
 
-  private final ApiServer api;
-  private final ClusterRef cluster;
-  private final StatefulSet set;
-
-  public Rehearsal(ApiServer api, ClusterRef cluster, StatefulSet set) {
-    this.api = api;
-    this.cluster = cluster;
-    this.set = set;
-  }
-
-  /**
-   * Why the API server refuses the first of them; empty if it accepts all.
-   *
-   * @throws dev.requorum.ports.PortFailure if it gives no answer
-   */
+  /** Returns the first refusal of the API server; empty if it accepts everything. */
   public Optional<String> refusal(Strategy strategy, String operatorImage) {
-    Collection<Pod> members =
-        new ClusterReader(api, cluster).pods(StatefulSets.podLabels(set), Set.of()).values();
+    ClusterReader objects = new ClusterReader(api, cluster);
+    Collection<Pod> members = objects.pods(StatefulSets.podLabels(set), Set.of()).values();
+    String name = cluster.name() + "-" + NAME;
     Pod restore = new RestorePod(cluster, set, order(strategy)).build(operatorImage);
-    restore.getMetadata().setName(cluster.name() + SUFFIX);
-    return Stream.of(restore, member())
+    restore.getMetadata().setName(name);
+    return Stream.of(restore, member(name))
         .flatMap(pod -> creation(pod).filter(why -> !QuotaExcess.endsWith(why, members)).stream())
         .findFirst()
-        .or(this::ofClaim)
-        .or(this::ofInitialCluster);
+        .or(() -> ofClaim(name))
+        .or(() -> objects.initialCluster().flatMap(this::change));
   }
 
   private static RestoreOrder order(Strategy strategy) {
-    return new RestoreOrder(
-        LEAF,
-        "",
-        Optional.empty(),
-        LEAF,
-        strategy == Strategy.FORCE_NEW_CLUSTER
-            ? Optional.empty()
-            : Optional.of(new RestoreOrder.NewCluster(LEAF, URI.create("http://" + LEAF), 1)));
+    var restored = Optional.of(new RestoreOrder.NewCluster(NAME, URI.create("http://" + NAME), 1));
+    boolean copied = strategy == Strategy.FORCE_NEW_CLUSTER;
+    return new RestoreOrder(NAME, "", Optional.empty(), NAME, copied ? Optional.empty() : restored);
   }
 
   /** As the StatefulSet makes it. */
-  private Pod member() {
+  private Pod member(String name) {
+    var template = set.getSpec().getTemplate();
+    var metadata = template.getMetadata().edit().withNamespace(cluster.namespace()).withName(name);
     return new PodBuilder()
-        .withMetadata(set.getSpec().getTemplate().getMetadata())
-        .editMetadata()
-        .withNamespace(cluster.namespace())
-        .withName(cluster.name() + SUFFIX)
-        .endMetadata()
-        .withSpec(set.getSpec().getTemplate().getSpec())
-        .editSpec()
+        .withMetadata(metadata.build())
+        .withNewSpecLike(template.getSpec())
         .addNewVolume()
         .withName(ClusterReader.CLAIM_TEMPLATE)
-        .withNewPersistentVolumeClaim()
-        .withClaimName(ClusterReader.claimName(cluster.name() + SUFFIX))
-        .endPersistentVolumeClaim()
+        .withNewPersistentVolumeClaim(ClusterReader.claimName(name), null)
         .endVolume()
         .endSpec()
         .build();
   }
 
-  /** A quota does not count: without new claims, the survivor still serves. */
-  private Optional<String> ofClaim() {
-    return set.getSpec().getVolumeClaimTemplates().stream()
-        .filter(claim -> ClusterReader.CLAIM_TEMPLATE.equals(claim.getMetadata().getName()))
-        .map(
-            template ->
-                new ClusterReader(api, cluster)
-                    .named(template, ClusterReader.claimName(cluster.name() + SUFFIX), Map.of()))
-        .flatMap(claim -> creation(claim).stream())
-        .filter(why -> !NO_RIGHT.matcher(why).find() && !QuotaExcess.isOne(why))
-        .findFirst();
-  }
-
-  private Optional<String> ofInitialCluster() {
-    Optional<ConfigMap> state = new ClusterReader(api, cluster).initialCluster();
-    return state.flatMap(
-        live ->
-            InitialClusterWriter.whyNotWritable(cluster, live, () -> Optional.of(set))
-                .or(() -> change(live)));
+  /**
+   * A quota does not count: without new claims, the survivor still serves. Nor does the right to
+   * create claims, which earlier roles lack and the rebuild does not need.
+   */
+  private Optional<String> ofClaim(String member) {
+    return StatefulSets.newClaim(set, member)
+        .flatMap(this::creation)
+        .filter(why -> !why.contains("cannot create resource") && !QuotaExcess.isOne(why));
   }
 
   private Optional<String> change(ConfigMap live) {
-    String patch = new JsonPatch().set("/data", Map.of(LEAF, "")).lockedTo(live);
-    return answer(
-        "change ConfigMap " + live.getMetadata().getName(),
-        () -> api.client().resource(live).patch(TRIED, patch));
+    String what = "change ConfigMap " + live.getMetadata().getName();
+    String patch = new JsonPatch().set("/data", Map.of(NAME, "")).lockedTo(live);
+    return InitialClusterWriter.whyNotWritable(cluster, live, () -> Optional.of(set))
+        .or(() -> answer(what, () -> api.client().resource(live).patch(DRY_RUN, patch)));
   }
 
   private Optional<String> creation(HasMetadata object) {
-    return answer(
-        "create %s %s".formatted(object.getKind(), object.getMetadata().getName()),
-        () -> api.client().resource(object).dryRun().create());
+    String what = "create %s %s".formatted(object.getKind(), object.getMetadata().getName());
+    return answer(what, () -> api.client().resource(object).dryRun().create());
   }
 
-  private Optional<String> answer(String what, Supplier<?> request) {
+  private Optional<String> answer(String what, Runnable request) {
     try {
-      request.get();
+      request.run();
       return Optional.empty();
     } catch (KubernetesClientException e) {
       String why = ApiFailure.inWords(e);
-      if (e.getCode() == HttpURLConnection.HTTP_CONFLICT || NO_DRY_RUN.matcher(why).find()) {
+      if (e.getCode() == HttpURLConnection.HTTP_CONFLICT
+          || why.contains("does not support dry run")) {
         return Optional.empty();
       }
       if (ApiFailure.REFUSALS.contains(e.getCode())) {

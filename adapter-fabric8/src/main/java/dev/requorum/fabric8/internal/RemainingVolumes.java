@@ -42,10 +42,7 @@ public final class RemainingVolumes {
   }
 
   private static boolean isOfMember(ClusterRef cluster, ObjectReference claim) {
-    String prefix = ClusterReader.claimName("");
-    return claim.getUid() != null
-        && claim.getName().startsWith(prefix)
-        && cluster.ordinalOf(claim.getName().substring(prefix.length())).isPresent();
+    return claim.getUid() != null && Claims.member(cluster, claim.getName()).isPresent();
   }
 
   private static Optional<Instant> releasedAt(PersistentVolume volume) {

@@ -4,6 +4,7 @@ import com.google.common.base.Suppliers;
 import dev.requorum.ports.PortFailure;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends one request at a time, and one for all callers that come while another is under way. Each
@@ -15,7 +16,7 @@ final class SharedRead<T> {
   private final ReentrantLock oneAtATime = new ReentrantLock(true);
 
   /** The request that is sent next; null as long as no caller needs one. */
-  private Supplier<Supplier<T>> next;
+  private @Nullable Supplier<Supplier<T>> next;
 
   SharedRead(Supplier<T> request) {
     this.request = request;

@@ -1,7 +1,6 @@
 package dev.requorum.fabric8.internal;
 
 import dev.requorum.ports.ClusterRef;
-import dev.requorum.ports.PortFailure;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.Optional;
 
@@ -19,12 +18,6 @@ public final class StartTrouble {
    * @param pod of which no container has started yet
    */
   public static Optional<String> of(ApiServer api, ClusterRef cluster, Pod pod) {
-    try {
-      return new Causes(new ClusterReader(api, cluster)::events)
-          .lastWarning(pod)
-          .map(Quotation::of);
-    } catch (PortFailure unreadable) {
-      return Optional.empty();
-    }
+    return new ClusterReader(api, cluster).startTrouble(pod);
   }
 }

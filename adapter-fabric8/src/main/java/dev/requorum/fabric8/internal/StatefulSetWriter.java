@@ -3,119 +3,114 @@ package dev.requorum.fabric8.internal;
 import dev.requorum.fabric8.InitialClusterData;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Outcome;
-import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.kubernetes.InitialCluster;
 import dev.requorum.ports.kubernetes.OrdinalWindow;
 import dev.requorum.ports.kubernetes.StatefulSetView;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Writes on the StatefulSet: JSON patches of the fields concerned, locked to the resource version
- * that was read just before. A write that was overtaken (the status changes all the time) is
- * decided anew, a bounded number of times.
+ * Changes the StatefulSet, if it is still as it was seen. Its status changes all the time, so a
+ * write that was overtaken is decided again.
  */
-public final class StatefulSetWriter {
+public record StatefulSetWriter(ApiServer api, ClusterRef cluster, StatefulSetView seen) {
 
-  private static final int TRIES = 5;
-
-  private final ApiServer api;
-  private final ClusterRef cluster;
-  private final ClusterReader objects;
-
-  public StatefulSetWriter(ApiServer api, ClusterRef cluster) {
-    this.api = api;
-    this.cluster = cluster;
-    this.objects = new ClusterReader(api, cluster);
+  public Outcome resize(OrdinalWindow window) {
+    return edit(change -> change.run(window), live -> Optional.empty());
   }
 
-  public Outcome resize(StatefulSetView seen, OrdinalWindow window) {
-    return edit(seen, live -> Optional.empty(), live -> StatefulSets.resized(live, window));
-  }
-
-  public Outcome arm(StatefulSetView seen, String survivor, String incident) {
+  public Outcome arm(String survivor, String incident) {
     OptionalInt ordinal = cluster.ordinalOf(survivor);
     if (ordinal.isEmpty()) {
       return Outcome.refused("%s is no member of EtcdCluster %s".formatted(survivor, cluster));
     }
     return edit(
-        seen,
-        live -> objects.running(live, survivor).or(() -> notAlone(survivor)),
-        live ->
-            StatefulSets.armed(
-                live,
-                incident,
-                StatefulSets.resized(live, OrdinalWindow.only(ordinal.getAsInt()))));
+        change -> change.run(OrdinalWindow.only(ordinal.getAsInt())).armFor(incident),
+        live -> objects().running(live, survivor).or(() -> notAlone(survivor)));
   }
 
-  public Outcome disarm(StatefulSetView seen) {
-    return edit(seen, live -> Optional.empty(), StatefulSets::disarmed);
+  public Outcome disarm() {
+    return edit(change -> change.armFor(null), live -> Optional.empty());
   }
 
-  public Outcome callOff(StatefulSetView seen, String incident) {
-    return edit(seen, live -> Optional.empty(), live -> StatefulSets.calledOff(live, incident));
+  public Outcome callOff(String incident) {
+    return edit(
+        change -> change.annotate(StatefulSets.CALLED_OFF, incident), live -> Optional.empty());
   }
 
-  private Outcome edit(
-      StatefulSetView seen,
-      Function<StatefulSet, Optional<String>> refusal,
-      Function<StatefulSet, JsonPatch> change) {
-    for (int i = 0; i < TRIES; i++) {
-      Optional<StatefulSet> live =
-          objects.statefulSet().filter(found -> found.getMetadata().getUid().equals(seen.uid()));
-      if (live.isEmpty()) {
-        return Outcome.refused(
-            "StatefulSet %s of uid %s does not exist any more".formatted(cluster, seen.uid()));
-      }
-      JsonPatch patch = change.apply(live.get());
-      if (patch.isEmpty()) {
-        return Outcome.done();
-      }
-      Optional<String> refused = refusal.apply(live.get());
-      if (refused.isPresent()) {
-        return Outcome.refused(refused.get());
-      }
-      if (!seen.isStill(StatefulSets.view(live.get()))) {
-        return Outcome.refused("StatefulSet %s was changed meanwhile".formatted(cluster));
-      }
-      if (written(live.get(), patch)) {
-        return Outcome.done();
-      }
+  private Outcome edit(Consumer<Change> edit, Function<StatefulSet, Optional<String>> refusal) {
+    return ApiServer.retrying("write StatefulSet " + cluster, () -> attempt(edit, refusal));
+  }
+
+  private Optional<Outcome> attempt(
+      Consumer<Change> edit, Function<StatefulSet, Optional<String>> refusal) {
+    String name = "StatefulSet " + cluster;
+    StatefulSet live = objects().statefulSet().orElse(null);
+    if (live == null || !live.getMetadata().getUid().equals(seen.uid())) {
+      return Optional.of(
+          Outcome.refused("%s of uid %s does not exist any more".formatted(name, seen.uid())));
     }
-    throw new PortFailure(
-        "write StatefulSet " + cluster, "it was changed meanwhile, " + TRIES + " times in a row");
-  }
-
-  private boolean written(StatefulSet live, JsonPatch patch) {
-    return api.unlessOvertaken(
-            "write StatefulSet " + cluster,
-            () ->
-                api.client()
-                    .apps()
-                    .statefulSets()
-                    .inNamespace(cluster.namespace())
-                    .resource(live)
-                    .patch(JsonPatch.CONTEXT, patch.lockedTo(live)))
-        .isPresent();
+    JsonPatch patch = new JsonPatch();
+    edit.accept(new Change(live, new TreeMap<>(live.getMetadata().getAnnotations()), patch));
+    if (patch.isEmpty()) {
+      return Optional.of(Outcome.done());
+    }
+    Optional<String> refused = refusal.apply(live);
+    if (refused.isPresent() || !seen.isStill(StatefulSets.view(live))) {
+      return Optional.of(Outcome.refused(refused.orElse(name + " was changed meanwhile")));
+    }
+    return api.patch("write " + name, live, patch) ? Optional.of(Outcome.done()) : Optional.empty();
   }
 
   private Optional<String> notAlone(String survivor) {
-    boolean alone =
-        objects
-            .initialCluster()
-            .map(InitialClusterData::parse)
-            .filter(content -> content.state() == InitialCluster.State.NEW)
-            .filter(content -> content.members().keySet().equals(Set.of(survivor)))
-            .filter(content -> content.directory().isPresent())
-            .isPresent();
-    return alone
-        ? Optional.empty()
-        : Optional.of(
-            "ConfigMap %s/%s does not name %s alone, with state new and a directory of its own"
-                .formatted(
-                    cluster.namespace(), InitialClusterData.configMapName(cluster), survivor));
+    InitialCluster told = objects().initialCluster().map(InitialClusterData::parse).orElse(null);
+    if (told != null
+        && told.state() == InitialCluster.State.NEW
+        && told.members().keySet().equals(Set.of(survivor))
+        && told.directory().isPresent()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "ConfigMap %s/%s does not name %s alone, with state new and a directory of its own"
+            .formatted(cluster.namespace(), InitialClusterData.configMapName(cluster), survivor));
+  }
+
+  private ClusterReader objects() {
+    return new ClusterReader(api, cluster);
+  }
+
+  /** Adds to the patch only what differs from the live StatefulSet. A null value removes. */
+  private record Change(StatefulSet live, Map<String, String> annotations, JsonPatch patch) {
+
+    Change run(OrdinalWindow window) {
+      if (!StatefulSets.window(live).equals(window)) {
+        if (live.getSpec().getOrdinals() == null) {
+          patch.set("/spec/ordinals", Map.of());
+        }
+        patch.set("/spec/ordinals/start", window.start()).set("/spec/replicas", window.replicas());
+        annotate(StatefulSets.WINDOW, window.start() + "," + window.replicas());
+      }
+      return this;
+    }
+
+    void armFor(@Nullable String incident) {
+      EtcdContainer.of(live).setForced(incident != null, patch);
+      annotate(StatefulSets.ARMED_FOR, incident);
+    }
+
+    void annotate(String name, @Nullable String value) {
+      String before = value == null ? annotations.remove(name) : annotations.put(name, value);
+      if (!Objects.equals(before, value)) {
+        patch.set("/metadata/annotations", annotations);
+      }
+    }
   }
 }

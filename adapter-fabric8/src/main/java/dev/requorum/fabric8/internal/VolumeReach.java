@@ -14,9 +14,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Which nodes have a PersistentVolume, and whether any of those in service can mount it, by the
- * rules of {@code spec.nodeAffinity.required}: one of its terms has to hold, and for that all of
- * its expressions.
+ * Tells whether a node can mount a PersistentVolume, by {@code spec.nodeAffinity.required}.
  *
  * <p>A volume that no node can mount is only gone if its affinity names nodes, and none of them
  * exists. Any other topology, such as a zone, may get another node that mounts it.
@@ -40,10 +38,10 @@ final class VolumeReach {
     if (volume.isEmpty() || tiedToNone) {
       return Reach.GONE;
     }
-    if (Nodes.open(nodes).stream().anyMatch(node -> admits(terms, node))) {
+    if (nodes.stream().filter(Nodes::takesPods).anyMatch(node -> admits(terms, node))) {
       return Reach.MOUNTABLE;
     }
-    return Nodes.inService(nodes).stream().anyMatch(node -> admits(terms, node))
+    return nodes.stream().filter(Nodes::isInService).anyMatch(node -> admits(terms, node))
         ? Reach.CORDONED
         : Reach.NO_NODE;
   }
@@ -60,7 +58,7 @@ final class VolumeReach {
   /** A node's host name may differ from its name. Either of them shows that it exists. */
   private static boolean isNamed(Node node, List<String> names) {
     return names.contains(node.getMetadata().getName())
-        || names.contains(labels(node).getOrDefault(HOSTNAME, ""));
+        || names.contains(node.getMetadata().getLabels().getOrDefault(HOSTNAME, ""));
   }
 
   /** The node that says that a CSI volume is attached to it; empty for any other volume. */
@@ -91,29 +89,22 @@ final class VolumeReach {
 
   /** A term without expressions holds for no node. */
   private static boolean holds(NodeSelectorTerm term, Node node) {
-    Map<String, String> labels = labels(node);
+    Map<String, String> labels = node.getMetadata().getLabels();
     Map<String, String> fields = Map.of(NAME, node.getMetadata().getName());
-    boolean empty = term.getMatchExpressions().isEmpty() && term.getMatchFields().isEmpty();
-    return !empty
-        && Stream.concat(
-                term.getMatchExpressions().stream().map(one -> holds(one, labels)),
-                term.getMatchFields().stream().map(one -> holds(one, fields)))
-            .allMatch(holds -> holds);
-  }
-
-  private static Map<String, String> labels(Node node) {
-    return Optional.ofNullable(node.getMetadata().getLabels()).orElseGet(Map::of);
+    return !(term.getMatchExpressions().isEmpty() && term.getMatchFields().isEmpty())
+        && term.getMatchExpressions().stream().allMatch(one -> holds(one, labels))
+        && term.getMatchFields().stream().allMatch(one -> holds(one, fields));
   }
 
   private static boolean holds(NodeSelectorRequirement one, Map<String, String> values) {
-    Optional<String> value = Optional.ofNullable(values.get(one.getKey()));
+    String value = values.get(one.getKey());
     return switch (one.getOperator()) {
-      case "In" -> value.filter(one.getValues()::contains).isPresent();
-      case "NotIn" -> value.filter(one.getValues()::contains).isEmpty();
-      case "Exists" -> value.isPresent();
-      case "DoesNotExist" -> value.isEmpty();
-      case "Gt" -> difference(value, one).filter(sign -> sign > 0).isPresent();
-      case "Lt" -> difference(value, one).filter(sign -> sign < 0).isPresent();
+      case "In" -> value != null && one.getValues().contains(value);
+      case "NotIn" -> value == null || !one.getValues().contains(value);
+      case "Exists" -> value != null;
+      case "DoesNotExist" -> value == null;
+      case "Gt" -> value != null && isLess(one.getValues().get(0), value);
+      case "Lt" -> value != null && isLess(value, one.getValues().get(0));
       default ->
           throw new PortFailure(
               "understand a PersistentVolume's node affinity",
@@ -121,13 +112,11 @@ final class VolumeReach {
     };
   }
 
-  /** Empty where either of the two is no number: the requirement does not hold then. */
-  private static Optional<Integer> difference(Optional<String> value, NodeSelectorRequirement one) {
+  private static boolean isLess(String left, String right) {
     try {
-      return value.map(
-          text -> Long.compare(Long.parseLong(text), Long.parseLong(one.getValues().get(0))));
+      return Long.parseLong(left) < Long.parseLong(right);
     } catch (NumberFormatException noNumber) {
-      return Optional.empty();
+      return false;
     }
   }
 }

@@ -65,7 +65,7 @@ class CausesTest {
         2,
         "create Claim etcd-data-demo-0 for Pod demo-0 in StatefulSet demo failed error: too small");
 
-    assertThat(new Causes(object -> events).of(new StatefulSet(), pods.keySet(), pods, Map.of()))
+    assertThat(new Causes(new StatefulSet(), object -> events).of(pods.keySet(), pods, Map.of()))
         .containsEntry("demo-0", "too small");
   }
 
@@ -109,8 +109,8 @@ class CausesTest {
   private Map<String, String> causes(String... wanted) {
     PersistentVolumeClaim claim =
         new PersistentVolumeClaimBuilder().withNewSpec().endSpec().build();
-    return new Causes(object -> events)
-        .of(new StatefulSet(), Set.of(wanted), pods, Map.of("demo-0", claim));
+    return new Causes(new StatefulSet(), object -> events)
+        .of(Set.of(wanted), pods, Map.of("demo-0", claim));
   }
 
   private void event(String type, String reason, int second, String message) {
