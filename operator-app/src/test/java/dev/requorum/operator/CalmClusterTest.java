@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.fleet.PlayedBackup;
 import dev.requorum.operator.fleet.PlayedMembers;
-import dev.requorum.operator.fleet.PlayedNode;
 import dev.requorum.operator.world.TestCluster;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -32,8 +31,7 @@ class CalmClusterTest {
   private final Queue<String> requests = new ConcurrentLinkedQueue<>();
   private final Semaphore looks = new Semaphore(0);
   @AutoClose private final TestOperator operator = new TestOperator(cluster.namespace());
-  @AutoClose private final PlayedNode node = new PlayedNode(cluster.namespace());
-  @AutoClose private final PlayedMembers members = PlayedMembers.ofOneCluster(cluster.namespace());
+  @AutoClose final PlayedMembers members = new PlayedMembers(cluster.namespace(), 1);
 
   @Test
   @DisplayName("costs no request, except when an object changes, a backup is due or members fail")

@@ -9,7 +9,6 @@ import dev.requorum.operator.api.EtcdBackup;
 import dev.requorum.operator.api.EtcdBackupStatus;
 import dev.requorum.operator.fleet.PlayedBackup;
 import dev.requorum.operator.fleet.PlayedMembers;
-import dev.requorum.operator.fleet.PlayedNode;
 import dev.requorum.operator.objects.BackupPods;
 import dev.requorum.operator.world.TestCluster;
 import dev.requorum.ports.kubernetes.RestoreView;
@@ -28,8 +27,7 @@ class EtcdBackupTest {
   private final TestCluster cluster = new TestCluster("c-0");
   private final PlayedBackup pod = new PlayedBackup(cluster);
   @AutoClose private final TestOperator operator = new TestOperator(cluster.namespace());
-  @AutoClose private final PlayedNode node = new PlayedNode(cluster.namespace());
-  @AutoClose private final PlayedMembers members = PlayedMembers.ofOneCluster(cluster.namespace());
+  @AutoClose final PlayedMembers members = new PlayedMembers(cluster.namespace(), 1);
   private String firstPod;
 
   @BeforeEach

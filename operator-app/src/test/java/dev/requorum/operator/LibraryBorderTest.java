@@ -3,13 +3,12 @@ package dev.requorum.operator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.domain.JavaMember;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,23 +20,13 @@ class LibraryBorderTest {
   @Test
   @DisplayName("has no internal type in a signature")
   void closed() {
-    List<JavaMember> members =
-        new ClassFileImporter()
-                .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-                .importPackages("dev.requorum.core", "dev.requorum.fabric8")
-                .stream()
-                .filter(
-                    type -> !isInternal(type) && type.getModifiers().contains(JavaModifier.PUBLIC))
-                .flatMap(type -> type.getMembers().stream())
-                .filter(member -> member.getModifiers().contains(JavaModifier.PUBLIC))
-                .toList();
-
-    assertThat(members).isNotEmpty();
-    assertThat(members)
-        .filteredOn(
-            member ->
-                member.getAllInvolvedRawTypes().stream().anyMatch(LibraryBorderTest::isInternal))
-        .isEmpty();
+    var importer = new ClassFileImporter(Set.of(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS));
+    assertThat(importer.importPackages("dev.requorum.core", "dev.requorum.fabric8"))
+        .filteredOn(type -> !isInternal(type) && type.getModifiers().contains(JavaModifier.PUBLIC))
+        .flatMap(JavaClass::getMembers)
+        .filteredOn(member -> member.getModifiers().contains(JavaModifier.PUBLIC))
+        .isNotEmpty()
+        .noneMatch(member -> member.getAllInvolvedRawTypes().stream().anyMatch(this::isInternal));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -58,7 +47,7 @@ class LibraryBorderTest {
         .containsExactlyInAnyOrder(released.split(" "));
   }
 
-  private static boolean isInternal(JavaClass type) {
+  private boolean isInternal(JavaClass type) {
     return type.getPackageName().contains(".internal");
   }
 }

@@ -17,7 +17,7 @@ public final class TestOperator implements AutoCloseable {
   final CountDownLatch leadershipLost = new CountDownLatch(1);
   Runnable onDecision = () -> {};
   RequorumOperator running;
-  private final Map<String, String> environment = new HashMap<>();
+  public final Map<String, String> environment = new HashMap<>();
 
   public TestOperator(String namespace) {
     set("WATCH_NAMESPACES", namespace).set("LEADER_ELECTION", "false").set("HTTP_PORT", "0");

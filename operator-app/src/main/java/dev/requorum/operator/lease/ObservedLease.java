@@ -34,14 +34,14 @@ final class ObservedLease extends LeaseLock {
   }
 
   @Override
-  public void create(KubernetesClient client, LeaderElectionRecord next) {
+  public synchronized void create(KubernetesClient client, LeaderElectionRecord next) {
     long begun = nanoTime.getAsLong();
     super.create(client, next);
     renewed.accept(begun);
   }
 
   @Override
-  public void update(KubernetesClient client, LeaderElectionRecord next) {
+  public synchronized void update(KubernetesClient client, LeaderElectionRecord next) {
     long begun = nanoTime.getAsLong();
     super.update(client, next);
     renewed.accept(begun);

@@ -61,7 +61,6 @@ record ClusterRound(
     if (cluster == null || cluster.isMarkedForDeletion()) {
       return Optional.empty();
     }
-
     boolean followed = wiring.specs.refusal(cluster).isEmpty() && !cluster.paused();
     Secured secured = wiring.certificates.ensure(cluster, followed);
     return Optional.of(new ClusterRound(wiring, cluster, wiring.specs.request(cluster), secured));
@@ -154,7 +153,6 @@ record ClusterRound(
       return leaveAlone(Reason.PAUSED, Words.paused());
     }
     wiring.status.announceRefusal(cluster, Reason.PAUSED, Words.paused());
-
     Turn turn = wiring.engine.paused(request.get().goal(), request.get().policy(), record);
     StatusReport report = report(turn, Optional.empty());
     tendData(turn, report, true);
@@ -170,7 +168,6 @@ record ClusterRound(
     if (request.isEmpty()) {
       return leaveAlone(Reason.RECORD_UNREADABLE, why);
     }
-
     Turn turn = wiring.engine.look(request.get().goal(), request.get().policy(), unreadable);
     wiring.status.write(cluster, report(turn, Optional.empty()));
     wiring.status.announceRefusal(cluster, Reason.RECORD_UNREADABLE, why);

@@ -68,7 +68,7 @@ public final class Wiring implements AutoCloseable {
     InstantSource clock = InstantSource.system();
     MemberDomains domains = new MemberDomains(client, config.domain());
     specs = new SpecReader(config.policy(), config.imageRegistry(), domains);
-    objects = new ClusterObjects(client, clock, config.caOverlap(), image, watched::apply);
+    objects = new ClusterObjects(client, clock, config.caOverlap(), image, watched);
     certificates = new ClusterCertificates(client, clock, config.caOverlap(), domains);
     metrics = new OperatorMetrics(clock, certificates::end);
     channels = new EtcdChannels(certificates);

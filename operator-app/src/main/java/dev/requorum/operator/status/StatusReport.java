@@ -1,9 +1,12 @@
 package dev.requorum.operator.status;
 
+import static dev.requorum.operator.status.Finding.Type.AVAILABLE;
+import static dev.requorum.operator.status.Finding.Type.DEGRADED;
+import static dev.requorum.operator.status.Finding.Type.PROGRESSING;
+
 import dev.requorum.core.engine.Turn;
 import dev.requorum.operator.api.BackupStatus;
 import dev.requorum.operator.status.Finding.Truth;
-import dev.requorum.operator.status.Finding.Type;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.PortRefusal;
 import dev.requorum.ports.Reason;
@@ -26,7 +29,7 @@ public final class StatusReport {
 
   final Optional<Turn> turn;
   Optional<BackupStatus> backup = Optional.empty();
-  private final Map<Type, Finding> findings = new EnumMap<>(Type.class);
+  private final Map<Finding.Type, Finding> findings = new EnumMap<>(Finding.Type.class);
   private final List<Warning> warnings = new ArrayList<>();
   private boolean busy;
   private boolean troubled;
@@ -67,9 +70,9 @@ public final class StatusReport {
 
   private static StatusReport unseen(Truth progressing, Reason reason, String message) {
     return new StatusReport(Optional.empty())
-        .set(Type.AVAILABLE.is(Truth.UNKNOWN, reason, "The operator does not observe the quorum."))
-        .set(Type.PROGRESSING.is(progressing, reason, message))
-        .set(Type.DEGRADED.is(Truth.UNKNOWN, reason, "The operator does not observe the members."));
+        .set(AVAILABLE.is(Truth.UNKNOWN, reason, "The operator does not observe the quorum."))
+        .set(PROGRESSING.is(progressing, reason, message))
+        .set(DEGRADED.is(Truth.UNKNOWN, reason, "The operator does not observe the members."));
   }
 
   public StatusReport set(Finding finding) {
@@ -80,29 +83,29 @@ public final class StatusReport {
   /** Says under {@code Progressing} why the manifest is not followed. */
   public StatusReport refusing(Reason reason, String message) {
     troubled = true;
-    return set(Type.PROGRESSING.is(false, reason, message));
+    return set(PROGRESSING.is(false, reason, message));
   }
 
   /** Names a request that failed after the turn, unless something makes progress. */
   public StatusReport failing(PortFailure why) {
     troubled = true;
-    return ifIdle(Type.PROGRESSING.is(true, Reason.PORT_FAILED, String.valueOf(why.getMessage())));
+    return ifIdle(PROGRESSING.is(true, Reason.PORT_FAILED, String.valueOf(why.getMessage())));
   }
 
   /** Names upkeep that needs a human, unless something makes progress. */
   public StatusReport stuck(Reason reason, String message) {
     troubled = true;
-    return ifIdle(Type.PROGRESSING.is(false, reason, message));
+    return ifIdle(PROGRESSING.is(false, reason, message));
   }
 
   /** Names upkeep that is under way, unless something else makes progress. */
   public StatusReport working(Reason reason, String message) {
     busy();
-    return ifIdle(Type.PROGRESSING.is(true, reason, message));
+    return ifIdle(PROGRESSING.is(true, reason, message));
   }
 
   private StatusReport ifIdle(Finding other) {
-    return finding(Type.PROGRESSING).orElseThrow().truth() == Truth.FALSE ? set(other) : this;
+    return finding(PROGRESSING).orElseThrow().truth() == Truth.FALSE ? set(other) : this;
   }
 
   /** Asks for another round soon: work is under way whose end no watch reports. */
@@ -129,7 +132,7 @@ public final class StatusReport {
     return this;
   }
 
-  public Optional<Finding> finding(Type type) {
+  public Optional<Finding> finding(Finding.Type type) {
     return Optional.ofNullable(findings.get(type));
   }
 

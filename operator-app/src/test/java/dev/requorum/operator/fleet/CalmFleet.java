@@ -1,5 +1,6 @@
 package dev.requorum.operator.fleet;
 
+import dev.requorum.operator.TestOperator;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.world.OperatorWorld;
 import io.fabric8.kubernetes.api.model.Namespace;
@@ -45,14 +46,13 @@ public final class CalmFleet {
     OperatorWorld world = OperatorWorld.shared();
     KubernetesClient admin = world.admin();
     world.add(null, Namespace.class, NAMESPACE, "");
-    PlayedNode node = new PlayedNode(NAMESPACE);
-    PlayedMembers members = PlayedMembers.ofAll(NAMESPACE);
+
+    PlayedMembers members = new PlayedMembers(NAMESPACE, clusters);
     IntStream.range(0, nodes).parallel().forEach(i -> admin.resource(OtherNode.of(i)).create());
     String spec = "storageSpec: {volumeSizeRequest: 64Mi}";
     IntStream.range(0, clusters).parallel().forEach(i -> world.create(NAMESPACE, "c-" + i, spec));
     Process operator = start(admin.getConfiguration(), options);
-    try (node;
-        members) {
+    try (members) {
       long began = System.nanoTime();
       within(20, 5000).until(() -> calm(admin), calm -> calm == clusters);
       say("all are calm after %d s", seconds(began));
@@ -131,15 +131,9 @@ public final class CalmFleet {
         new ProcessBuilder(command)
             .redirectErrorStream(true)
             .redirectOutput(Path.of(System.getenv().getOrDefault("LOG", "/dev/null")).toFile());
-    process
-        .environment()
-        .putAll(
-            Map.of(
-                "KUBECONFIG", kubeconfig.toString(),
-                "POD_NAMESPACE", "requorum",
-                "POD_NAME", "requorum-0",
-                "OPERATOR_IMAGE", "requorum/operator:test",
-                "HTTP_PORT", "0"));
+    process.environment().putAll(new TestOperator("").environment);
+    process.environment().put("LEADER_ELECTION", "true");
+    process.environment().put("KUBECONFIG", kubeconfig.toString());
     return process.start();
   }
 

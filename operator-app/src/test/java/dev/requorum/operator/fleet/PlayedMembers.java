@@ -21,26 +21,21 @@ import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
-import java.util.List;
+import java.net.SocketAddress;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.IntStream;
 
 /**
- * Plays the members of clusters {@code c-0}, {@code c-1} and so on at their client ports. Each has
- * a loopback address of its own, which says who is asked.
+ * Plays the members of clusters {@code c-0}, {@code c-1} and so on and their node. Each has a
+ * loopback address of its own, which says who is asked.
  */
-public final class PlayedMembers implements AutoCloseable {
+public final class PlayedMembers implements AutoCloseable, ServerInterceptor {
 
-  /** How many members each cluster has. */
-  public static final int SIZE = 3;
-
-  private static final int PORT = 2379;
-  private static final int PER_BYTE = 250;
-  private static final int FIRST = 10;
+  private static final int SIZE = 3;
   private static final Context.Key<Member> ASKED = Context.key("asked");
 
-  /** One member of one cluster. */
   private record Member(int cluster, int ordinal) {
 
     long id() {
@@ -52,35 +47,22 @@ public final class PlayedMembers implements AutoCloseable {
   private final Set<Integer> silent = ConcurrentHashMap.newKeySet();
   private final long startedNanos = System.nanoTime();
   private final String namespace;
+  private final Map<SocketAddress, Member> members = new HashMap<>();
   private final Server server;
+  private final PlayedNode node;
 
-  /** Of one cluster. */
-  public static PlayedMembers ofOneCluster(String namespace) {
-    return new PlayedMembers(
-        namespace, IntStream.range(0, SIZE).mapToObj(ordinal -> address(0, ordinal)).toList());
-  }
-
-  /** Of as many clusters as there are addresses. They take the port on every address. */
-  static PlayedMembers ofAll(String namespace) {
-    return new PlayedMembers(namespace, List.of("0.0.0.0"));
-  }
-
-  private PlayedMembers(String namespace, List<String> addresses) {
+  public PlayedMembers(String namespace, int clusters) {
     this.namespace = namespace;
-    NettyServerBuilder listening =
-        NettyServerBuilder.forAddress(new InetSocketAddress(addresses.get(0), PORT));
-    addresses.stream()
-        .skip(1)
-        .forEach(address -> listening.addListenAddress(new InetSocketAddress(address, PORT)));
+    for (int i = 0; i < clusters * SIZE; i++) {
+      var at = new InetSocketAddress(address(i / SIZE, i % SIZE), 2379);
+      members.put(at, new Member(i / SIZE, i % SIZE));
+    }
+    var addresses = members.keySet().iterator();
+    var etcd = NettyServerBuilder.forAddress(addresses.next()).directExecutor().intercept(this);
+    addresses.forEachRemaining(etcd::addListenAddress);
     try {
-      server =
-          listening
-              .directExecutor()
-              .intercept(new ByAddress())
-              .addService(new Maintenance())
-              .addService(new Membership())
-              .build()
-              .start();
+      server = etcd.addService(new Maintenance()).addService(new Membership()).build().start();
+      node = new PlayedNode(namespace);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -91,7 +73,7 @@ public final class PlayedMembers implements AutoCloseable {
   }
 
   static String address(int cluster, int ordinal) {
-    return "127.%d.%d.%d".formatted(FIRST + ordinal, cluster / PER_BYTE, cluster % PER_BYTE + 1);
+    return "127.%d.%d.%d".formatted(10 + ordinal, cluster / 250, cluster % 250 + 1);
   }
 
   /** All members of this cluster but the first are dead from now on. */
@@ -99,7 +81,7 @@ public final class PlayedMembers implements AutoCloseable {
     lost.add(cluster);
   }
 
-  /** The same, but their nodes have no power: who asks them gets no answer at all. */
+  /** The same, but their nodes have no power: they do not even refuse a request. */
   void silence(int cluster) {
     silent.add(cluster);
     lose(cluster);
@@ -107,6 +89,7 @@ public final class PlayedMembers implements AutoCloseable {
 
   @Override
   public void close() {
+    node.close();
     try {
       server.shutdownNow().awaitTermination();
     } catch (InterruptedException e) {
@@ -130,19 +113,11 @@ public final class PlayedMembers implements AutoCloseable {
     }
   }
 
-  private static final class ByAddress implements ServerInterceptor {
-
-    @Override
-    public <Q, R> ServerCall.Listener<Q> interceptCall(
-        ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
-      byte[] at =
-          ((InetSocketAddress) call.getAttributes().get(Grpc.TRANSPORT_ATTR_LOCAL_ADDR))
-              .getAddress()
-              .getAddress();
-      Member asked =
-          new Member((at[2] & 0xff) * PER_BYTE + (at[3] & 0xff) - 1, (at[1] & 0xff) - FIRST);
-      return Contexts.interceptCall(Context.current().withValue(ASKED, asked), call, headers, next);
-    }
+  @Override
+  public <Q, R> ServerCall.Listener<Q> interceptCall(
+      ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
+    Member asked = members.get(call.getAttributes().get(Grpc.TRANSPORT_ATTR_LOCAL_ADDR));
+    return Contexts.interceptCall(Context.current().withValue(ASKED, asked), call, headers, next);
   }
 
   private final class Maintenance extends MaintenanceGrpc.MaintenanceImplBase {

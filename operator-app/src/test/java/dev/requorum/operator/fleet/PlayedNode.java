@@ -16,7 +16,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /** Plays scheduler, volume binder and kubelet of one node. Members run as soon as they are made. */
-public final class PlayedNode implements AutoCloseable, ResourceEventHandler<HasMetadata> {
+final class PlayedNode implements AutoCloseable, ResourceEventHandler<HasMetadata> {
 
   private static final String READY = "conditions: [{type: Ready, status: 'True'}]";
   private static final String RUNNING =
@@ -31,7 +31,7 @@ public final class PlayedNode implements AutoCloseable, ResourceEventHandler<Has
   private final List<SharedIndexInformer<?>> watches;
 
   /** The node is named like the namespace. */
-  public PlayedNode(String namespace) {
+  PlayedNode(String namespace) {
     this.namespace = namespace;
     world.add(null, Node.class, namespace, "status: {%s}".formatted(READY));
     var members = world.admin().pods().inNamespace(namespace).withLabel(Ownership.CONTROLLER);

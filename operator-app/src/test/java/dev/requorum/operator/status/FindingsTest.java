@@ -1,9 +1,12 @@
 package dev.requorum.operator.status;
 
+import static dev.requorum.operator.status.Finding.Type.AVAILABLE;
+import static dev.requorum.operator.status.Finding.Type.DATA_LOSS_POSSIBLE;
+import static dev.requorum.operator.status.Finding.Type.DEGRADED;
+import static dev.requorum.operator.status.Finding.Type.PROGRESSING;
 import static dev.requorum.operator.status.Turns.healthy;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.requorum.operator.status.Finding.Type;
 import dev.requorum.ports.Copy;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.Reason;
@@ -37,9 +40,9 @@ class FindingsTest {
   @DisplayName("name all missing members, and say why once, as long as there is room")
   void manyMissing() {
     Turns turn = healthy().missing(1, Missing.DOWN, "OOMKilled");
-    assertThat(said(Type.DEGRADED, turn.missing(2, Missing.DOWN, "OOMKilled").report()))
+    assertThat(said(DEGRADED, turn.missing(2, Missing.DOWN, "OOMKilled").report()))
         .isEqualTo("True MemberUnhealthy: demo-1 is down: OOMKilled; demo-2 is down");
-    assertThat(said(Type.DEGRADED, turn.missing(2, Missing.GONE, "x".repeat(160)).report()))
+    assertThat(said(DEGRADED, turn.missing(2, Missing.GONE, "x".repeat(160)).report()))
         .isEqualTo("True MemberUnhealthy: demo-1 is down: OOMKilled; demo-2 is gone");
   }
 
@@ -61,7 +64,7 @@ class FindingsTest {
     assertIfIdle(it -> it.stuck(Reason.DIRECTORY_NOT_REMOVED, "x"), "False DirectoryNotRemoved: x");
     var refused = StatusReport.of(States.ROLLING_OUT.turn).refusing(Reason.ACT_REFUSED, "label");
     assertProgress(refused, "False ActRefused: label");
-    assertThat(said(Type.AVAILABLE, refused)).startsWith("True");
+    assertThat(said(AVAILABLE, refused)).startsWith("True");
   }
 
   @Test
@@ -78,7 +81,7 @@ class FindingsTest {
   }
 
   private static String loss(RecoveryRecord record) {
-    return said(Type.DATA_LOSS_POSSIBLE, healthy().record(record).report());
+    return said(DATA_LOSS_POSSIBLE, healthy().record(record).report());
   }
 
   private static void assertIfIdle(UnaryOperator<StatusReport> news, String expected) {
@@ -89,10 +92,10 @@ class FindingsTest {
   }
 
   private static void assertProgress(StatusReport report, String expected) {
-    assertThat(said(Type.PROGRESSING, report)).isEqualTo(expected);
+    assertThat(said(PROGRESSING, report)).isEqualTo(expected);
   }
 
-  private static String said(Type type, StatusReport report) {
+  private static String said(Finding.Type type, StatusReport report) {
     Finding found = report.finding(type).orElseThrow();
     return "%s %s: %s".formatted(found.truth().word(), found.reason().word(), found.message());
   }

@@ -13,16 +13,17 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * With a kubectl that notes its arguments and, in place of the operator's pod, repeats its input.
- */
+/** With a script in place of kubectl, which notes its arguments. */
 @DisplayName("kubectl requorum")
 class KubectlPluginTest {
 
@@ -68,22 +69,26 @@ class KubectlPluginTest {
     assertThat(run("explain", "demo")).contains(": quota…\n").endsWith("exit code 0");
   }
 
-  @Test
-  @DisplayName("says what to look at if no pod of the operator answers")
-  void noPod() throws Exception {
-    kubectl("[ $1 = get ] && echo pod/dead");
-
-    assertThat(run("explain", "demo"))
-        .contains("no pod of the operator answered", "kubectl -n requorum get pods")
-        .endsWith("exit code 1");
+  static Stream<Arguments> failures() {
+    return Stream.of(
+        Arguments.of("explain", "echo not found >&2; exit 1", "not found"),
+        Arguments.of(
+            "explain",
+            "[ $1 = get ] && echo pod/dead",
+            "(?s).*no pod of the operator answered.*kubectl -n requorum get pods.*"),
+        Arguments.of("backup", "[ $1 = create ] && echo x || echo 'Failed: full'", "Failed: full"),
+        Arguments.of(
+            "backups",
+            "case $1 in get) echo pod/one pod/two ;; exec) echo 'no spec.backup' >&2; exit 3 ;; esac",
+            "no spec.backup"));
   }
 
-  @Test
-  @DisplayName("leaves it to kubectl to say why it cannot read the cluster")
-  void noCluster() throws Exception {
-    kubectl("echo not found >&2; exit 1");
-
-    assertThat(run("explain", "demo")).isEqualTo("not found\nexit code 1");
+  @ParameterizedTest(name = "{0}: {2}")
+  @MethodSource
+  @DisplayName("says once what went wrong, and ends with 1")
+  void failures(String command, String kubectl, String output) throws Exception {
+    kubectl(kubectl);
+    assertThat(run(command, "demo")).matches(output + "\nexit code 1");
   }
 
   @Test
@@ -108,20 +113,9 @@ class KubectlPluginTest {
         .startsWith(
             "create -n etcd --output name --filename -",
             "get etcdbackup/demo-x -n etcd --output jsonpath={.status.phase}: {.status.message}");
-    assertThat(
-            Serialization.unmarshal(
-                    Files.readString(directory.resolve("created")), EtcdBackup.class)
-                .getSpec()
-                .clusterRef)
-        .isEqualTo("demo");
-  }
-
-  @Test
-  @DisplayName("backup ends with 1 if the backup failed")
-  void failedBackup() throws Exception {
-    kubectl("[ $1 = create ] && echo etcdbackup/demo-x || echo 'Failed: the bucket is full'");
-
-    assertThat(run("backup", "demo")).isEqualTo("Failed: the bucket is full\nexit code 1");
+    String created = Files.readString(directory.resolve("created"));
+    EtcdBackup backup = Serialization.unmarshal(created, EtcdBackup.class);
+    assertThat(backup.getSpec().clusterRef).isEqualTo("demo");
   }
 
   @Test
@@ -160,15 +154,6 @@ class KubectlPluginTest {
         .contains("OperatorMain listing-pod pod/operator");
     assertThat(Files.readAllLines(directory.resolve("calls")))
         .endsWith("delete pod/demo-backups-x -n etcd --wait=false");
-  }
-
-  @Test
-  @DisplayName("backups asks no other operator if the cluster has none")
-  void noBackups() throws Exception {
-    kubectl(
-        "case $1 in get) echo pod/one pod/two ;; exec) echo 'has no spec.backup' >&2; exit 3 ;; esac");
-
-    assertThat(run("backups", "demo")).isEqualTo("has no spec.backup\nexit code 1");
   }
 
   @ParameterizedTest

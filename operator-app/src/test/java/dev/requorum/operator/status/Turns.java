@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Builds a turn, starting from a healthy cluster of three that demo-0 leads. */
 public final class Turns {
@@ -45,7 +46,7 @@ public final class Turns {
   public static final Instant AT = Instant.parse("2026-01-31T12:00:00Z");
 
   private final List<Voter> voters = new ArrayList<>();
-  private final Map<String, MemberAnswer> answers = new TreeMap<>();
+
   private final List<PodView> pods = new ArrayList<>();
   private final Map<String, String> causes = new TreeMap<>();
   private Verdict verdict = Verdict.QUORATE;
@@ -97,7 +98,7 @@ public final class Turns {
 
   Turns neverStarted() {
     voters.clear();
-    answers.clear();
+
     noQuorum(Verdict.UNDETERMINED, "no membership is known and no member answers");
     return waiting(
         Reason.NEVER_BOOTSTRAPPED,
@@ -116,9 +117,7 @@ public final class Turns {
   }
 
   private Turns up(int ordinal, MemberStatus status) {
-    voter(Voter.up(id(ordinal), CLUSTER.memberName(ordinal), status));
-    answers.put(CLUSTER.memberName(ordinal), answer(ordinal, Fact.known(status)));
-    return this;
+    return voter(Voter.up(id(ordinal), CLUSTER.memberName(ordinal), status));
   }
 
   /** This one is no voter. */
@@ -128,11 +127,8 @@ public final class Turns {
   }
 
   public Turns missing(int ordinal, Missing how, String detail) {
-    voter(
-        Voter.missing(
-            id(ordinal), CLUSTER.memberName(ordinal), new WhyMissing(how, false, detail)));
-    answers.put(CLUSTER.memberName(ordinal), answer(ordinal, Fact.unknown("refused")));
-    return this;
+    WhyMissing cause = new WhyMissing(how, false, detail);
+    return voter(Voter.missing(id(ordinal), CLUSTER.memberName(ordinal), cause));
   }
 
   Turns podTrouble(int ordinal, String detail) {
@@ -205,58 +201,37 @@ public final class Turns {
             Fact.known(List.of()),
             Fact.known(Optional.empty()),
             causes);
-    EtcdView etcd =
-        new EtcdView(
-            answers,
-            members.<Fact<List<Member>>>map(Fact::known).orElse(Fact.unknown("no leader")));
-    return new Observation(
-        AT,
-        new ClusterGoal(CLUSTER, 3, ClusterGoal.Scheme.HTTP, Optional.empty()),
-        workload,
-        etcd,
-        Fact.unknown("not looked for"));
+    var answers = voters.stream().collect(Collectors.toMap(Voter::name, Turns::answer));
+    EtcdView etcd = new EtcdView(answers, members.map(Fact::known).orElse(Fact.unknown("none")));
+    ClusterGoal goal = new ClusterGoal(CLUSTER, 3, ClusterGoal.Scheme.HTTP, Optional.empty());
+    return new Observation(AT, goal, workload, etcd, Fact.unknown("not looked for"));
   }
 
-  private void voter(Voter voter) {
+  private Turns voter(Voter voter) {
     voters.removeIf(before -> before.id().equals(voter.id()));
     voters.add(voter);
+    return this;
   }
 
-  private static MemberAnswer answer(int ordinal, Fact<MemberStatus> status) {
+  private static MemberAnswer answer(Voter voter) {
     return new MemberAnswer(
-        new MemberEndpoint(
-            CLUSTER.memberName(ordinal), URI.create("http://10.0.0." + ordinal + ":2379")),
-        status,
+        new MemberEndpoint(voter.name(), URI.create("http://" + voter.name() + ":2379")),
+        voter.status().map(Fact::known).orElse(Fact.unknown("refused")),
         Fact.unknown("not asked"));
   }
 
   private static MemberStatus status(int ordinal, String... errors) {
+    var cluster = new ClusterId(7);
+    var leader = Optional.of(id(0));
+    String version = "3.6." + (16 - ordinal);
     return new MemberStatus(
-        id(ordinal),
-        new ClusterId(7),
-        Optional.of(id(0)),
-        2,
-        10,
-        10,
-        5,
-        false,
-        "3.6." + (16 - ordinal),
-        4096,
-        List.of(errors));
+        id(ordinal), cluster, leader, 2, 10, 10, 5, false, version, 4096, List.of(errors));
   }
 
   private static PodView pod(int ordinal, boolean running, String detail) {
-    return new PodView(
-        CLUSTER.memberName(ordinal),
-        "pod-" + ordinal,
-        Optional.of("10.0.0." + ordinal),
-        Optional.of("node"),
-        running,
-        running,
-        false,
-        false,
-        false,
-        0,
-        detail);
+    String name = CLUSTER.memberName(ordinal);
+    var ip = Optional.of("10.0.0." + ordinal);
+    var node = Optional.of("node");
+    return new PodView(name, "uid", ip, node, running, running, false, false, false, 0, detail);
   }
 }
