@@ -1,7 +1,7 @@
 package dev.requorum.backup;
 
 /** A backup could not be made or restored. The message says why, for people. */
-public class BackupFailure extends RuntimeException {
+final class BackupFailure extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
 

@@ -5,7 +5,6 @@ import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
-import java.util.Objects;
 
 /**
  * A backup that is to be proven and stored.
@@ -23,15 +22,4 @@ public record BackupOrder(
     String etcdVersion,
     Duration retention,
     Map<String, URI> members,
-    Destination destination) {
-
-  public BackupOrder {
-    Objects.requireNonNull(cluster, "cluster");
-    Objects.requireNonNull(uid, "uid");
-    Objects.requireNonNull(takenAt, "takenAt");
-    Objects.requireNonNull(etcdVersion, "etcdVersion");
-    Objects.requireNonNull(retention, "retention");
-    Objects.requireNonNull(destination, "destination");
-    members = Map.copyOf(members);
-  }
-}
+    Destination destination) {}

@@ -1,13 +1,24 @@
 package dev.requorum.backup;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.util.concurrent.SimpleTimeLimiter;
+import com.google.common.util.concurrent.ThreadFactoryBuilder;
+import com.google.common.util.concurrent.TimeLimiter;
+import com.google.common.util.concurrent.UncheckedExecutionException;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeoutException;
 import org.apache.opendal.AsyncOperator;
 import org.apache.opendal.ListOptions;
 import org.apache.opendal.OpenDALException;
@@ -17,6 +28,7 @@ import org.apache.opendal.layer.RetryLayer;
 /**
  * Files in a bucket of S3, Google Cloud Storage or Azure, or in a directory. Every method throws
  * {@link BackupFailure}. A request that failed for a moment is repeated for a quarter of a minute.
+ * Each has a time limit, because OpenDAL waits for a silent server without an end.
  */
 final class Bucket implements AutoCloseable {
 
@@ -26,158 +38,183 @@ final class Bucket implements AutoCloseable {
    */
   private static final int PART_BYTES = 5 << 20;
 
-  private static final Duration LIMIT = Duration.ofMinutes(1);
-  private static final String DIRECTORY = "fs";
-  private static final int RETRIES = 4;
-  private static final String UNFINISHED = ".unfinished";
+  /** Some servers copy all parts of a file together when it is complete, which takes longer. */
+  private static final int LIMITS_TO_COMPLETE = 10;
 
+  private static final int RETRIES = 4;
+
+  private final TimeLimiter limiter =
+      SimpleTimeLimiter.create(
+          Executors.newSingleThreadExecutor(
+              new ThreadFactoryBuilder().setDaemon(true).setNameFormat("bucket").build()));
+  private final Destination destination;
+  private final Duration limit;
   private final Operator files;
   private final Operator unrepeated;
-  private final Requests requests;
   private final Optional<TlsProxy> proxy;
 
-  private Bucket(Operator files, Operator unrepeated, Requests requests, Optional<TlsProxy> proxy) {
-    this.files = files;
-    this.unrepeated = unrepeated;
-    this.requests = requests;
-    this.proxy = proxy;
+  /** Whether a request may still run. Nothing that it uses may be closed then. */
+  private boolean abandoned;
+
+  Bucket(Destination destination) {
+    this(destination, Duration.ofMinutes(1));
   }
 
-  /** Opens it without a request. */
-  static Bucket open(Destination destination) {
-    return open(destination, LIMIT);
-  }
-
-  /**
-   * Opens it without a request.
-   *
-   * @param limit after which a request has failed
-   */
-  static Bucket open(Destination destination, Duration limit) {
-    Map<String, String> options = TlsProxy.options(destination, System.getenv());
+  /** Opens it without a request. The limit is for each request, with all its retries. */
+  Bucket(Destination destination, Duration limit) {
+    this.destination = destination;
+    this.limit = limit;
+    Map<String, String> options = new HashMap<>(destination.options());
+    this.proxy = TlsProxy.startIfNeeded(options);
+    int retries = destination.service().equals("fs") ? 0 : RETRIES;
     try (AsyncOperator plain = AsyncOperator.of(destination.service(), options);
-        AsyncOperator retrying =
-            plain.layer(
-                RetryLayer.builder()
-                    .maxTimes(destination.service().equals(DIRECTORY) ? 0 : RETRIES)
-                    .build())) {
-      return new Bucket(
-          retrying.blocking(),
-          plain.blocking(),
-          new Requests(destination, limit),
-          TlsProxy.startFor(destination, System.getenv()));
+        AsyncOperator retrying = plain.layer(RetryLayer.builder().maxTimes(retries).build())) {
+      this.files = retrying.blocking();
+      this.unrepeated = plain.blocking();
     } catch (OpenDALException e) {
+      proxy.ifPresent(TlsProxy::close);
       throw new BackupFailure(new BucketErrors(destination).inWords("open a file", e), e);
     }
   }
 
   /** The paths of all files below a directory, which ends with a slash; none if it is missing. */
   List<String> list(String directory) {
-    return requests.run(
-        "list " + directory,
-        () ->
-            files.list(directory, ListOptions.builder().recursive(true).build()).stream()
-                .filter(entry -> entry.getMetadata().isFile())
-                .map(entry -> entry.getPath())
-                .toList());
+    ListOptions recursive = ListOptions.builder().recursive(true).build();
+    return call("list " + directory, limit, () -> files.list(directory, recursive)).stream()
+        .filter(entry -> entry.getMetadata().isFile())
+        .map(entry -> entry.getPath())
+        .toList();
   }
 
   /** Empty if there is no such file. */
-  Optional<byte[]> read(String path) {
-    return requests.run(
-        "read " + path,
-        () -> {
-          try {
-            return Optional.of(files.read(path));
-          } catch (OpenDALException e) {
-            if (BucketErrors.isMissingFile(e)) {
-              return Optional.empty();
-            }
-            throw e;
-          }
-        });
-  }
-
-  /** Writes a file. It is there as a whole, or not at all. */
-  void write(String path, byte[] content) {
-    boolean inPlace = !files.info.fullCapability.rename;
-    String written = inPlace ? path : path + UNFINISHED;
+  Optional<String> read(String path) {
     try {
-      requests.run(
-          "write " + path,
-          () -> {
-            files.write(written, content);
-            if (!inPlace) {
-              files.rename(written, path);
-            }
-            return null;
-          });
+      return Optional.of(new String(call("read " + path, limit, () -> files.read(path)), UTF_8));
     } catch (BackupFailure e) {
-      deleteIfPossible(written);
+      if (e.getCause() instanceof OpenDALException cause && BucketErrors.isMissingFile(cause)) {
+        return Optional.empty();
+      }
       throw e;
     }
   }
 
-  /** What writes a file, and what is to be told of it. */
-  @FunctionalInterface
+  /** The content of a file. Each piece has the time of one request. */
+  InputStream stream(String path) {
+    String attempt = "read " + path;
+    InputStream file = call(attempt, limit, () -> files.createInputStream(path));
+    InputStream limited =
+        new InputStream() {
+          @Override
+          public int read() {
+            return call(attempt, limit, file::read);
+          }
+
+          @Override
+          public int read(byte[] bytes, int offset, int length) {
+            return call(attempt, limit, () -> file.read(bytes, offset, length));
+          }
+        };
+    return new BufferedInputStream(limited, 1 << 16);
+  }
+
+  /** Writes a file. It is there as a whole, or not at all. */
+  void write(String path, String text) {
+    boolean renames = files.info.fullCapability.rename;
+    String written = renames ? path + ".unfinished" : path;
+    try {
+      run("write " + path, limit, () -> files.write(written, text.getBytes(UTF_8)));
+      if (renames) {
+        run("write " + path, limit, () -> files.rename(written, path));
+      }
+    } catch (BackupFailure e) {
+      deleteAfter(e, written);
+      throw e;
+    }
+  }
+
+  /** Writes the content of a file, and describes it. */
   interface Content<T> {
     T writeTo(OutputStream out) throws IOException;
   }
 
-  /** Writes a file of unknown length. If that fails, none is left. */
-  <T> T write(String path, Content<T> content) throws IOException {
+  /** Writes a file of unknown length. If that fails, no file is left. */
+  <T> T upload(String path, Content<T> content) throws IOException {
     String attempt = "write " + path;
-    boolean complete = false;
     try {
-      T told;
-      try (OutputStream out =
-          requests.writing(
-              attempt, requests.run(attempt, () -> files.createOutputStream(path, PART_BYTES)))) {
-        told = content.writeTo(out);
-      }
-      complete = true;
-      return told;
-    } finally {
-      if (!complete) {
-        deleteIfPossible(path);
-      }
+      OutputStream file = call(attempt, limit, () -> files.createOutputStream(path, PART_BYTES));
+      OutputStream limited =
+          new OutputStream() {
+            @Override
+            public void write(int one) {
+              run(attempt, limit, () -> file.write(one));
+            }
+
+            @Override
+            public void write(byte[] bytes, int offset, int length) {
+              run(attempt, limit, () -> file.write(bytes, offset, length));
+            }
+          };
+      T description = content.writeTo(limited);
+      run(attempt, limit.multipliedBy(LIMITS_TO_COMPLETE), file::close);
+      return description;
+    } catch (IOException | RuntimeException e) {
+      deleteAfter(e, path);
+      throw e;
     }
   }
 
-  /** What stays is not described, and goes with the next backup that succeeds. */
-  private void deleteIfPossible(String path) {
+  /** A file that stays has no description, and is deleted after the next backup. */
+  private void deleteAfter(Exception failure, String path) {
     try {
-      delete(unrepeated, path);
+      run("delete " + path, limit, () -> unrepeated.delete(path));
     } catch (BackupFailure e) {
-      return;
+      failure.addSuppressed(e);
     }
-  }
-
-  /** The content of a file. Its methods throw {@link BackupFailure}, too. */
-  InputStream stream(String path) {
-    String attempt = "read " + path;
-    return new BufferedInputStream(
-        requests.reading(attempt, requests.run(attempt, () -> files.createInputStream(path))),
-        1 << 16);
   }
 
   /** Deletes a file, if it is there. */
   void delete(String path) {
-    delete(files, path);
+    run("delete " + path, limit, () -> files.delete(path));
   }
 
-  private void delete(Operator operator, String path) {
-    requests.run(
-        "delete " + path,
+  private interface Request {
+    void send() throws IOException;
+  }
+
+  private void run(String attempt, Duration time, Request request) {
+    call(
+        attempt,
+        time,
         () -> {
-          operator.delete(path);
-          return null;
+          request.send();
+          return true;
         });
+  }
+
+  private <T> T call(String attempt, Duration time, Callable<T> request) {
+    try {
+      if (!abandoned) {
+        return limiter.callWithTimeout(request, time);
+      }
+    } catch (TimeoutException e) {
+      abandoned = true;
+    } catch (ExecutionException | UncheckedExecutionException e) {
+      if (e.getCause() instanceof OpenDALException failure) {
+        throw new BackupFailure(new BucketErrors(destination).inWords(attempt, failure), failure);
+      }
+      throw new IllegalStateException(e.getCause());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new BackupFailure("interrupted", e);
+    }
+    throw new BackupFailure(
+        "the %s did not answer within %d s, or is too slow: cannot %s. Check its server, the proxy and network policies"
+            .formatted(destination.name(), time.toSeconds(), attempt));
   }
 
   @Override
   public void close() {
-    if (!requests.isAbandoned()) {
+    if (!abandoned) {
       files.close();
       unrepeated.close();
     }

@@ -1,6 +1,7 @@
 package dev.requorum.backup;
 
 import com.google.common.base.Ascii;
+import com.google.common.collect.Streams;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -10,7 +11,7 @@ import org.apache.opendal.OpenDALException;
  * Says for people why a request failed. OpenDAL quotes the answers of S3, Google and Azure as
  * structures of Rust.
  */
-final class BucketErrors {
+record BucketErrors(Destination destination) {
 
   private static final int LONGEST = 250;
 
@@ -41,12 +42,6 @@ final class BucketErrors {
       Pattern.compile(
           "error sending request for url[^\\n]*?(?:: ((?:tunnel error: )?[^:\\n]+?))?(?: \\(os [^\\n]+)?\\n");
 
-  private final Destination destination;
-
-  BucketErrors(Destination destination) {
-    this.destination = destination;
-  }
-
   /** Whether the place is fine, but has no such file. */
   static boolean isMissingFile(OpenDALException failure) {
     return NO_FILE.matcher(failure.getMessage()).find();
@@ -75,11 +70,9 @@ final class BucketErrors {
     }
     Matcher unreachable = UNREACHABLE.matcher(said);
     if (unreachable.find()) {
+      String cause = unreachable.group(1) == null ? "" : ": " + unreachable.group(1);
       return "%s cannot be reached%s%s. Check the endpoint, the proxy and network policies"
-          .formatted(
-              place,
-              server,
-              Optional.ofNullable(unreachable.group(1)).map(cause -> ": " + cause).orElse(""));
+          .formatted(place, server, cause);
     }
     if (NO_FILE.matcher(said).find()) {
       return "cannot %s: %s has no such file".formatted(attempt, place);
@@ -89,11 +82,9 @@ final class BucketErrors {
           .formatted(destination.name(), server);
     }
     if (OTHER_REGION.matcher(said).find()) {
+      String expected = first(EXPECTED, said).map(region -> " to " + region).orElse("");
       return "%s is not in region %s: set s3.region%s"
-          .formatted(
-              place,
-              destination.options().get("region"),
-              first(EXPECTED, said).map(region -> " to " + region).orElse(""));
+          .formatted(place, destination.options().get("region"), expected);
     }
     if (FULL.matcher(said).find()) {
       return "%s is full (%s). Enlarge it, or delete old files".formatted(place, detail(said));
@@ -115,15 +106,11 @@ final class BucketErrors {
         .or(() -> first(MESSAGE, said).map(message -> message.replace("\\\"", "\"")))
         .or(() -> code)
         .or(() -> first(STATUS, said).map(status -> "it answered with HTTP status " + status))
-        .or(() -> last(CAUSE, said))
+        .or(() -> Streams.findLast(CAUSE.matcher(said).results()).map(found -> found.group(1)))
         .orElse(said.strip());
   }
 
   private static Optional<String> first(Pattern pattern, String said) {
     return pattern.matcher(said).results().findFirst().map(found -> found.group(1));
-  }
-
-  private static Optional<String> last(Pattern pattern, String said) {
-    return pattern.matcher(said).results().reduce((a, b) -> b).map(found -> found.group(1));
   }
 }

@@ -2,22 +2,17 @@ package dev.requorum.backup;
 
 import dev.requorum.ports.ClusterRef;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /** The proven backups in a bucket. */
-final class Catalog {
+record Catalog(Bucket bucket) {
 
-  private final Bucket bucket;
-
-  Catalog(Bucket bucket) {
-    this.bucket = bucket;
-  }
+  private static final int ALWAYS_KEPT = 3;
 
   /** Where the backups of a cluster are. */
   static String directory(ClusterRef cluster, String uid) {
@@ -37,14 +32,11 @@ final class Catalog {
         .toList();
   }
 
-  /** Reads a description. */
   BackupDescription describe(BackupName name) {
-    Optional<byte[]> stored = bucket.read(name.description());
     try {
-      return Json.read(
-          new String(
-              stored.orElseThrow(() -> new IOException("it was deleted")), StandardCharsets.UTF_8),
-          BackupDescription.class);
+      String json =
+          bucket.read(name.description()).orElseThrow(() -> new IOException("it was deleted"));
+      return Json.read(json, BackupDescription.class);
     } catch (IOException e) {
       throw new BackupFailure(
           "%s cannot be read: %s".formatted(name.description(), e.getMessage()));
@@ -53,7 +45,7 @@ final class Catalog {
 
   /** With this, a file becomes a backup. */
   void add(BackupName name, BackupDescription description) {
-    bucket.write(name.description(), Json.write(description).getBytes(StandardCharsets.UTF_8));
+    bucket.write(name.description(), Json.write(description));
   }
 
   /**
@@ -64,13 +56,27 @@ final class Catalog {
    */
   void prune(String directory, Duration retention, Instant now) {
     List<BackupName> proven = proven(directory);
-    List<BackupName> surplus = new Retention(retention).surplus(proven, now);
-    surplus.forEach(one -> bucket.delete(one.description()));
-    Set<BackupName> kept = new HashSet<>(proven);
-    surplus.forEach(kept::remove);
+    Set<BackupName> kept = kept(proven, retention, now);
+    proven.stream()
+        .filter(one -> !kept.contains(one))
+        .forEach(one -> bucket.delete(one.description()));
     bucket.list(directory).stream()
         .flatMap(path -> BackupName.of(path).stream())
         .filter(one -> !kept.contains(one))
         .forEach(one -> bucket.delete(one.snapshot()));
+  }
+
+  /** All backups of the last day, then the newest of each day. The newest three always stay. */
+  static Set<BackupName> kept(List<BackupName> newestFirst, Duration retention, Instant now) {
+    Set<BackupName> kept = new HashSet<>();
+    Set<Instant> days = new HashSet<>();
+    for (BackupName one : newestFirst) {
+      Duration age = Duration.between(one.takenAt(), now);
+      boolean wanted = days.add(one.takenAt().truncatedTo(ChronoUnit.DAYS)) || age.toDays() < 1;
+      if (kept.size() < ALWAYS_KEPT || (wanted && age.compareTo(retention) < 0)) {
+        kept.add(one);
+      }
+    }
+    return kept;
   }
 }

@@ -1,7 +1,6 @@
 package dev.requorum.backup;
 
 import java.util.Map;
-import java.util.Objects;
 
 /**
  * Where backups are kept, without any key: those are in the environment of the process.
@@ -13,12 +12,4 @@ import java.util.Objects;
  * @param options its settings, such as {@code bucket} and {@code root}
  */
 public record Destination(
-    String name, String identity, String service, Map<String, String> options) {
-
-  public Destination {
-    Objects.requireNonNull(name, "name");
-    Objects.requireNonNull(identity, "identity");
-    Objects.requireNonNull(service, "service");
-    options = Map.copyOf(options);
-  }
-}
+    String name, String identity, String service, Map<String, String> options) {}

@@ -2,7 +2,6 @@ package dev.requorum.backup;
 
 import dev.requorum.ports.ClusterRef;
 import java.time.Instant;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -18,13 +17,4 @@ public record FetchOrder(
     Optional<String> file,
     Optional<ClusterRef> cluster,
     Optional<Instant> before,
-    String etcdVersion) {
-
-  public FetchOrder {
-    Objects.requireNonNull(destination, "destination");
-    Objects.requireNonNull(file, "file");
-    Objects.requireNonNull(cluster, "cluster");
-    Objects.requireNonNull(before, "before");
-    Objects.requireNonNull(etcdVersion, "etcdVersion");
-  }
-}
+    String etcdVersion) {}

@@ -1,14 +1,13 @@
 package dev.requorum.backup;
 
 import com.google.common.base.Strings;
-import com.google.common.io.ByteStreams;
+import com.google.common.collect.Maps;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.URI;
@@ -21,7 +20,6 @@ import java.security.KeyStore;
 import java.security.KeyStoreException;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executors;
@@ -41,81 +39,51 @@ public final class TlsProxy implements AutoCloseable {
   /** Where OpenDAL finds it: the value of {@code HTTP_PROXY} in the process's environment. */
   public static final URI URL = URI.create("http://127.0.0.1:2378");
 
-  private static final String AUTHORITY = "SSL_CERT_FILE";
   private static final String TLS = "https:";
   private static final String PLAIN = "http:";
-  private static final int NO_PORT = -1;
-  private static final int HTTP_PORT = 80;
+
   private static final int NO_BODY = -1;
   private static final int OF_UNKNOWN_LENGTH = 0;
 
   private final SSLSocketFactory trusting;
-  private final Proxy onward;
+  private final Proxy onward = proxy(Strings.nullToEmpty(System.getenv("HTTPS_PROXY")));
   private final HttpServer server;
 
-  private TlsProxy(SSLSocketFactory trusting, Proxy onward, HttpServer server) {
-    this.trusting = trusting;
-    this.onward = onward;
-    this.server = server;
+  private TlsProxy(Path authority) throws GeneralSecurityException, IOException {
+    trusting = trusting(authority);
+    server = HttpServer.create(new InetSocketAddress(URL.getHost(), URL.getPort()), 0);
+    server.createContext("/", this::forward);
+    server.setExecutor(Executors.newCachedThreadPool());
+    server.start();
   }
 
   /**
-   * Starts it, if the environment of the process has a private CA and the destination uses TLS.
-   *
-   * @param environment {@code SSL_CERT_FILE} is a PEM file with one or more certificates. {@code
-   *     HTTPS_PROXY} is the URL of a proxy through which the server is reached
+   * Starts it if {@code SSL_CERT_FILE} names a PEM file with private CAs, and the endpoint uses
+   * TLS. Then it changes the endpoint in these options of OpenDAL to plain HTTP.
    */
-  static Optional<TlsProxy> startFor(Destination destination, Map<String, String> environment) {
-    return isNeeded(destination, environment)
-        ? Optional.of(
-            start(Path.of(environment.get(AUTHORITY)), proxy(environment.get("HTTPS_PROXY"))))
-        : Optional.empty();
-  }
-
-  /** The options of a destination with which OpenDAL uses it, if it is needed. */
-  static Map<String, String> options(Destination destination, Map<String, String> environment) {
-    Map<String, String> options = new HashMap<>(destination.options());
-    if (isNeeded(destination, environment)) {
-      options.put("endpoint", endpoint(destination).replaceFirst(TLS, PLAIN));
+  static Optional<TlsProxy> startIfNeeded(Map<String, String> options) {
+    String authority = System.getenv("SSL_CERT_FILE");
+    String endpoint = options.getOrDefault("endpoint", "");
+    if (authority == null || !endpoint.startsWith(TLS)) {
+      return Optional.empty();
     }
-    return options;
-  }
-
-  private static boolean isNeeded(Destination destination, Map<String, String> environment) {
-    return environment.containsKey(AUTHORITY) && endpoint(destination).startsWith(TLS);
-  }
-
-  private static String endpoint(Destination destination) {
-    return destination.options().getOrDefault("endpoint", "");
-  }
-
-  private static Proxy proxy(String url) {
-    if (Strings.isNullOrEmpty(url)) {
-      return Proxy.NO_PROXY;
-    }
-    URI proxy = URI.create(url);
-    return new Proxy(
-        Proxy.Type.HTTP,
-        new InetSocketAddress(
-            proxy.getHost(), proxy.getPort() == NO_PORT ? HTTP_PORT : proxy.getPort()));
-  }
-
-  private static TlsProxy start(Path authority, Proxy onward) {
+    options.put("endpoint", endpoint.replaceFirst(TLS, PLAIN));
     try {
-      HttpServer server =
-          HttpServer.create(
-              new InetSocketAddress(InetAddress.getByName(URL.getHost()), URL.getPort()), 0);
-      TlsProxy proxy = new TlsProxy(trusting(authority), onward, server);
-      server.createContext("/", proxy::forward);
-      server.setExecutor(Executors.newCachedThreadPool());
-      server.start();
-      return proxy;
+      return Optional.of(new TlsProxy(Path.of(authority)));
     } catch (GeneralSecurityException | IOException e) {
       throw new BackupFailure(
           "the CA of the bucket cannot be used (%s): check ca.crt in the Secret of s3.caSecret"
               .formatted(e.getMessage()),
           e);
     }
+  }
+
+  private static Proxy proxy(String given) {
+    URI url = URI.create(given);
+    int port = url.getPort() < 0 ? 80 : url.getPort();
+    return given.isEmpty()
+        ? Proxy.NO_PROXY
+        : new Proxy(Proxy.Type.HTTP, new InetSocketAddress(url.getHost(), port));
   }
 
   private static SSLSocketFactory trusting(Path authority)
@@ -130,8 +98,7 @@ public final class TlsProxy implements AutoCloseable {
     if (trusted.size() == 0) {
       throw new KeyStoreException("it has no certificate");
     }
-    TrustManagerFactory managers =
-        TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+    var managers = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
     managers.init(trusted);
     SSLContext context = SSLContext.getInstance("TLS");
     context.init(null, managers.getTrustManagers(), null);
@@ -140,22 +107,15 @@ public final class TlsProxy implements AutoCloseable {
 
   private void forward(HttpExchange exchange) throws IOException {
     try (exchange) {
-      URI asked = exchange.getRequestURI();
-      HttpsURLConnection connection =
-          (HttpsURLConnection)
-              URI.create(asked.toString().replaceFirst(PLAIN, TLS)).toURL().openConnection(onward);
+      URI asked = URI.create(exchange.getRequestURI().toString().replaceFirst(PLAIN, TLS));
+      var connection = (HttpsURLConnection) asked.toURL().openConnection(onward);
       connection.setSSLSocketFactory(trusting);
       connection.setInstanceFollowRedirects(false);
       try {
         send(exchange, connection);
-      } catch (SSLException e) {
-        refuse(exchange, "invalid peer certificate: " + e.getMessage().replaceFirst(".*: ", ""));
-        return;
-      } catch (UnknownHostException e) {
-        refuse(exchange, "error sending request for url: unknown host " + e.getMessage());
-        return;
       } catch (IOException e) {
-        refuse(exchange, "error sending request for url: " + e.getMessage());
+        exchange.sendResponseHeaders(HttpURLConnection.HTTP_BAD_GATEWAY, OF_UNKNOWN_LENGTH);
+        exchange.getResponseBody().write(inWords(e).getBytes(StandardCharsets.UTF_8));
         return;
       }
       answer(connection, exchange);
@@ -164,38 +124,33 @@ public final class TlsProxy implements AutoCloseable {
 
   private static void send(HttpExchange exchange, HttpURLConnection connection) throws IOException {
     connection.setRequestMethod(exchange.getRequestMethod());
-    exchange
-        .getRequestHeaders()
-        .forEach(
-            (name, values) -> values.forEach(value -> connection.addRequestProperty(name, value)));
+    for (var header : exchange.getRequestHeaders().entrySet()) {
+      header.getValue().forEach(value -> connection.addRequestProperty(header.getKey(), value));
+    }
     String length = exchange.getRequestHeaders().getFirst("Content-Length");
     if (length != null) {
       connection.setDoOutput(true);
       connection.setFixedLengthStreamingMode(Long.parseLong(length));
       try (OutputStream out = connection.getOutputStream()) {
-        ByteStreams.copy(exchange.getRequestBody(), out);
+        exchange.getRequestBody().transferTo(out);
       }
     }
     connection.getResponseCode();
   }
 
   /** In OpenDAL's words, so that {@link BucketErrors} understands both. */
-  private static void refuse(HttpExchange exchange, String why) throws IOException {
-    exchange.sendResponseHeaders(HttpURLConnection.HTTP_BAD_GATEWAY, OF_UNKNOWN_LENGTH);
-    exchange.getResponseBody().write(why.getBytes(StandardCharsets.UTF_8));
+  private static String inWords(IOException e) {
+    String why = (e instanceof UnknownHostException ? "unknown host " : "") + e.getMessage();
+    return e instanceof SSLException
+        ? "invalid peer certificate: " + why.replaceFirst(".*: ", "")
+        : "error sending request for url: " + why;
   }
 
   private static void answer(HttpURLConnection connection, HttpExchange exchange)
       throws IOException {
     int status = connection.getResponseCode();
-    connection
-        .getHeaderFields()
-        .forEach(
-            (name, values) -> {
-              if (name != null) {
-                exchange.getResponseHeaders().put(name, values);
-              }
-            });
+    Maps.filterKeys(connection.getHeaderFields(), name -> name != null)
+        .forEach(exchange.getResponseHeaders()::put);
     boolean failed = status >= HttpURLConnection.HTTP_BAD_REQUEST;
     try (InputStream body = failed ? connection.getErrorStream() : connection.getInputStream()) {
       long length = connection.getContentLengthLong();
@@ -204,7 +159,7 @@ public final class TlsProxy implements AutoCloseable {
         return;
       }
       exchange.sendResponseHeaders(status, Math.max(length, OF_UNKNOWN_LENGTH));
-      ByteStreams.copy(body, exchange.getResponseBody());
+      body.transferTo(exchange.getResponseBody());
     }
   }
 

@@ -2,7 +2,6 @@ package dev.requorum.backup;
 
 import dev.requorum.jetcd.TlsIdentity;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -17,16 +16,15 @@ import java.util.Optional;
  */
 public record Workplace(Path scratch, Path certificates, Path message) {
 
-  /** The name of the snapshot in {@link #scratch}. */
-  public static final String SNAPSHOT = "snapshot.db";
+  /** The port of the etcd that serves the restored snapshot. */
+  public static final int PORT = 2379;
 
-  /** As the operator lays it out. */
-  public static Workplace ofPod() {
-    return new Workplace(Path.of("/backup"), Path.of("/client"), Path.of("/dev/termination-log"));
-  }
+  /** The layout of the operator's pods. */
+  public static final Workplace POD =
+      new Workplace(Path.of("/backup"), Path.of("/client"), Path.of("/dev/termination-log"));
 
-  Path snapshot() {
-    return scratch.resolve(SNAPSHOT);
+  public Path snapshot() {
+    return scratch.resolve("snapshot.db");
   }
 
   Optional<TlsIdentity> identity() throws IOException {
@@ -41,16 +39,5 @@ public record Workplace(Path scratch, Path certificates, Path message) {
 
   void say(String words) throws IOException {
     Files.writeString(message, words);
-  }
-
-  /** Says why a command failed, and returns its exit code. */
-  int fail(String why, PrintStream err) {
-    err.println(why);
-    try {
-      say(why);
-    } catch (IOException e) {
-      err.println("no termination message could be written: " + e);
-    }
-    return 1;
   }
 }

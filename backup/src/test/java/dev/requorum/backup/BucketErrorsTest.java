@@ -35,19 +35,16 @@ class BucketErrorsTest {
           """)
   @DisplayName("is explained by the answer of S3")
   void answered(String kind, String code, String message, String words) {
-    assertThat(
-            words(
-                BUCKET,
-                """
+    String said =
+        """
                 %s (persistent) at list => S3Error { code: "%s", message: "%s", resource: "", request_id: "K765HL5XUFT0KGQU" }
 
                 Context:
                    uri: http://127.0.0.1:7070/etcd-backups?list-type=2&prefix=ns%%2F
                    response: Parts { status: 403, version: HTTP/1.1, headers: {"server": "VERSITYGW"} }
                    service: s3
-                """
-                    .formatted(kind, code, message)))
-        .isEqualTo(words);
+                """;
+    assertThat(words(BUCKET, said.formatted(kind, code, message))).isEqualTo(words);
   }
 
   @ParameterizedTest(name = "{0}")
@@ -63,10 +60,8 @@ class BucketErrorsTest {
           """)
   @DisplayName("is explained if there was no answer")
   void unsent(String cause, String words) {
-    assertThat(
-            words(
-                BUCKET,
-                """
+    String said =
+        """
                 Unexpected (persistent) at list => send http request
 
                 Context:
@@ -79,77 +74,29 @@ class BucketErrorsTest {
 
                 Backtrace:
                    0: <unknown>
-                """
-                    .formatted(cause)))
-        .isEqualTo("the bucket etcd-backups " + words);
+                """;
+    assertThat(words(BUCKET, said.formatted(cause))).isEqualTo("the bucket etcd-backups " + words);
   }
 
-  @Test
-  @DisplayName("in the middle of a download is explained, too")
-  void inStream() {
-    assertThat(
-            words(
-                BUCKET,
-                "Unexpected (permanent) at  => Unexpected (persistent) at read, context: { url: http://127.0.0.1:7070/etcd-backups/big, called: http_util::Client::send, range: 5- } => send http request, source: error sending request for url (http://127.0.0.1:7070/etcd-backups/big)"))
-        .isEqualTo(
-            "the bucket etcd-backups cannot be reached at http://127.0.0.1:7070. Check the endpoint, the proxy and network policies");
-  }
-
-  @Test
-  @DisplayName("without credentials says what to check")
-  void withoutCredentials() {
-    assertThat(
-            words(
-                BUCKET,
-                "PermissionDenied (persistent) at list => no valid credential found and anonymous access is not allowed\n"))
-        .isEqualTo(
-            "the bucket etcd-backups needs credentials, and there are none: check the key in Secret s3");
-  }
-
-  @Test
-  @DisplayName("by something that does not speak S3 tells its status")
-  void otherServer() {
-    assertThat(
-            words(
-                BUCKET,
-                """
-                NotFound (persistent) at list => <!DOCTYPE HTML>
-                <html lang="en">
-
-                Context:
-                   uri: http://127.0.0.1:9001/etcd-backups?list-type=2
-                   response: Parts { status: 404, version: HTTP/1.0, headers: {"server": "nginx"} }
-                """))
-        .isEqualTo(
-            "cannot read demo.db in the bucket etcd-backups at http://127.0.0.1:9001: it answered with HTTP status 404");
-  }
-
-  @Test
-  @DisplayName("of a volume names the cause")
-  void volume() {
-    String full =
-        """
-        Unexpected (persistent) at write => no storage space
-
-        Context:
-           service: fs
-
-        Source:
-           No space left on device (os error 28)
-        """;
-    assertThat(words(CLAIM, full))
-        .isEqualTo(
-            "the claim backups is full (No space left on device). Enlarge it, or delete old files");
-    assertThat(
-            words(
-                CLAIM,
-                """
-                PermissionDenied (persistent) at write => permission denied
-
-                Source:
-                   Permission denied (os error 13)
-                """))
-        .isEqualTo("cannot read demo.db in the claim backups: Permission denied");
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          the bucket etcd-backups cannot be reached at http://127.0.0.1:7070. Check the endpoint, the proxy and network policies \
+            | Unexpected (permanent) at  => Unexpected (persistent) at read, context: { url: http://127.0.0.1:7070/etcd-backups/big, called: http_util::Client::send, range: 5- } => send http request, source: error sending request for url (http://127.0.0.1:7070/etcd-backups/big)
+          the bucket etcd-backups needs credentials, and there are none: check the key in Secret s3 \
+            | PermissionDenied (persistent) at list => no valid credential found and anonymous access is not allowed
+          cannot read demo.db in the bucket etcd-backups at http://127.0.0.1:9001: it answered with HTTP status 404 \
+            | 'NotFound (persistent) at list => <!DOCTYPE HTML>\n\nContext:\n uri: http://127.0.0.1:9001/etcd-backups\n response: Parts { status: 404 }'
+          the claim backups is full (No space left on device). Enlarge it, or delete old files \
+            | 'Unexpected (persistent) at write => no storage space\n\nSource:\n No space left on device (os error 28)'
+          cannot read demo.db in the claim backups: Permission denied \
+            | 'PermissionDenied (persistent) at write => permission denied\n\nSource:\n Permission denied (os error 13)'
+          """)
+  @DisplayName("is explained in a download, without keys, for other servers, and for volumes")
+  void others(String words, String said) {
+    assertThat(words(words.contains("claim") ? CLAIM : BUCKET, said)).isEqualTo(words);
   }
 
   @Test

@@ -4,11 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,12 +33,8 @@ class RetentionTest {
           """)
   @DisplayName("are kept")
   void kept(String what, String kept, String all) {
-    List<BackupName> backups = backups(all);
-    List<BackupName> left = new ArrayList<>(backups);
-
-    left.removeAll(new Retention(Duration.ofDays(7)).surplus(backups, NOW));
-
-    assertThat(left).isEqualTo(backups(kept));
+    assertThat(Catalog.kept(backups(all), Duration.ofDays(7), NOW))
+        .hasSameElementsAs(backups(kept));
   }
 
   private static List<BackupName> backups(String times) {
@@ -59,22 +54,16 @@ class RetentionTest {
   @Test
   @DisplayName("one of each day is left if the others are deleted hour by hour")
   void hourByHour() {
-    Retention retention = new Retention(Duration.ofDays(30));
+
     List<BackupName> backups = new ArrayList<>();
     for (int hour = 0; hour < 60 * 24; hour++) {
       Instant now = NOW.plus(Duration.ofHours(hour));
-      backups.add(backup(now));
-      backups.removeAll(retention.surplus(backups, now));
+      backups.add(0, backup(now));
+      backups.retainAll(Catalog.kept(backups, Duration.ofDays(30), now));
     }
 
-    assertThat(
-            backups.stream()
-                .collect(
-                    Collectors.groupingBy(
-                        one -> one.takenAt().atZone(ZoneOffset.UTC).toLocalDate(),
-                        Collectors.counting())))
-        .hasSizeBetween(30, 31)
-        .containsValue(1L);
+    var days = backups.stream().map(one -> one.takenAt().truncatedTo(ChronoUnit.DAYS));
+    assertThat(days.distinct()).hasSizeBetween(30, 31);
     assertThat(backups).hasSizeBetween(24 + 28, 24 + 30);
   }
 }

@@ -2,14 +2,15 @@ package dev.requorum.backup;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -18,77 +19,50 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(30)
 class SilentServerTest {
 
-  private static final Duration LIMIT = Duration.ofSeconds(1);
+  @AutoClose private final ServerSocket silent;
+  @AutoClose private final Bucket bucket;
 
-  private ServerSocket silent;
-  private Bucket bucket;
-
-  @BeforeEach
-  void open() throws IOException {
+  SilentServerTest() throws IOException {
     silent = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
-    bucket = Bucket.open(bucket(silent.getLocalPort()), LIMIT);
-  }
-
-  /** A bucket on loopback. With keys, so that OpenDAL looks for none. */
-  static Destination bucket(int port) {
-    return new Destination(
-        "bucket etcd-backups",
-        "the key in Secret s3",
-        "s3",
+    // With keys, so that OpenDAL looks for none.
+    Map<String, String> options =
         Map.of(
-            "bucket", "etcd-backups",
+            "bucket", "b",
             "region", "us-east-1",
-            "endpoint", "http://127.0.0.1:" + port,
+            "endpoint", "http://127.0.0.1:" + silent.getLocalPort(),
             "access_key_id", "key",
             "secret_access_key", "not-a-secret",
             "disable_config_load", "true",
-            "disable_ec2_metadata", "true"));
-  }
-
-  @AfterEach
-  void close() throws IOException {
-    bucket.close();
-    silent.close();
+            "disable_ec2_metadata", "true");
+    bucket = new Bucket(new Destination("bucket b", "", "s3", options), Duration.ofSeconds(1));
   }
 
   @Test
   @DisplayName("is given up after a time, once and for all")
-  void isGivenUp() {
+  void list() {
     for (int i = 0; i < 100; i++) {
-      assertThatThrownBy(() -> bucket.list("default/"))
-          .isInstanceOf(BackupFailure.class)
-          .hasMessage(
-              "the bucket etcd-backups did not answer within 1 s, or is too slow: cannot list default/. Check its server, the proxy and network policies");
+      assertUnanswered("list default/", () -> bucket.list("default/"));
     }
   }
 
   @Test
   @DisplayName("ends an upload")
-  void endsUpload() {
-    assertThatThrownBy(
-            () ->
-                bucket.write(
-                    "demo.db",
-                    out -> {
-                      byte[] piece = new byte[1 << 20];
-                      while (true) {
-                        out.write(piece);
-                      }
-                    }))
-        .isInstanceOf(BackupFailure.class)
-        .hasMessageContaining("did not answer within 1 s, or is too slow: cannot write demo.db");
+  void upload() {
+    InputStream large = new ByteArrayInputStream(new byte[30 << 20]);
+    assertUnanswered("write demo.db", () -> bucket.upload("demo.db", large::transferTo));
   }
 
   @Test
   @DisplayName("ends a download")
-  void endsDownload() {
-    assertThatThrownBy(
-            () -> {
-              try (InputStream in = bucket.stream("demo.db")) {
-                in.read();
-              }
-            })
+  void download() {
+    assertUnanswered("read demo.db", () -> bucket.stream("demo.db").read());
+  }
+
+  private static void assertUnanswered(String attempt, ThrowingCallable request) {
+    assertThatThrownBy(request)
         .isInstanceOf(BackupFailure.class)
-        .hasMessageContaining("did not answer within 1 s, or is too slow: cannot read demo.db");
+        .hasMessage(
+            "the bucket b did not answer within 1 s, or is too slow: cannot %s. Check its server, the proxy and network policies",
+            attempt);
   }
 }

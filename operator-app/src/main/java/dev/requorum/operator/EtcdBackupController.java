@@ -4,7 +4,7 @@ import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import dev.requorum.fabric8.internal.ApiFailure;
 import dev.requorum.operator.api.EtcdBackup;
 import dev.requorum.operator.api.EtcdCluster;
-import dev.requorum.operator.backup.BackupRequests;
+import dev.requorum.operator.backup.Backups;
 import dev.requorum.ports.ClusterRef;
 import io.fabric8.kubernetes.api.model.ListOptions;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
@@ -37,7 +37,7 @@ final class EtcdBackupController implements Reconciler<EtcdBackup>, AutoCloseabl
   private static final ListOptions ONE = new ListOptionsBuilder().withLimit(1L).build();
 
   private final Controllers controllers;
-  private final BackupRequests requests;
+  private final Backups backups;
   private final SimpleInboundEventSource<EtcdCluster> clusters =
       new SimpleInboundEventSource<>(NAME);
   private final ScheduledExecutorService thread =
@@ -45,9 +45,9 @@ final class EtcdBackupController implements Reconciler<EtcdBackup>, AutoCloseabl
           new ThreadFactoryBuilder().setNameFormat("etcdbackups").setDaemon(true).build());
   private volatile Optional<Operator> running = Optional.empty();
 
-  EtcdBackupController(Controllers controllers, BackupRequests requests) {
+  EtcdBackupController(Controllers controllers, Backups backups) {
     this.controllers = controllers;
-    this.requests = requests;
+    this.backups = backups;
   }
 
   /** Starts rounds of clusters. */
@@ -58,7 +58,7 @@ final class EtcdBackupController implements Reconciler<EtcdBackup>, AutoCloseabl
   /** Looks again until there is a result, because the cluster may be deleted. */
   @Override
   public UpdateControl<EtcdBackup> reconcile(EtcdBackup seen, Context<EtcdBackup> context) {
-    Optional<ClusterRef> cluster = requests.receive(seen);
+    Optional<ClusterRef> cluster = backups.receive(seen);
     cluster.ifPresent(ref -> clusters.propagateEvent(new ResourceID(ref.name(), ref.namespace())));
     UpdateControl<EtcdBackup> control = UpdateControl.noUpdate();
     return cluster.isPresent() ? control.rescheduleAfter(TRY_AGAIN) : control;

@@ -1,26 +1,18 @@
 package dev.requorum.operator;
 
-import dev.requorum.backup.FetchBackupCommand;
-import dev.requorum.backup.ListBackupsCommand;
-import dev.requorum.backup.MakeBackupCommand;
+import dev.requorum.backup.BackupCommands;
 import dev.requorum.backup.Workplace;
 import dev.requorum.core.engine.Ports;
 import dev.requorum.core.engine.TurnListener;
-import dev.requorum.fabric8.Fabric8Restoration;
 import dev.requorum.operator.backup.ListingPodCommand;
 import dev.requorum.operator.config.OperatorConfig;
 import dev.requorum.operator.config.StartFailure;
-import dev.requorum.operator.objects.DirectoryRemoval;
-import dev.requorum.operator.objects.FormerData;
 import dev.requorum.operator.status.ExplainCommand;
-import dev.requorum.operator.volumes.CheckDataCommand;
-import dev.requorum.operator.volumes.CopyDirectoryCommand;
-import dev.requorum.operator.volumes.RemoveDirectoryCommand;
+import dev.requorum.operator.volumes.VolumeCommands;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
@@ -58,13 +50,10 @@ public final class OperatorMain {
     return switch (arguments.get(0)) {
       case "explain" -> ExplainCommand.run(System.in, out, err);
       case ListingPodCommand.NAME -> ListingPodCommand.run(more, System.in, out, err);
-      case DirectoryRemoval.COMMAND -> new RemoveDirectoryCommand(out, err).run(more);
-      case FormerData.COMMAND -> new CheckDataCommand(err).run(more);
-      case Fabric8Restoration.COPY -> new CopyDirectoryCommand(out, err).run(more);
-      case MakeBackupCommand.NAME ->
-          new MakeBackupCommand(Workplace.ofPod(), InstantSource.system(), err).run(more);
-      case FetchBackupCommand.NAME -> new FetchBackupCommand(Workplace.ofPod(), err).run(more);
-      case ListBackupsCommand.NAME -> new ListBackupsCommand(out, err).run(more);
+      case VolumeCommands.COPY, VolumeCommands.REMOVE, VolumeCommands.CHECK ->
+          new VolumeCommands(out, err).run(arguments);
+      case BackupCommands.MAKE, BackupCommands.FETCH, BackupCommands.LIST ->
+          new BackupCommands(Workplace.POD, out, err).run(arguments);
       default -> {
         err.printf("%s: no such command. The operator takes no arguments.%n", arguments.get(0));
         yield 2;

@@ -54,7 +54,7 @@ public final class RequorumOperator implements AutoCloseable {
     TurnListener guarded = new TurnListeners(List.of(listener, election.guard()));
     Wiring wiring = new Wiring(config, client, image, watches::find, guarded, decorate);
     Controllers controllers = new Controllers(client, config.namespaces(), election.rounds());
-    EtcdBackupController backups = new EtcdBackupController(controllers, wiring.requests);
+    EtcdBackupController backups = new EtcdBackupController(controllers, wiring.backups);
     var clusters = new EtcdClusterReconciler(wiring, watches, backups.clusters());
     Operator operator = controllers.of(clusters, EtcdClusterReconciler::configure);
     http = new HttpEndpoints(config.httpPort(), () -> unreadiness(operator), clusters::metrics);

@@ -7,11 +7,12 @@ import dev.requorum.jetcd.TlsIdentities;
 import dev.requorum.operator.api.BackupStatus;
 import dev.requorum.operator.api.EtcdBackup;
 import dev.requorum.operator.api.EtcdBackupStatus;
+import dev.requorum.operator.backup.Backups;
 import dev.requorum.operator.fleet.PlayedBackup;
 import dev.requorum.operator.fleet.PlayedMembers;
-import dev.requorum.operator.objects.BackupPods;
+import dev.requorum.operator.status.StatusReport;
+import dev.requorum.operator.status.Turns;
 import dev.requorum.operator.world.TestCluster;
-import dev.requorum.ports.kubernetes.RestoreView;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.AutoClose;
@@ -74,10 +75,11 @@ class EtcdBackupTest {
     String trouble = "its pod does not start: secret \"s3\" not found";
     pod.warn("secret \"s3\" not found");
     await("first", "Running: " + trouble);
-    BackupPods pods = new BackupPods(cluster.world().admin(), "no image", TlsIdentities.none());
     Instant later = Instant.now().plus(Duration.ofMinutes(6));
-    assertThat(pods.progress(cluster.get(), pods.find(cluster.get()).orElseThrow(), later))
-        .isEqualTo(new BackupPods.Progress(RestoreView.State.FAILED, trouble));
+    StatusReport report = Turns.healthy().report();
+    new Backups(cluster.world().admin(), "no image", TlsIdentities.none(), () -> later)
+        .tend(cluster.get(), Turns.healthy().turn(), report);
+    assertThat(report.warnings().get(0).message()).contains("1 try failed: " + trouble);
 
     pod.delete();
     await("first", "Failed: its pod was deleted before it ended");

@@ -1,12 +1,15 @@
 package dev.requorum.e2e.backup;
 
+import static com.google.common.io.Files.fileTraverser;
+import static dev.requorum.e2e.backup.LocalBackups.ACCESS;
+import static dev.requorum.e2e.backup.LocalBackups.BUCKET;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Streams;
 import dev.requorum.backup.Destination;
-import dev.requorum.backup.Workplace;
-import dev.requorum.e2e.backup.BackupCommands.Result;
-import dev.requorum.e2e.world.Await;
 import dev.requorum.e2e.world.S3Server;
+import dev.requorum.fabric8.controlplane.Await;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,8 +17,9 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -27,129 +31,85 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT) // they mostly wait
 class BrokenBucketTest {
 
-  private static final S3Server.Access ACCESS = new S3Server.Access("requorum", "not-a-secret");
   private static final Duration LIMIT = Duration.ofSeconds(60);
   private static final int LARGE = 100;
-  private static final String NO_BACKUP = "TAKEN";
+  private static final int PART = 5 << 20;
+  private static final String FULL = "1: the %s is full (%s). Enlarge it, or delete old files";
+  private static final String AWAY =
+      "1: the bucket etcd-backups cannot be reached at %s%s. Check the endpoint, the proxy and network policies";
 
-  @TempDir Path directory;
   @TempDir Path scratch;
-
-  private S3Server server;
+  @AutoClose private S3Server server;
   private Path bucket;
-  private BackupCommands commands;
+  private LocalBackups backups;
 
   @BeforeEach
-  void start() {
+  void start(@TempDir Path directory) {
     server = S3Server.start("127.0.0.1", directory, ACCESS);
-    bucket = server.createBucket(BackupCommands.BUCKET);
-    commands =
-        new BackupCommands(BackupCommands.bucket(server.endpoint().toString(), ACCESS), scratch);
-  }
-
-  @AfterEach
-  void stop() {
-    server.close();
+    bucket = server.createBucket(BUCKET);
+    backups = new LocalBackups(LocalBackups.bucket(server.endpoint()), scratch);
   }
 
   @Test
   @DisplayName("dies during an upload, there is no backup, and the next one succeeds")
-  void diesInUpload() {
-    commands.writeSnapshot(LARGE);
-    CompletableFuture<Result> backup = CompletableFuture.supplyAsync(commands::make);
-    await("a part is stored", () -> bytesIn(bucket) > 5 << 20);
-    server.process().kill();
+  void diesInUpload() throws IOException {
+    backups.prepare(LARGE);
 
-    assertThat(backup.join()).isEqualTo(unreachable(": Connection refused"));
+    assertThat(killDuring(backups::make, bucket).join())
+        .isEqualTo(AWAY, server.endpoint(), ": Connection refused");
     server.restart();
-    assertThat(commands.list().said()).startsWith(NO_BACKUP).hasLineCount(1);
-    assertThat(commands.make().status()).isZero();
-    assertThat(commands.list().said()).hasLineCount(2);
+    assertThat(backups.list()).startsWith("TAKEN").hasLineCount(1);
+    backups.prepare(1);
+    assertThat(backups.make()).isEmpty();
+    assertThat(backups.list()).hasLineCount(2);
   }
 
   @Test
-  @DisplayName("is away for a moment during an upload, the backup succeeds")
-  void isAwayInUpload() {
-    commands.writeSnapshot(LARGE);
-    CompletableFuture<Result> backup = CompletableFuture.supplyAsync(commands::make);
-    await("a part is stored", () -> bytesIn(bucket) > 5 << 20);
-    server.process().kill();
+  @DisplayName("is away for a moment, the upload succeeds. If it dies in a download, that fails")
+  void isAway() throws IOException {
+    Path snapshot = backups.prepare(LARGE);
+    CompletableFuture<String> upload = killDuring(backups::make, bucket);
     server.restart();
+    assertThat(upload.join()).isEmpty();
+    assertThat(backups.fetch()).isEmpty();
 
-    assertThat(backup.join()).isEqualTo(new Result(0, ""));
-    assertThat(commands.fetch()).isEqualTo(new Result(0, ""));
-  }
-
-  @Test
-  @DisplayName("dies during a download, nothing is restored")
-  void diesInDownload() throws IOException {
-    commands.writeSnapshot(LARGE);
-    assertThat(commands.make().status()).isZero();
-    Path snapshot = scratch.resolve(Workplace.SNAPSHOT);
     Files.delete(snapshot);
-    CompletableFuture<Result> backup = CompletableFuture.supplyAsync(commands::fetch);
-    await("the download has begun", () -> snapshot.toFile().length() > 5 << 20);
+    assertThat(killDuring(backups::fetch, snapshot).join()).isEqualTo(AWAY, server.endpoint(), "");
+  }
+
+  /** The process of the tests has a mount namespace of its own. */
+  @Test
+  @DisplayName("has no room, there is no backup. Nothing is left on a volume without room")
+  void isFull() throws Exception {
+    backups.prepare(20);
+    run("mount", "-t", "tmpfs", "-o", "size=10m", "tmpfs", bucket.toString());
+    try {
+      var claim = new Destination("claim b", "", "fs", Map.of("root", bucket.toString()));
+      assertThat(new LocalBackups(claim, scratch).make())
+          .isEqualTo(FULL, "claim b", "No space left on device");
+      assertThat(files(bucket)).isEmpty();
+
+      assertThat(backups.make()).isEqualTo(FULL, "bucket etcd-backups", "InsufficientStorage");
+      assertThat(backups.list()).startsWith("TAKEN").hasLineCount(1);
+    } finally {
+      run("umount", "--lazy", bucket.toString());
+    }
+  }
+
+  private CompletableFuture<String> killDuring(Supplier<String> command, Path target) {
+    CompletableFuture<String> result = CompletableFuture.supplyAsync(command);
+    BooleanSupplier begun = () -> files(target).mapToLong(File::length).sum() >= PART;
+    Await.until("a part has arrived", LIMIT, begun, () -> result.getNow(""));
     server.process().kill();
-
-    assertThat(backup.join()).isEqualTo(unreachable(""));
+    return result;
   }
 
-  @Test
-  @DisplayName("has no room, there is no backup")
-  void isFull() throws IOException {
-    server.stop();
-    try (SmallDisk disk = SmallDisk.mount(directory.resolve("buckets"))) {
-      Files.createDirectory(disk.directory().resolve(BackupCommands.BUCKET));
-      server.restart();
-      commands.writeSnapshot(2 * SmallDisk.MEGABYTES);
-
-      assertThat(commands.make())
-          .isEqualTo(
-              new Result(
-                  1,
-                  "the bucket etcd-backups is full (InsufficientStorage). Enlarge it, or delete old files"));
-      assertThat(commands.list().said()).startsWith(NO_BACKUP).hasLineCount(1);
-    }
+  /** Unlike {@code Files.walk}, it does not fail if a file goes away meanwhile. */
+  private static Stream<File> files(Path top) {
+    return Streams.stream(fileTraverser().breadthFirst(top.toFile())).filter(File::isFile);
   }
 
-  @Test
-  @DisplayName("is a volume without room, nothing is left on it")
-  void isFullVolume() throws IOException {
-    try (SmallDisk disk = SmallDisk.mount(Files.createDirectory(directory.resolve("volume")))) {
-      Path volume = disk.directory();
-      BackupCommands claim =
-          new BackupCommands(
-              new Destination("claim backups", "", "fs", Map.of("root", volume.toString())),
-              scratch);
-      claim.writeSnapshot(2 * SmallDisk.MEGABYTES);
-
-      assertThat(claim.make())
-          .isEqualTo(
-              new Result(
-                  1,
-                  "the claim backups is full (No space left on device). Enlarge it, or delete old files"));
-      try (Stream<Path> files = Files.walk(volume)) {
-        assertThat(files.filter(Files::isRegularFile)).isEmpty();
-      }
-    }
-  }
-
-  private Result unreachable(String cause) {
-    return new Result(
-        1,
-        "the bucket etcd-backups cannot be reached at %s%s. Check the endpoint, the proxy and network policies"
-            .formatted(server.endpoint(), cause));
-  }
-
-  private static void await(String what, BooleanSupplier condition) {
-    Await.until(what, LIMIT, condition, () -> "");
-  }
-
-  private static long bytesIn(Path directory) {
-    try (Stream<Path> files = Files.walk(directory)) {
-      return files.mapToLong(file -> file.toFile().length()).sum();
-    } catch (IOException e) {
-      return 0; // a file went away meanwhile
-    }
+  private static void run(String... command) throws Exception {
+    assertThat(new ProcessBuilder(command).inheritIO().start().waitFor()).isZero();
   }
 }

@@ -1,113 +1,85 @@
 package dev.requorum.e2e.backup;
 
+import static dev.requorum.e2e.backup.LocalBackups.ACCESS;
+import static dev.requorum.e2e.backup.LocalBackups.BUCKET;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.requorum.backup.Destination;
-import dev.requorum.backup.Json;
 import dev.requorum.backup.TlsProxy;
-import dev.requorum.e2e.backup.BackupCommands.Result;
 import dev.requorum.e2e.world.S3Server;
 import dev.requorum.e2e.world.ServerCertificate;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** OpenDAL reads the environment of its process, so these commands have processes of their own. */
 @DisplayName("Backups reach a bucket")
-@Execution(ExecutionMode.CONCURRENT) // one of them mostly waits
 class WayToBucketTest {
 
   @TempDir Path directory;
   @TempDir Path scratch;
+  @AutoClose private final TinyProxy proxy;
+  @AutoClose private S3Server server;
+
+  WayToBucketTest() throws IOException {
+    proxy = new TinyProxy();
+  }
 
   @Test
   @DisplayName("through an HTTP proxy")
   void proxy() throws Exception {
-    try (S3Server server = start(Optional.empty());
-        TinyProxy proxy = TinyProxy.start()) {
-      assertThat(run(server, Map.of("HTTP_PROXY", proxy.url())))
-          .isEqualTo(new Result(0, "").toString());
-      assertThat(proxy.asked())
-          .contains("PUT " + server.endpoint().getAuthority())
-          .doesNotContain("CONNECT " + server.endpoint().getAuthority());
-    }
+    String host = start(Optional.empty());
+
+    assertThat(run(Map.of("HTTP_PROXY", proxy.url()))).endsWith("ended");
+    assertThat(proxy.asked).contains("PUT " + host).doesNotContain("CONNECT " + host);
   }
 
   @Test
-  @DisplayName("over TLS if its CA is known, also through a proxy")
+  @DisplayName("over TLS only if its CA is known, also through a proxy")
   void privateAuthority() throws Exception {
     ServerCertificate certificate = ServerCertificate.make(directory, "s3", List.of("127.0.0.1"));
-    try (S3Server server = start(Optional.of(certificate));
-        TinyProxy proxy = TinyProxy.start()) {
-      Map<String, String> known =
-          Map.of(
-              "SSL_CERT_FILE", certificate.certificate().toString(),
-              "HTTP_PROXY", TlsProxy.URL.toString(),
-              "HTTPS_PROXY", proxy.url());
+    String host = start(Optional.of(certificate));
+    Map<String, String> known =
+        Map.of(
+            "SSL_CERT_FILE", certificate.certificate().toString(),
+            "HTTP_PROXY", TlsProxy.URL.toString(),
+            "HTTPS_PROXY", proxy.url());
 
-      assertThat(run(server, known)).isEqualTo(new Result(0, "").toString());
-      assertThat(proxy.asked()).containsExactly("CONNECT " + server.endpoint().getAuthority());
-    }
+    assertThat(run(known)).endsWith("ended");
+    assertThat(proxy.asked).containsExactly("CONNECT " + host);
+    assertThat(run(Map.of()))
+        .contains("1: the bucket etcd-backups at https://" + host)
+        .endsWith(
+            "not trusted (CaUsedAsEndEntity). If its CA is not a public one, set s3.caSecret");
   }
 
-  @Test
-  @DisplayName("over TLS only if its CA is known")
-  void unknownAuthority() throws Exception {
-    ServerCertificate certificate = ServerCertificate.make(directory, "s3", List.of("127.0.0.1"));
-    try (S3Server server = start(Optional.of(certificate))) {
-      assertThat(run(server, Map.of()))
-          .isEqualTo(
-              new Result(
-                      1,
-                      "the bucket etcd-backups at %s has a certificate that is not trusted (CaUsedAsEndEntity). If its CA is not a public one, set s3.caSecret"
-                          .formatted(server.endpoint()))
-                  .toString());
-    }
+  private String start(Optional<ServerCertificate> tls) throws IOException {
+    var access = new S3Server.Access(ACCESS.accessKey(), ACCESS.secretKey(), ACCESS.region(), tls);
+    server = S3Server.start("127.0.0.1", directory, access);
+    server.createBucket(BUCKET);
+    new LocalBackups(LocalBackups.bucket(server.endpoint()), scratch).prepare(12);
+    return server.endpoint().getAuthority();
   }
 
-  private S3Server start(Optional<ServerCertificate> certificate) {
-    S3Server server = S3Server.start("127.0.0.1", directory, access(certificate));
-    server.createBucket(BackupCommands.BUCKET);
-    return server;
-  }
-
-  private static S3Server.Access access(Optional<ServerCertificate> certificate) {
-    return new S3Server.Access("requorum", "not-a-secret", "us-east-1", certificate);
-  }
-
-  private String run(S3Server server, Map<String, String> environment)
-      throws IOException, InterruptedException {
-    LoneEtcd.ensure();
-    new BackupCommands(bucket(server), scratch).writeSnapshot(12);
-    ProcessBuilder command =
+  private String run(Map<String, String> environment) throws IOException {
+    ProcessBuilder java =
         new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-cp",
-                System.getProperty("java.class.path"),
-                BackupCommands.class.getName(),
-                Json.write(bucket(server)),
-                scratch.toString())
-            .redirectErrorStream(true);
-    command.environment().keySet().removeIf(name -> name.matches("(?i).*_proxy|SSL_CERT_.*"));
-    command.environment().putAll(environment);
-    Process process = command.start();
-    List<String> said =
-        new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
-            .lines()
-            .toList();
-    process.waitFor();
-    return said.get(said.size() - 1);
-  }
-
-  private static Destination bucket(S3Server server) {
-    return BackupCommands.bucket(server.endpoint().toString(), access(Optional.empty()));
+            System.getProperty("java.home") + "/bin/java",
+            "-XX:TieredStopAtLevel=1",
+            "-XX:+UseSerialGC",
+            LocalBackups.class.getName(),
+            server.endpoint().toString(),
+            scratch.toString());
+    java.environment().clear();
+    java.environment().putAll(environment);
+    java.environment().put("CLASSPATH", System.getProperty("java.class.path"));
+    byte[] said = java.redirectErrorStream(true).start().getInputStream().readAllBytes();
+    return new String(said, UTF_8).strip();
   }
 }

@@ -1,88 +1,96 @@
 package dev.requorum.operator.backup;
 
 import com.google.common.base.Strings;
-import dev.requorum.backup.BackupDescription;
 import dev.requorum.backup.BackupResult;
 import dev.requorum.operator.api.BackupStatus;
 import dev.requorum.operator.api.EtcdCluster;
+import dev.requorum.ports.Reason;
+import dev.requorum.ports.record.Backup;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
-import java.util.Objects;
 import java.util.Optional;
 
-/** What {@code status.backup} says. */
-public final class BackupRecord {
+/** Reads, changes and explains {@code status.backup}. */
+record BackupRecord(BackupStatus status) {
 
-  private final BackupStatus status;
-
-  private BackupRecord(BackupStatus status) {
-    this.status = status;
+  static BackupRecord of(EtcdCluster cluster) {
+    BackupStatus stored = cluster.getStatus() == null ? null : cluster.getStatus().backup;
+    return new BackupRecord(stored == null ? new BackupStatus() : stored);
   }
 
-  /** As it is stored; without anything if it is not. */
-  public static BackupRecord of(EtcdCluster cluster) {
-    return new BackupRecord(
-        Optional.ofNullable(cluster.getStatus())
-            .map(stored -> stored.backup)
-            .orElseGet(BackupStatus::new));
+  /** Only a copy may be changed, because the cluster is in the cache of a watch. */
+  BackupRecord copy() {
+    return new BackupRecord(Serialization.clone(status));
   }
 
-  BackupStatus status() {
-    return status;
+  Optional<Backup> newest() {
+    return takenAt().map(at -> new Backup(status.latest.file, at, status.latest.revision));
   }
 
-  Optional<BackupStatus.Stored> latest() {
-    return Optional.ofNullable(status.latest);
-  }
-
-  /** When the newest backup was taken; empty if there is none. */
-  public Optional<Instant> takenAt() {
-    return latest().flatMap(stored -> time(stored.takenAt));
+  Optional<Instant> takenAt() {
+    return status.latest == null ? Optional.empty() : time(status.latest.takenAt);
   }
 
   Optional<Instant> nextAt() {
     return time(status.nextAt);
   }
 
-  /** How many tries failed since then. */
-  public int failures() {
-    return Objects.requireNonNullElse(status.failures, 0);
+  boolean isDue(Instant now) {
+    return !now.isBefore(nextAt().orElse(now));
   }
 
-  /** Whether the result of this pod is in the record. */
-  boolean hasResultOf(String podUid) {
-    return podUid.equals(status.pod);
+  int failures() {
+    return status.failures == null ? 0 : status.failures;
   }
 
-  BackupRecord dueAt(Instant next) {
-    return with(status.latest, failures(), status.failure, next, status.pod);
+  void plan(Instant next) {
+    status.nextAt = next.truncatedTo(ChronoUnit.SECONDS).toString();
   }
 
-  BackupRecord succeeded(BackupResult result, Instant next, String podUid) {
-    BackupDescription backup = result.backup();
-    BackupStatus.Stored stored = new BackupStatus.Stored();
-    stored.file = backup.file();
-    stored.takenAt = backup.takenAt().toString();
-    stored.revision = backup.revision();
-    stored.etcdVersion = backup.etcdVersion();
-    stored.bytes = backup.fileBytes();
-    return with(stored, 0, Strings.emptyToNull(result.notDeleted()), next, podUid);
+  void succeed(String podUid, BackupResult result) {
+    status.latest = new BackupStatus.Stored();
+    status.latest.file = result.backup().file();
+    status.latest.takenAt = result.backup().takenAt().toString();
+    status.latest.revision = result.backup().revision();
+    status.latest.etcdVersion = result.backup().etcdVersion();
+    status.latest.bytes = result.backup().fileBytes();
+    status.failures = null;
+    status.failure = Strings.emptyToNull(result.notDeleted());
+    status.pod = podUid;
   }
 
-  BackupRecord failed(String why, Instant next, String podUid) {
-    return with(status.latest, failures() + 1, why, next, podUid);
+  void fail(String podUid, String why) {
+    status.failures = failures() + 1;
+    status.failure = why;
+    status.pod = podUid;
   }
 
-  private static BackupRecord with(
-      BackupStatus.Stored latest, int failures, String failure, Instant next, String podUid) {
-    BackupStatus changed = new BackupStatus();
-    changed.latest = latest;
-    changed.failures = failures == 0 ? null : failures;
-    changed.failure = failure;
-    changed.nextAt = next.truncatedTo(ChronoUnit.SECONDS).toString();
-    changed.pod = podUid;
-    return new BackupRecord(changed);
+  /** A backup counts if it was taken after this time. */
+  Reason reason(Instant oldest) {
+    if (takenAt().filter(oldest::isBefore).isPresent()) {
+      return Reason.BACKED_UP;
+    }
+    if (failures() > 0) {
+      return Reason.BACKUP_FAILED;
+    }
+    return status.latest == null ? Reason.BACKUP_AWAITED : Reason.BACKUP_OVERDUE;
+  }
+
+  String message() {
+    String last =
+        status.latest == null
+            ? "There is no backup yet. "
+            : "The last backup is from %s, and has everything up to revision %d. "
+                .formatted(status.latest.takenAt, status.latest.revision);
+    if (failures() == 0) {
+      String kept = status.failure == null ? "" : ". Old ones stay: " + status.failure;
+      return last + "The next one is due at " + status.nextAt + kept;
+    }
+    String since = status.latest == null ? "" : "Since then ";
+    String tries = failures() == 1 ? "1 try" : failures() + " tries";
+    return last + since + tries + " failed: " + status.failure + ". Next try at " + status.nextAt;
   }
 
   private static Optional<Instant> time(String text) {

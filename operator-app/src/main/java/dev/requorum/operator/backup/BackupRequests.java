@@ -1,185 +1,106 @@
 package dev.requorum.operator.backup;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import static dev.requorum.operator.api.EtcdBackupStatus.FAILED;
+import static dev.requorum.operator.api.EtcdBackupStatus.PENDING;
+import static dev.requorum.operator.api.EtcdBackupStatus.SUCCEEDED;
+
+import com.google.common.collect.HashMultimap;
+import com.google.common.collect.Multimaps;
+import com.google.common.collect.SetMultimap;
+import dev.requorum.backup.Json;
 import dev.requorum.fabric8.internal.ApiServer;
 import dev.requorum.operator.api.BackupStatus;
 import dev.requorum.operator.api.EtcdBackup;
-import dev.requorum.operator.api.EtcdBackupStatus;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.spec.BackupAsked;
 import dev.requorum.ports.ClusterRef;
-import dev.requorum.ports.PortFailure;
-import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The EtcdBackups without a result. Each is tried once: what succeeded or failed is never changed
- * again, not even by an operator that does not know yet that another one leads.
- *
- * <p>RBAC: {@code etcdclusters} get; {@code etcdbackups} get; {@code etcdbackups/status} patch.
+ * The EtcdBackups without a result. Each is tried once: a result is never changed again, not even
+ * by an operator that does not know yet that another one leads.
  */
-public final class BackupRequests {
-
-  private static final ObjectMapper MAPPER = new ObjectMapper();
-  private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
-
-  private static final Set<String> FINAL =
-      Set.of(EtcdBackupStatus.SUCCEEDED, EtcdBackupStatus.FAILED);
-
-  private record Known(ClusterRef cluster, String name) {}
+final class BackupRequests {
 
   private final ApiServer api;
-  private final Set<Known> all = ConcurrentHashMap.newKeySet();
+  private final SetMultimap<ClusterRef, String> names =
+      Multimaps.synchronizedSetMultimap(HashMultimap.create());
 
-  public BackupRequests(KubernetesClient client) {
-    this.api = new ApiServer(client);
+  BackupRequests(ApiServer api) {
+    this.api = api;
   }
 
-  /**
-   * Accepts an EtcdBackup, or says in its status why no cluster can be backed up for it.
-   *
-   * @param seen as a watch has it
-   * @return the cluster whose next round makes the backup; empty if the EtcdBackup had a result
-   * @throws PortFailure if a request failed
-   */
-  public Optional<ClusterRef> receive(EtcdBackup seen) {
-    ClusterRef cluster =
-        new ClusterRef(seen.getMetadata().getNamespace(), seen.getSpec().clusterRef);
-    Known known = new Known(cluster, seen.getMetadata().getName());
-    if (isFinal(seen)) {
-      all.remove(known);
+  Optional<ClusterRef> receive(EtcdBackup seen) {
+    ClusterRef ref = new ClusterRef(seen.getMetadata().getNamespace(), seen.getSpec().clusterRef);
+    String name = seen.getMetadata().getName();
+    if (hasResult(seen)) {
+      names.remove(ref, name);
       return Optional.empty();
     }
-    Optional<String> refusal = refusal(cluster);
+    String none = "there is no EtcdCluster " + ref.name() + " in namespace " + ref.namespace();
+    Optional<String> refusal =
+        api.find(EtcdCluster.class, ref.namespace(), ref.name())
+            .filter(cluster -> !cluster.isMarkedForDeletion())
+            .map(cluster -> BackupAsked.refusal(cluster))
+            .orElse(Optional.of(none));
     if (refusal.isPresent()) {
-      all.remove(known);
-      fail(seen, refusal.get());
+      names.remove(ref, name);
+      tell(seen, FAILED, refusal.get());
     } else {
-      all.add(known);
-      if (phase(seen).isEmpty()) {
-        await(seen, "waiting for EtcdCluster " + cluster.name());
+      names.put(ref, name);
+      if (seen.getStatus() == null || seen.getStatus().phase == null) {
+        tell(seen, PENDING, "waiting for EtcdCluster " + ref.name());
       }
     }
-    return Optional.of(cluster);
+    return Optional.of(ref);
   }
 
-  private Optional<String> refusal(ClusterRef ref) {
-    Optional<EtcdCluster> cluster =
-        api.find(
-                "EtcdCluster " + ref,
-                api.client()
-                    .resources(EtcdCluster.class)
-                    .inNamespace(ref.namespace())
-                    .withName(ref.name()))
-            .filter(found -> !found.isMarkedForDeletion());
-    return cluster.isPresent()
-        ? BackupAsked.refusal(cluster.get())
-        : Optional.of(
-            "there is no EtcdCluster %s in namespace %s".formatted(ref.name(), ref.namespace()));
+  boolean exist(ClusterRef cluster) {
+    return names.containsKey(cluster);
   }
 
-  /** Whether there are some for this cluster. */
-  boolean exist(EtcdCluster cluster) {
-    ClusterRef ref = ref(cluster);
-    return all.stream().anyMatch(known -> known.cluster().equals(ref));
-  }
-
-  /** Those for this cluster, as the API server has them. */
-  List<EtcdBackup> of(EtcdCluster cluster) {
-    ClusterRef ref = ref(cluster);
-    return all.stream()
-        .filter(known -> known.cluster().equals(ref))
-        .flatMap(known -> read(known).stream())
-        .toList();
-  }
-
-  private Optional<EtcdBackup> read(Known known) {
-    Optional<EtcdBackup> stored =
-        api.find(
-                "EtcdBackup " + known.name(),
-                api.client()
-                    .resources(EtcdBackup.class)
-                    .inNamespace(known.cluster().namespace())
-                    .withName(known.name()))
-            .filter(found -> found.getSpec().clusterRef.equals(known.cluster().name()))
-            .filter(found -> !isFinal(found));
-    if (stored.isEmpty()) {
-      all.remove(known);
+  /** Reads those for this cluster from the API server. */
+  List<EtcdBackup> of(ClusterRef cluster) {
+    List<EtcdBackup> open = new ArrayList<>();
+    for (String name : List.copyOf(names.get(cluster))) {
+      api.find(EtcdBackup.class, cluster.namespace(), name)
+          .filter(found -> found.getSpec().clusterRef.equals(cluster.name()) && !hasResult(found))
+          .ifPresentOrElse(open::add, () -> names.remove(cluster, name));
     }
-    return stored;
+    return open;
   }
 
-  /** Whether a pod began to make it. */
-  static boolean isRunning(EtcdBackup request) {
-    return phase(request).equals(Optional.of(EtcdBackupStatus.RUNNING));
+  static boolean isIn(String phase, EtcdBackup request) {
+    return request.getStatus() != null && phase.equals(request.getStatus().phase);
   }
 
-  void await(EtcdBackup request, String why) {
-    write(request, EtcdBackupStatus.PENDING, why, null);
+  private static boolean hasResult(EtcdBackup request) {
+    return isIn(SUCCEEDED, request) || isIn(FAILED, request);
   }
 
-  void run(EtcdBackup request, String step) {
-    write(request, EtcdBackupStatus.RUNNING, step, null);
-  }
-
-  void fail(EtcdBackup request, String why) {
-    write(request, EtcdBackupStatus.FAILED, why, null);
-  }
-
-  /** Says what became of the last pod. */
-  void end(EtcdBackup request, BackupRecord record) {
-    BackupStatus last = record.status();
-    if (record.failures() > 0) {
-      fail(request, last.failure);
-    } else {
-      write(
-          request,
-          EtcdBackupStatus.SUCCEEDED,
-          "everything up to revision %d is in %s".formatted(last.latest.revision, last.latest.file),
-          last.latest);
+  void tell(EtcdBackup request, String phase, String message) {
+    if (!isIn(phase, request) || !message.equals(request.getStatus().message)) {
+      write(request, Map.of("phase", phase, "message", message));
     }
   }
 
-  /** Does nothing if somebody else changed it meanwhile. The next round does it then. */
-  private void write(EtcdBackup request, String phase, String message, BackupStatus.Stored backup) {
-    EtcdBackupStatus next = new EtcdBackupStatus();
-    next.phase = phase;
-    next.message = message;
-    next.stored = backup;
-    if (MAPPER.valueToTree(next).equals(MAPPER.valueToTree(request.getStatus()))) {
-      return;
-    }
-    Map<String, Object> patch =
-        Map.of(
-            "metadata",
-            Map.of("resourceVersion", request.getMetadata().getResourceVersion()),
-            "status",
-            next);
+  void succeed(EtcdBackup request, BackupStatus.Stored stored) {
+    String message = "everything up to revision " + stored.revision + " is in " + stored.file;
+    write(request, Map.of("phase", SUCCEEDED, "message", message, "stored", stored));
+  }
+
+  /** Does nothing if the EtcdBackup was changed meanwhile. The next round writes it then. */
+  private void write(EtcdBackup request, Map<String, Object> status) {
+    var version = Map.of("resourceVersion", request.getMetadata().getResourceVersion());
+    String patch = Json.write(Map.of("metadata", version, "status", status));
+    PatchContext merge = PatchContext.of(PatchType.JSON_MERGE);
     api.unlessOvertaken(
         "write the status of EtcdBackup " + request.getMetadata().getName(),
-        () ->
-            api.client()
-                .resource(request)
-                .subresource("status")
-                .patch(MERGE, MAPPER.valueToTree(patch).toString()));
-  }
-
-  private static Optional<String> phase(EtcdBackup request) {
-    return Optional.ofNullable(request.getStatus()).map(status -> status.phase);
-  }
-
-  private static boolean isFinal(EtcdBackup request) {
-    return phase(request).filter(FINAL::contains).isPresent();
-  }
-
-  private static ClusterRef ref(HasMetadata cluster) {
-    return new ClusterRef(cluster.getMetadata().getNamespace(), cluster.getMetadata().getName());
+        () -> api.client().resource(request).subresource("status").patch(merge, patch));
   }
 }

@@ -1,216 +1,109 @@
 package dev.requorum.operator.backup;
 
-import dev.requorum.backup.BackupResult;
-import dev.requorum.backup.Json;
 import dev.requorum.core.engine.Turn;
-import dev.requorum.operator.api.BackupStatus;
+import dev.requorum.fabric8.BackupSource;
+import dev.requorum.fabric8.internal.ApiServer;
+import dev.requorum.jetcd.TlsIdentities;
 import dev.requorum.operator.api.EtcdBackup;
 import dev.requorum.operator.api.EtcdCluster;
-import dev.requorum.operator.objects.BackupPod;
-import dev.requorum.operator.objects.BackupPods;
+import dev.requorum.operator.objects.ClusterApi;
 import dev.requorum.operator.spec.BackupAsked;
+import dev.requorum.operator.status.StatusReport;
+import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.PortFailure;
-import dev.requorum.ports.PortRefusal;
-import dev.requorum.ports.Reason;
-import dev.requorum.ports.kubernetes.RestoreView;
-import io.fabric8.kubernetes.api.model.Pod;
-import java.io.IOException;
-import java.time.Duration;
+import dev.requorum.ports.record.Backup;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.time.temporal.ChronoUnit;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
- * Makes the backups of all clusters, on schedule and for EtcdBackups, each in a pod of its own, one
- * at a time for each cluster. What became of a pod is stored in {@code status.backup} and in the
- * EtcdBackups that it was made for before the pod is deleted, so another operator can continue at
- * any moment.
+ * Makes the backups of all clusters, and offers the newest one to a rebuild. The operator never
+ * opens a bucket itself, because only the pod may have the rights. Methods throw {@link
+ * PortFailure} if a request failed.
  *
- * <p>No backup begins during an incident, and nothing here deletes one.
+ * <p>RBAC: {@code pods} get, create, delete; {@code secrets} create; {@code events} list; {@code
+ * statefulsets}, {@code etcdclusters}, {@code etcdbackups} get; {@code etcdbackups/status} patch.
  */
-public final class Backups {
+public final class Backups implements BackupSource {
 
-  private static final String NOT_NOW =
-      "waiting until the cluster has a quorum and no recovery is under way";
-
-  private final BackupPods pods;
-  private final BackupRequests requests;
+  private final ApiServer api;
+  private final String image;
+  private final TlsIdentities identities;
   private final InstantSource clock;
+  private final BackupRequests requests;
 
-  public Backups(BackupPods pods, BackupRequests requests, InstantSource clock) {
-    this.pods = pods;
-    this.requests = requests;
+  /** Pods run the operator's image, and speak to members over TLS with the operator's identity. */
+  public Backups(
+      KubernetesClient client, String image, TlsIdentities identities, InstantSource clock) {
+    this.api = new ApiServer(client);
+    this.image = image;
+    this.identities = identities;
     this.clock = clock;
+    this.requests = new BackupRequests(api);
+  }
+
+  /** When the newest backup was taken; empty if there is none. */
+  public static Optional<Instant> takenAt(EtcdCluster cluster) {
+    return BackupRecord.of(cluster).takenAt();
+  }
+
+  /** How many tries failed since then. */
+  public static int failures(EtcdCluster cluster) {
+    return BackupRecord.of(cluster).failures();
+  }
+
+  /**
+   * Accepts an EtcdBackup, or says in its status why no cluster can be backed up for it.
+   *
+   * @return the cluster whose next round makes the backup; empty if the EtcdBackup had a result
+   */
+  public Optional<ClusterRef> receive(EtcdBackup seen) {
+    return requests.receive(seen);
   }
 
   /** Whether {@link #tend} should be called, though no object of the cluster has changed. */
   public boolean isDue(EtcdCluster cluster) {
     return BackupAsked.by(cluster).isPresent()
-        && (requests.exist(cluster)
-            || BackupRecord.of(cluster).nextAt().filter(clock.instant()::isBefore).isEmpty());
+        && (requests.exist(cluster.ref()) || BackupRecord.of(cluster).isDue(clock.instant()));
   }
 
-  /**
-   * Does the next thing that is due.
-   *
-   * @param turn the turn of the recovery engine that just ended
-   * @return empty if the manifest asks for no backups
-   * @throws PortFailure if the API server could not be asked
-   */
-  public Optional<BackupReport> tend(EtcdCluster cluster, Turn turn) {
-    Optional<BackupAsked> wanted = BackupAsked.by(cluster);
-    if (wanted.isEmpty() && BackupRecord.of(cluster).nextAt().isPresent()) {
-      pods.find(cluster).ifPresent(pod -> pods.delete(cluster, pod));
+  /** Does what is due after a turn of the engine. Returns whether a backup is under way. */
+  public boolean tend(EtcdCluster cluster, Turn turn, StatusReport report) {
+    BackupTask task = new BackupTask(new ClusterApi(api, cluster), image, identities);
+    Optional<BackupAsked> asked = BackupAsked.by(cluster);
+    if (asked.isEmpty() && BackupRecord.of(cluster).nextAt().isPresent()) {
+      task.find().ifPresent(task.api()::deleteAtOnce);
     }
-    return wanted
-        .filter(asked -> asked.refusal().isEmpty())
-        .map(
-            asked ->
-                new Round(cluster, turn, asked, clock.instant().truncatedTo(ChronoUnit.SECONDS))
-                    .tend());
+    if (asked.isEmpty() || asked.get().refusal().isPresent()) {
+      return false;
+    }
+    return new BackupRound(task, requests, asked.get(), clock.instant()).run(turn, report);
   }
 
-  private final class Round {
-    private final EtcdCluster cluster;
-    private final Turn turn;
-    private final BackupAsked asked;
-    private final Instant now;
-    private final BackupSchedule schedule;
+  @Override
+  public Optional<Backup> newest(ClusterRef cluster) {
+    EtcdCluster stored = read(cluster);
+    return BackupAsked.by(stored).isEmpty() ? Optional.empty() : BackupRecord.of(stored).newest();
+  }
 
-    Round(EtcdCluster cluster, Turn turn, BackupAsked asked, Instant now) {
-      this.cluster = cluster;
-      this.turn = turn;
-      this.asked = asked;
-      this.now = now;
-      this.schedule = new BackupSchedule(cluster.getMetadata().getUid(), asked.every());
+  @Override
+  public PodSpec fetching(ClusterRef cluster, String backup, PodSpec pod) {
+    EtcdCluster stored = read(cluster);
+    if (BackupAsked.by(stored).isEmpty()) {
+      throw new PortFailure("fetch " + backup, "spec.backup was removed");
     }
+    return new SnapshotFetch(image, stored, pod).ofFile(null, backup);
+  }
 
-    BackupReport tend() {
-      BackupRecord record = planned(BackupRecord.of(cluster));
-      List<EtcdBackup> open = requests.of(cluster);
-      Optional<Pod> pod = pods.find(cluster);
-      return pod.isPresent() ? follow(record, pod.get(), open) : begin(record, open);
-    }
+  /** The same pod, which fetches what {@code spec.bootstrap} names before its container starts. */
+  public static PodSpec fetchingFirstData(EtcdCluster cluster, String image, PodSpec pod) {
+    return new SnapshotFetch(image, cluster, pod).of(cluster.getSpec().bootstrap);
+  }
 
-    private BackupReport begin(BackupRecord record, List<EtcdBackup> open) {
-      Map<Boolean, List<EtcdBackup>> begun =
-          open.stream().collect(Collectors.partitioningBy(BackupRequests::isRunning));
-      begun.get(true).forEach(one -> requests.fail(one, "its pod was deleted before it ended"));
-      List<EtcdBackup> waiting = begun.get(false);
-      boolean due = !waiting.isEmpty() || !now.isBefore(record.nextAt().orElseThrow());
-      Optional<BackupMembers> members =
-          due && turn.record().ongoing().isEmpty() ? BackupMembers.of(turn) : Optional.empty();
-      if (members.isEmpty()) {
-        waiting.forEach(one -> requests.await(one, NOT_NOW));
-        return report(record, false, Optional.empty());
-      }
-      try {
-        pods.create(
-            cluster,
-            asked,
-            new BackupPods.Task(members.get().source(), members.get().all(), waiting, now));
-        return report(record, true, Optional.empty());
-      } catch (PortRefusal e) {
-        waiting.forEach(one -> requests.fail(one, e.getMessage()));
-        String attempt = "refused-" + now.getEpochSecond();
-        return report(failed(record, attempt, e.getMessage()), false, Optional.of(attempt));
-      }
-    }
-
-    /** With a time for the next one, also if the interval became shorter. */
-    private BackupRecord planned(BackupRecord record) {
-      Instant latest = now.plus(asked.every());
-      return record.nextAt().filter(next -> !next.isAfter(latest)).isPresent()
-          ? record
-          : record.dueAt(record.latest().isPresent() ? schedule.next(now) : schedule.first(now));
-    }
-
-    private BackupReport follow(BackupRecord before, Pod pod, List<EtcdBackup> open) {
-      Map<Boolean, List<EtcdBackup>> served =
-          open.stream().collect(Collectors.partitioningBy(one -> BackupPod.isFor(one, pod)));
-      served.get(false).forEach(one -> requests.await(one, "waiting for another backup to end"));
-      String uid = pod.getMetadata().getUid();
-      if (before.hasResultOf(uid) && served.get(true).isEmpty()) {
-        pods.delete(cluster, pod);
-        return report(before, true, Optional.empty());
-      }
-      BackupPods.Progress progress = pods.progress(cluster, pod, now);
-      if (progress.state() == RestoreView.State.UNDER_WAY) {
-        pods.identify(cluster, pod);
-        served.get(true).forEach(one -> requests.run(one, progress.words()));
-        return report(before, true, Optional.empty());
-      }
-      BackupRecord record = before.hasResultOf(uid) ? before : result(before, uid, progress);
-      served.get(true).forEach(one -> requests.end(one, record));
-      return report(record, true, record.failures() > 0 ? Optional.of(uid) : Optional.empty());
-    }
-
-    private BackupRecord result(BackupRecord record, String uid, BackupPods.Progress end) {
-      if (end.state() != RestoreView.State.SUCCEEDED) {
-        return failed(record, uid, end.words());
-      }
-      try {
-        return record.succeeded(
-            Json.read(end.words(), BackupResult.class), schedule.next(now), uid);
-      } catch (IOException e) {
-        return failed(record, uid, "the pod does not say what it stored: " + e.getMessage());
-      }
-    }
-
-    /** If this one was not on schedule, the next one on schedule is the next try. */
-    private BackupRecord failed(BackupRecord record, String uid, String why) {
-      Instant next =
-          record
-              .nextAt()
-              .filter(now::isBefore)
-              .orElseGet(() -> schedule.retry(now, record.failures() + 1));
-      return record.failed(why, next, uid);
-    }
-
-    private BackupReport report(BackupRecord record, boolean underWay, Optional<String> failed) {
-      return new BackupReport(record.status(), reason(record), message(record), underWay, failed);
-    }
-
-    private Reason reason(BackupRecord record) {
-      Duration limit = asked.every().multipliedBy(2);
-      if (record.takenAt().filter(taken -> taken.plus(limit).isAfter(now)).isPresent()) {
-        return Reason.BACKED_UP;
-      }
-      if (record.failures() > 0) {
-        return Reason.BACKUP_FAILED;
-      }
-      return record.latest().isPresent() ? Reason.BACKUP_OVERDUE : Reason.BACKUP_AWAITED;
-    }
-
-    private String message(BackupRecord record) {
-      BackupStatus status = record.status();
-      String last =
-          record
-              .latest()
-              .map(
-                  stored ->
-                      "The last backup is from %s, and has everything up to revision %d. "
-                          .formatted(stored.takenAt, stored.revision))
-              .orElse("There is no backup yet. ");
-      if (record.failures() == 0) {
-        return last
-            + "The next one is due at "
-            + status.nextAt
-            + (status.failure == null ? "" : ". Old ones stay: " + status.failure);
-      }
-      String tries =
-          "%s%d %s failed: %s. Next try at %s"
-              .formatted(
-                  record.latest().isPresent() ? "Since then " : "",
-                  record.failures(),
-                  record.failures() == 1 ? "try" : "tries",
-                  status.failure,
-                  status.nextAt);
-      return last + tries;
-    }
+  private EtcdCluster read(ClusterRef cluster) {
+    return api.find(EtcdCluster.class, cluster.namespace(), cluster.name())
+        .orElseThrow(() -> new PortFailure("read EtcdCluster " + cluster, "it does not exist"));
   }
 }

@@ -1,9 +1,15 @@
 package dev.requorum.operator.backup;
 
+import dev.requorum.backup.BackupCommands;
 import dev.requorum.backup.Json;
+import dev.requorum.fabric8.internal.TaskPod;
 import dev.requorum.operator.api.EtcdCluster;
-import dev.requorum.operator.objects.ListingPod;
+import dev.requorum.operator.objects.Ownership;
+import dev.requorum.operator.objects.PodDefaults;
 import dev.requorum.operator.spec.BackupAsked;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -23,6 +29,8 @@ public final class ListingPodCommand {
   /** The exit code if the cluster has no backups, so that no other operator has to be asked. */
   private static final int REFUSED = 3;
 
+  private static final long LIMIT_SECONDS = 300;
+
   private ListingPodCommand() {}
 
   /** Prints it, given the operator's image. Returns the exit code. */
@@ -39,11 +47,36 @@ public final class ListingPodCommand {
         err.println(refusal.get());
         return REFUSED;
       }
-      out.println(Json.write(ListingPod.of(cluster, words.get(0))));
+      out.println(Json.write(pod(cluster, words.get(0))));
       return 0;
     } catch (IOException e) {
       err.println(NAME + ": the input must be the JSON of an EtcdCluster");
       return 1;
     }
+  }
+
+  private static Pod pod(EtcdCluster cluster, String image) {
+    var asked = cluster.getSpec().pods();
+    PodSpecBuilder members =
+        new PodSpecBuilder()
+            .withSecurityContext(PodDefaults.podSecurity(asked.securityContext))
+            .withTolerations(asked.tolerations)
+            .withImagePullSecrets(asked.imagePullSecrets);
+    members.addNewContainer().withSecurityContext(PodDefaults.containerSecurity()).endContainer();
+    TaskPod pod = new TaskPod(members.build());
+    BucketAccess bucket = new BucketAccess(cluster.getSpec().backup.destination);
+    String from = Json.write(bucket.destination());
+    var list =
+        bucket.container(
+            pod, image, BackupCommands.LIST, from, cluster.namespace(), cluster.name());
+    pod.spec().withActiveDeadlineSeconds(LIMIT_SECONDS).withNodeSelector(asked.nodeSelector);
+    return new PodBuilder()
+        .withNewMetadata()
+        .withNamespace(cluster.namespace())
+        .withGenerateName(cluster.name() + "-backups-")
+        .withOwnerReferences(Ownership.dependence(cluster))
+        .endMetadata()
+        .withSpec(pod.spec().withContainers(list.build()).build())
+        .build();
   }
 }

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * How a member serves over TLS. The Secrets, and where they are mounted, are those of
  * etcd-operator.
  */
-final class EtcdTls {
+public final class EtcdTls {
 
   /** Serves probes and metrics in plain text, because probes have no certificate. */
   static final int METRICS_PORT = 2381;
@@ -35,7 +35,7 @@ final class EtcdTls {
   }
 
   /** The port for clients demands one. */
-  static Stream<String> clientArgs() {
+  public static Stream<String> clientArgs() {
     return Stream.concat(files("", SERVER), Stream.of("--client-cert-auth"));
   }
 
@@ -46,7 +46,7 @@ final class EtcdTls {
         "--%strusted-ca-file=%s%s/ca.crt".formatted(prefix, DIRECTORY, use));
   }
 
-  static List<Volume> volumes(EtcdCluster cluster) {
+  public static List<Volume> volumes(EtcdCluster cluster) {
     return Stream.of(SERVER, PEER)
         .map(
             use ->
@@ -59,7 +59,7 @@ final class EtcdTls {
         .toList();
   }
 
-  static List<VolumeMount> mounts() {
+  public static List<VolumeMount> mounts() {
     return Stream.of(SERVER, PEER)
         .map(
             use ->

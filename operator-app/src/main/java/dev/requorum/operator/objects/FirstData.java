@@ -7,6 +7,7 @@ import dev.requorum.fabric8.internal.OneRun;
 import dev.requorum.fabric8.internal.RestorePod;
 import dev.requorum.operator.api.BootstrapSpec;
 import dev.requorum.operator.api.EtcdCluster;
+import dev.requorum.operator.backup.Backups;
 import dev.requorum.operator.spec.ClusterRequest;
 import dev.requorum.ports.ClusterGoal;
 import dev.requorum.ports.Reason;
@@ -127,7 +128,7 @@ final class FirstData {
         yield new Ensured.LeftAlone(
             Reason.RESTORE_FAILED,
             "The data that spec.bootstrap names could not be restored: %s. It is tried again every minute"
-                .formatted(run.words().isEmpty() ? run.why() : run.words()));
+                .formatted(run.failure()));
       }
     };
   }
@@ -197,7 +198,7 @@ final class FirstData {
         .withLabels(restore.getMetadata().getLabels())
         .withAnnotations(restore.getMetadata().getAnnotations())
         .endMetadata()
-        .withSpec(new FetchPart(image, cluster).addTo(restore.getSpec()))
+        .withSpec(Backups.fetchingFirstData(cluster, image, restore.getSpec()))
         .build();
   }
 

@@ -1,17 +1,14 @@
 package dev.requorum.operator.round;
 
 import dev.requorum.core.engine.Turn;
-import dev.requorum.operator.backup.BackupReport;
 import dev.requorum.operator.certificates.Validity;
 import dev.requorum.operator.database.Databases;
 import dev.requorum.operator.status.Finding;
 import dev.requorum.operator.status.Finding.Type;
 import dev.requorum.operator.status.StatusReport;
-import dev.requorum.operator.volumes.Upkeep;
 import dev.requorum.ports.Reason;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
-import java.util.Optional;
 
 /** Puts the results of the subjects into the report of a round. */
 final class Aftermath {
@@ -27,35 +24,6 @@ final class Aftermath {
       case EXPIRED -> valid.is(false, Reason.CERTIFICATE_EXPIRED, message);
       case UNKNOWN -> valid.is(Finding.Truth.UNKNOWN, Reason.EVIDENCE_INCOMPLETE, message);
     };
-  }
-
-  static void add(Upkeep upkeep, StatusReport report) {
-    if (upkeep.state() == Upkeep.State.UNDER_WAY) {
-      report.working(Reason.REMOVING_DIRECTORY, upkeep.message());
-    } else if (upkeep.state() == Upkeep.State.FAILED) {
-      report.stuck(Reason.DIRECTORY_NOT_REMOVED, upkeep.message());
-      if (!upkeep.key().isEmpty()) {
-        report.warn("removal-" + upkeep.key(), Reason.DIRECTORY_NOT_REMOVED, upkeep.message());
-      }
-    }
-  }
-
-  /** Returns whether a backup is under way. */
-  static boolean add(Optional<BackupReport> result, StatusReport report) {
-    if (result.isEmpty()) {
-      return false;
-    }
-    BackupReport backups = result.get();
-    String message = backups.message();
-    report.set(Type.BACKED_UP.is(backups.reason() == Reason.BACKED_UP, backups.reason(), message));
-    report.backup(backups.status());
-    backups
-        .failedPod()
-        .ifPresent(pod -> report.warn("backup-" + pod, Reason.BACKUP_FAILED, message));
-    if (backups.underWay()) {
-      report.busy();
-    }
-    return backups.underWay();
   }
 
   static void add(Databases.Report database, Turn turn, StatusReport report) {

@@ -124,7 +124,7 @@ record ClusterRound(
       Optional<Refusal> claims =
           leftAlone ? Optional.empty() : wiring.objects.growClaims(cluster, turn);
       refusal = refusal.or(() -> budget).or(() -> claims);
-      Aftermath.add(wiring.volumes.tend(cluster, turn), report);
+      wiring.volumes.tend(cluster, turn, report);
       refusal.ifPresent(one -> wiring.status.announceRefusal(cluster, one.reason(), one.why()));
       wiring.status.announce(cluster, report.warnOfPods());
       tendData(turn, report, refusal.isEmpty());
@@ -142,7 +142,7 @@ record ClusterRound(
   }
 
   private void tendData(Turn turn, StatusReport report, boolean mayAct) {
-    boolean backingUp = Aftermath.add(wiring.backups.tend(cluster, turn), report);
+    boolean backingUp = wiring.backups.tend(cluster, turn, report);
     Aftermath.add(wiring.databases.tend(cluster, turn, mayAct && !backingUp), turn, report);
     wiring.status.announce(cluster, report);
   }

@@ -11,13 +11,10 @@ import dev.requorum.jetcd.EtcdChannels;
 import dev.requorum.jetcd.JetcdDefragmenter;
 import dev.requorum.jetcd.JetcdMemberProbe;
 import dev.requorum.jetcd.JetcdMembership;
-import dev.requorum.operator.backup.BackupRequests;
 import dev.requorum.operator.backup.Backups;
-import dev.requorum.operator.backup.StoredBackups;
 import dev.requorum.operator.certificates.ClusterCertificates;
 import dev.requorum.operator.config.OperatorConfig;
 import dev.requorum.operator.database.Databases;
-import dev.requorum.operator.objects.BackupPods;
 import dev.requorum.operator.objects.ClusterObjects;
 import dev.requorum.operator.objects.MemberDomains;
 import dev.requorum.operator.spec.SpecReader;
@@ -25,7 +22,6 @@ import dev.requorum.operator.status.StatusWriter;
 import dev.requorum.operator.telemetry.OperatorMetrics;
 import dev.requorum.operator.telemetry.TransitionLog;
 import dev.requorum.operator.telemetry.TurnListeners;
-import dev.requorum.operator.volumes.RemovalJobs;
 import dev.requorum.operator.volumes.VolumeUpkeep;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -38,13 +34,12 @@ import java.util.function.UnaryOperator;
 /** Creates what all rounds share: the recovery engine, and the door of each subject. */
 public final class Wiring implements AutoCloseable {
 
-  public final BackupRequests requests;
+  public final Backups backups;
   final KubernetesClient client;
   final SpecReader specs;
   final ClusterCertificates certificates;
   final ClusterObjects objects;
   final VolumeUpkeep volumes;
-  final Backups backups;
   final Databases databases;
   final Ports ports;
   final RecoveryEngine engine;
@@ -72,6 +67,7 @@ public final class Wiring implements AutoCloseable {
     certificates = new ClusterCertificates(client, clock, config.caOverlap(), domains);
     metrics = new OperatorMetrics(clock, certificates::end);
     channels = new EtcdChannels(certificates);
+    backups = new Backups(client, image, certificates, clock);
     RebuildsFirst rebuildsFirst = new RebuildsFirst(new JetcdMembership(channels));
     ports =
         decorate.apply(
@@ -79,15 +75,13 @@ public final class Wiring implements AutoCloseable {
                 new Fabric8Workload(client),
                 metrics.timed(new JetcdMemberProbe(channels)),
                 rebuildsFirst,
-                new Fabric8Restoration(client, image, new StoredBackups(client, image)),
+                new Fabric8Restoration(client, image, backups),
                 new Fabric8RecoveryRecords(client),
                 new Fabric8Announcer(client, config.lease().identity()),
                 clock));
     List<TurnListener> listeners = List.of(new TransitionLog(), metrics, rebuildsFirst, listener);
     engine = new RecoveryEngine(ports, new TurnListeners(listeners));
-    volumes = new VolumeUpkeep(ports.restoration(), new RemovalJobs(client, image));
-    requests = new BackupRequests(client);
-    backups = new Backups(new BackupPods(client, image, certificates), requests, clock);
+    volumes = new VolumeUpkeep(ports.restoration(), client, image);
     databases = new Databases(ports.membership(), new JetcdDefragmenter(channels)::start);
     status = new StatusWriter(client, ports.announcer(), clock);
   }

@@ -1,7 +1,7 @@
 package dev.requorum.operator.telemetry;
 
 import dev.requorum.operator.api.EtcdCluster;
-import dev.requorum.operator.backup.BackupRecord;
+import dev.requorum.operator.backup.Backups;
 import dev.requorum.operator.database.Quota;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.etcd.MemberStatus;
@@ -91,15 +91,15 @@ final class ClusterGauges implements MultiCollector {
     long quota = Quota.of(cluster).bytes();
     add("requorum_database_quota_bytes", "The size at which etcd refuses writes", quota);
     if (cluster.getSpec() != null && cluster.getSpec().backup != null) {
-      BackupRecord backups = BackupRecord.of(cluster);
+
       add(
           "requorum_backup_timestamp_seconds",
           "When the newest backup was taken, in seconds since 1970; 0 if there is none",
-          backups.takenAt().orElse(Instant.EPOCH).getEpochSecond());
+          Backups.takenAt(cluster).orElse(Instant.EPOCH).getEpochSecond());
       add(
           "requorum_backup_failures",
           "Tries that failed since the newest backup",
-          backups.failures());
+          Backups.failures(cluster));
     }
   }
 

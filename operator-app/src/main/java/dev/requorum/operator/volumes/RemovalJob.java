@@ -1,58 +1,141 @@
 package dev.requorum.operator.volumes;
 
+import static dev.requorum.fabric8.internal.ClaimAnnotations.TOP;
+
+import com.google.common.base.Preconditions;
+import dev.requorum.fabric8.internal.ApiFailure;
 import dev.requorum.fabric8.internal.ClaimAnnotations;
-import dev.requorum.operator.objects.DirectoryRemoval;
+import dev.requorum.fabric8.internal.OneRun;
+import dev.requorum.fabric8.internal.TaskPod;
+import dev.requorum.operator.objects.ClusterApi;
+import dev.requorum.operator.objects.EtcdPod;
+import dev.requorum.operator.objects.Ownership;
+import dev.requorum.ports.PortFailure;
+import io.fabric8.kubernetes.api.model.Affinity;
+import io.fabric8.kubernetes.api.model.DeletionPropagation;
+import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.PodAffinity;
+import io.fabric8.kubernetes.api.model.PodAffinityTerm;
+import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
 import io.fabric8.kubernetes.api.model.batch.v1.JobCondition;
-import io.fabric8.kubernetes.api.model.batch.v1.JobStatus;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * A Job that removes a directory from a claim, as the API server has it.
+ * The Job that removes a directory from a member's claim. A cluster has one at a time. Methods
+ * throw {@link PortFailure} if a request failed.
  *
- * @param claimUid empty if the Job has lost the annotation
- * @param directory empty for the top directory of the volume
+ * <p>RBAC: {@code jobs} get, create, delete; {@code pods} list; {@code statefulsets} get.
  */
-record RemovalJob(
-    String name,
-    String uid,
-    String claimUid,
-    Optional<String> directory,
-    State state,
-    boolean terminating) {
+record RemovalJob(ClusterApi api, String image) {
 
-  enum State {
-    UNDER_WAY,
-    SUCCEEDED,
-    FAILED
+  private static final String CLAIM_UID = "operator.etcd.io/claim-uid";
+  private static final String DIRECTORY = "operator.etcd.io/removed-directory";
+  private static final int RETRIES = 3;
+  private static final long LIMIT_SECONDS = 600;
+
+  String name() {
+    return api.cluster().name() + "-remove-kept";
   }
 
-  static RemovalJob of(Job job) {
-    Map<String, String> annotations =
-        Optional.ofNullable(job.getMetadata().getAnnotations()).orElseGet(Map::of);
-    String directory = annotations.getOrDefault(DirectoryRemoval.DIRECTORY, "");
-    boolean sound = ClaimAnnotations.isDirectory(directory);
-    return new RemovalJob(
-        job.getMetadata().getName(),
-        job.getMetadata().getUid(),
-        sound ? annotations.getOrDefault(DirectoryRemoval.CLAIM_UID, "") : "",
-        Optional.of(directory).filter(ClaimAnnotations::isLeaf),
-        state(Optional.ofNullable(job.getStatus()).orElseGet(JobStatus::new)),
-        job.getMetadata().getDeletionTimestamp() != null);
+  /** Empty also if the Job of that name does not belong to the cluster. */
+  Optional<Job> find() {
+    return api.find(Job.class, name()).filter(job -> Ownership.isOwned(api.cluster(), job));
   }
 
-  private static State state(JobStatus status) {
-    if (holds(status, "Complete")) {
-      return State.SUCCEEDED;
+  static boolean removes(Job job, FormerDirectory former) {
+    Map<String, String> annotations = job.getMetadata().getAnnotations();
+    String directory = former.name().orElse(TOP);
+    return former.volume().uid().equals(annotations.get(CLAIM_UID))
+        && directory.equals(annotations.get(DIRECTORY))
+        && former.name().stream().allMatch(ClaimAnnotations::isLeaf);
+  }
+
+  /** The condition of this type, if it is true. */
+  static Optional<JobCondition> condition(Job job, String type) {
+    return job.getStatus().getConditions().stream()
+        .filter(one -> type.equals(one.getType()) && "True".equals(one.getStatus()))
+        .findFirst();
+  }
+
+  /** Creates the Job. Returns why that was not possible; empty if it was. */
+  Optional<String> start(FormerDirectory former, Optional<String> inUse, boolean besideMember) {
+    Preconditions.checkArgument(!former.name().equals(inUse), "%s is in use", former);
+    var members = api.statefulSet().map(live -> live.getSpec().getTemplate().getSpec());
+    if (members.isEmpty()) {
+      return Optional.of("the StatefulSet does not exist");
     }
-    return holds(status, "Failed") ? State.FAILED : State.UNDER_WAY;
+    String member = former.volume().member();
+    List<String> command =
+        List.of(
+            VolumeCommands.REMOVE, EtcdPod.DATA_DIR, former.name().orElse(TOP), inUse.orElse(TOP));
+    var pod = new TaskPod(members.get()).onClaim(image, member, EtcdPod.DATA_DIR, command);
+    pod.withAffinity(besideMember ? beside(member) : null);
+    try {
+      api.server().client().resource(job(former, pod.build())).create();
+      return Optional.empty();
+    } catch (KubernetesClientException e) {
+      if (e.getCode() / 100 == 4 && !ApiFailure.isTooBusy(e)) {
+        return Optional.of("Job %s is refused: %s".formatted(name(), ApiFailure.inWords(e)));
+      }
+      throw new PortFailure("create Job " + name(), e);
+    }
   }
 
-  private static boolean holds(JobStatus status, String type) {
-    return status.getConditions().stream()
-        .filter(condition -> type.equals(condition.getType()))
-        .map(JobCondition::getStatus)
-        .anyMatch("True"::equals);
+  private Job job(FormerDirectory former, PodSpec pod) {
+    return new JobBuilder()
+        .withNewMetadataLike(Ownership.metadata(api.cluster(), name()))
+        .addToAnnotations(CLAIM_UID, former.volume().uid())
+        .addToAnnotations(DIRECTORY, former.name().orElse(TOP))
+        .endMetadata()
+        .withNewSpec()
+        .withBackoffLimit(RETRIES)
+        .withActiveDeadlineSeconds(LIMIT_SECONDS)
+        .withNewTemplate()
+        .withNewMetadata()
+        .addToLabels("app.kubernetes.io/name", "requorum")
+        .addToLabels("app.kubernetes.io/component", VolumeCommands.REMOVE)
+        .endMetadata()
+        .withSpec(pod)
+        .endTemplate()
+        .endSpec()
+        .build();
+  }
+
+  /** A ReadWriteOnce volume is mounted on one node at a time. */
+  private static Affinity beside(String member) {
+    PodAffinityTerm sameNode = new PodAffinityTerm();
+    sameNode.setTopologyKey("kubernetes.io/hostname");
+    sameNode.setLabelSelector(
+        new LabelSelector(List.of(), Map.of("statefulset.kubernetes.io/pod-name", member)));
+    return new Affinity(null, new PodAffinity(List.of(), List.of(sameNode)), null);
+  }
+
+  /** Deletes the Job and its pods. Does nothing if it is gone, or replaced by another one. */
+  void delete(Job job) {
+    String uid = job.getMetadata().getUid();
+    if (find().filter(live -> live.getMetadata().getUid().equals(uid)).isPresent()) {
+      var withPods =
+          api.server().client().resource(job).withPropagationPolicy(DeletionPropagation.BACKGROUND);
+      api.server().call("delete Job " + name(), withPods::delete);
+    }
+  }
+
+  /** The last words of the Job's pods, or else what the Job itself says. */
+  String why(JobCondition failed) {
+    var all = api.server().client().pods().inNamespace(api.cluster().namespace());
+    var own = all.withLabel("batch.kubernetes.io/job-name", name());
+    var pods = api.server().call("list the pods of Job " + name(), own::list).getItems();
+    Stream<String> lastWords = pods.stream().map(pod -> OneRun.of(pod).result());
+    return Stream.concat(lastWords, Stream.ofNullable(failed.getMessage()))
+        .map(String::strip)
+        .filter(message -> !message.isEmpty())
+        .findFirst()
+        .orElse("Kubernetes does not say why");
   }
 }

@@ -1,13 +1,21 @@
 package dev.requorum.operator.volumes;
 
+import static dev.requorum.ports.Reason.DIRECTORY_NOT_REMOVED;
+import static dev.requorum.ports.Reason.REMOVING_DIRECTORY;
+
 import dev.requorum.core.engine.Turn;
+import dev.requorum.fabric8.internal.ApiServer;
 import dev.requorum.operator.api.EtcdCluster;
-import dev.requorum.operator.objects.DirectoryRemoval;
-import dev.requorum.ports.ClusterRef;
+import dev.requorum.operator.objects.ClusterApi;
+import dev.requorum.operator.status.StatusReport;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.kubernetes.PodView;
 import dev.requorum.ports.kubernetes.Restoration;
 import dev.requorum.ports.kubernetes.VolumeMark;
+import dev.requorum.ports.kubernetes.WorkloadView;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.fabric8.kubernetes.api.model.batch.v1.JobCondition;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,119 +32,96 @@ import java.util.Optional;
 public final class VolumeUpkeep {
 
   private final Restoration claims;
-  private final RemovalJobs jobs;
+  private final ApiServer api;
+  private final String image;
 
-  public VolumeUpkeep(Restoration claims, RemovalJobs jobs) {
+  public VolumeUpkeep(Restoration claims, KubernetesClient client, String operatorImage) {
     this.claims = claims;
-    this.jobs = jobs;
+    this.api = new ApiServer(client);
+    this.image = operatorImage;
   }
 
-  /**
-   * Does the next thing that is due, if there is any.
-   *
-   * @param turn the turn of the recovery engine that just ended
-   */
-  public Upkeep tend(EtcdCluster cluster, Turn turn) {
-    Optional<Steady> steady = Steady.of(turn);
+  /** Does what is due after a turn of the engine. */
+  public void tend(EtcdCluster cluster, Turn turn, StatusReport report) {
+    RemovalJob removal = new RemovalJob(new ClusterApi(api, cluster), image);
+    Optional<CalmVolumes> calm = CalmVolumes.of(turn);
+    List<VolumeMark> due = calm.map(seen -> seen.dueMarks(cluster.uid())).orElse(List.of());
     try {
-      if (steady.isEmpty()) {
-        if (everRestored(turn)) {
-          giveClaimsBack(cluster);
-        }
-        return Upkeep.idle();
-      }
-      List<VolumeMark> due = DirectoryMarks.due(steady.get(), cluster.getMetadata().getUid());
       if (!due.isEmpty()) {
-        claims.mark(ref(turn), due);
-        return Upkeep.idle();
+        claims.mark(cluster.ref(), due);
+      } else if (everRestored(turn)) {
+        Optional<Job> job = removal.find();
+        if (calm.isEmpty()) {
+          // A claim that a pod refers to cannot be deleted, even if the pod has ended.
+          job.filter(found -> !found.isMarkedForDeletion()).ifPresent(removal::delete);
+        } else if (job.isPresent()) {
+          follow(removal, calm.get(), job.get(), report);
+        } else {
+          calm.get()
+              .givenUp()
+              .findFirst()
+              .ifPresent(one -> begin(removal, calm.get(), one, report));
+        }
       }
-      return everRestored(turn) ? remove(cluster, steady.get()) : Upkeep.idle();
     } catch (PortFailure e) {
-      return Upkeep.failed("", e.getMessage());
+      report.stuck(DIRECTORY_NOT_REMOVED, String.valueOf(e.getMessage()));
     }
-  }
-
-  /** A claim that a pod refers to is not deleted, even if the pod has ended. */
-  private void giveClaimsBack(EtcdCluster cluster) {
-    jobs.find(cluster)
-        .filter(job -> !job.terminating())
-        .ifPresent(job -> jobs.delete(cluster, job));
   }
 
   /** Before the first restore there is nothing to remove, and no Job. */
   private static boolean everRestored(Turn turn) {
     return turn.record().lastKnown().dataDirectory().isPresent()
-        || turn.observation().workload().volumes().value().stream()
-            .flatMap(List::stream)
+        || turn.observation().workload().volumes().value().orElse(List.of()).stream()
             .anyMatch(volume -> !volume.marks().kept().isEmpty());
   }
 
-  private Upkeep remove(EtcdCluster cluster, Steady seen) {
-    Optional<RemovalJob> job = jobs.find(cluster);
-    if (job.isPresent()) {
-      return follow(cluster, seen, job.get());
-    }
-    Optional<KeptDirectories> kept = KeptDirectories.givenUp(seen);
-    if (kept.isEmpty()) {
-      return Upkeep.idle();
-    }
-    if (kept.get().isInUse(seen)) {
-      claims.mark(ref(seen.turn()), List.of(kept.get().forgotten()));
-      return Upkeep.underWay("%s stays, because it is in use".formatted(kept.get()));
-    }
-    return begin(cluster, seen, kept.get());
-  }
-
-  private Upkeep begin(EtcdCluster cluster, Steady seen, KeptDirectories kept) {
-    Optional<PodView> pod = seen.turn().observation().workload().pod(kept.volume().member());
-    if (!seen.turn().observation().workload().pods().isKnown()
+  private void begin(
+      RemovalJob removal, CalmVolumes calm, FormerDirectory former, StatusReport report) {
+    WorkloadView seen = calm.turn().observation().workload();
+    String member = former.volume().member();
+    Optional<PodView> pod = seen.pod(member);
+    if (former.name().equals(calm.inUse())) {
+      claims.mark(removal.api().cluster().ref(), List.of(former.forgotten()));
+      report.working(REMOVING_DIRECTORY, former + " stays, because it is in use");
+    } else if (!seen.pods().isKnown()
         || pod.filter(found -> found.terminating() || !found.ready()).isPresent()) {
-      return Upkeep.underWay(
-          "waiting to remove %s until %s is ready".formatted(kept, kept.volume().member()));
+      report.working(
+          REMOVING_DIRECTORY, "waiting to remove %s until %s is ready".formatted(former, member));
+    } else {
+      removal
+          .start(former, calm.inUse(), pod.isPresent())
+          .ifPresentOrElse(
+              why -> report.stuck(DIRECTORY_NOT_REMOVED, former + " was not removed: " + why),
+              () -> report.working(REMOVING_DIRECTORY, "removing " + former));
     }
-    Optional<String> failure =
-        jobs.start(
-            cluster,
-            new DirectoryRemoval(
-                kept.volume().member(),
-                kept.volume().claim(),
-                kept.volume().uid(),
-                kept.directory(),
-                seen.known().dataDirectory(),
-                pod.isPresent()));
-    return failure
-        .map(why -> Upkeep.failed("", "%s was not removed: %s".formatted(kept, why)))
-        .orElseGet(() -> Upkeep.underWay("removing %s".formatted(kept)));
   }
 
-  private Upkeep follow(EtcdCluster cluster, Steady seen, RemovalJob job) {
-    Optional<KeptDirectories> kept =
-        KeptDirectories.givenUp(seen, job.claimUid(), job.directory())
-            .filter(found -> !found.isInUse(seen));
-    if (job.terminating()) {
-      return Upkeep.underWay("waiting until Job %s is deleted".formatted(job.name()));
-    }
-    if (kept.isEmpty()) {
-      jobs.delete(cluster, job);
-      return Upkeep.underWay("deleting Job %s, which is no longer needed".formatted(job.name()));
-    }
-    return switch (job.state()) {
-      case UNDER_WAY -> Upkeep.underWay("removing %s".formatted(kept.get()));
-      case SUCCEEDED -> {
-        if (claims.mark(ref(seen.turn()), List.of(kept.get().forgotten())).isDone()) {
-          jobs.delete(cluster, job);
-        }
-        yield Upkeep.underWay("%s was removed".formatted(kept.get()));
+  private void follow(RemovalJob removal, CalmVolumes calm, Job job, StatusReport report) {
+    String name = "Job " + removal.name();
+    FormerDirectory former =
+        calm.givenUp()
+            .filter(one -> RemovalJob.removes(job, one) && !one.name().equals(calm.inUse()))
+            .findFirst()
+            .orElse(null);
+    Optional<JobCondition> failed = RemovalJob.condition(job, "Failed");
+    if (job.isMarkedForDeletion()) {
+      report.working(REMOVING_DIRECTORY, "waiting until " + name + " is deleted");
+    } else if (former == null) {
+      removal.delete(job);
+      report.working(REMOVING_DIRECTORY, "deleting " + name + ", which is no longer needed");
+    } else if (RemovalJob.condition(job, "Complete").isPresent()) {
+      if (claims.mark(removal.api().cluster().ref(), List.of(former.forgotten())).isDone()) {
+        removal.delete(job);
       }
-      case FAILED ->
-          Upkeep.failed(
-              job.uid(),
-              "%s could not be removed: %s. Fix the cause, then delete Job %s to try again"
-                  .formatted(kept.get(), jobs.whyFailed(cluster, job), job.name()));
-    };
-  }
-
-  private static ClusterRef ref(Turn turn) {
-    return turn.observation().goal().cluster();
+      report.working(REMOVING_DIRECTORY, former + " was removed");
+    } else if (failed.isPresent()) {
+      String message =
+          "%s could not be removed: %s. Fix the cause, then delete %s to try again"
+              .formatted(former, removal.why(failed.get()), name);
+      report.stuck(DIRECTORY_NOT_REMOVED, message);
+      report.warn("removal-" + job.getMetadata().getUid(), DIRECTORY_NOT_REMOVED, message);
+    } else {
+      report.working(REMOVING_DIRECTORY, "removing " + former);
+    }
   }
 }

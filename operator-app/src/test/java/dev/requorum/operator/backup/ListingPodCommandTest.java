@@ -1,89 +1,92 @@
 package dev.requorum.operator.backup;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.requorum.operator.api.EtcdCluster;
+import dev.requorum.operator.spec.SampleClusters;
 import dev.requorum.operator.world.OperatorWorld;
-import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-@DisplayName("listing-pod")
+@DisplayName("The pod that lists backups")
 class ListingPodCommandTest {
 
-  private static final String CLUSTER =
-      """
-      {"apiVersion": "operator.etcd.io/v1alpha1", "kind": "EtcdCluster",
-       "metadata": {"name": "demo", "namespace": "%s", "uid": "1-2"},
-       "spec": {"size": 3, "version": "v3.6.16"%s}}
-      """;
+  private static final String BUCKET =
+      "backup: {destination: {provider: s3, secretRef: {name: keys}, proxy: '%s', s3: {bucket: b, %s}}}";
 
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
   private final ByteArrayOutputStream err = new ByteArrayOutputStream();
 
   @Test
-  @DisplayName("prints a pod that a restricted namespace accepts, with the keys of the bucket")
-  void prints() {
+  @DisplayName("is accepted by a restricted namespace, and has the keys of the bucket")
+  void restricted() {
     OperatorWorld world = OperatorWorld.shared();
     String namespace = world.newNamespace();
-    world
-        .admin()
-        .namespaces()
-        .withName(namespace)
-        .edit(
-            found ->
-                new NamespaceBuilder(found)
-                    .editMetadata()
-                    .addToLabels("pod-security.kubernetes.io/enforce", "restricted")
-                    .endMetadata()
-                    .build());
+    OperatorWorld.edit(
+        world.admin().namespaces().withName(namespace),
+        own ->
+            own.getMetadata().getLabels().put("pod-security.kubernetes.io/enforce", "restricted"));
 
-    assertThat(
-            run(
-                CLUSTER.formatted(
-                    namespace,
-                    ", \"backup\": {\"destination\": {\"provider\": \"s3\", \"secretRef\": {\"name\":"
-                        + " \"keys\"}, \"s3\": {\"bucket\": \"b\"}}}")))
-        .isZero();
+    Pod pod = world.admin().resource(pod(namespace, "", "region: r")).dryRun().create();
 
-    Pod pod = Serialization.unmarshal(out.toString(StandardCharsets.UTF_8), Pod.class);
-    Pod accepted = world.admin().resource(pod).dryRun().create();
-    assertThat(accepted.getMetadata().getName()).startsWith("demo-backups-");
-    assertThat(accepted.getSpec().getContainers())
-        .singleElement()
-        .satisfies(
-            container -> {
-              assertThat(container.getImage()).isEqualTo("requorum/operator:1");
-              assertThat(container.getArgs())
-                  .startsWith("list-backups")
-                  .endsWith(namespace, "demo");
-              assertThat(container.getEnvFrom())
-                  .singleElement()
-                  .returns("keys", from -> from.getSecretRef().getName());
-            });
+    var container = pod.getSpec().getContainers().get(0);
+    assertThat(pod.getMetadata().getName()).startsWith("demo-backups-");
+    assertThat(container.getImage()).isEqualTo("operator:1");
+    assertThat(container.getArgs()).startsWith("list-backups").endsWith(namespace, "demo");
+    assertThat(container.getEnvFrom()).extracting("secretRef.name").containsExactly("keys");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      ''       | endpoint: "https://s3"               | ''
+      http://p | endpoint: "https://s3"               | HTTPS_PROXY=http://p HTTP_PROXY=http://p
+      ''       | endpoint: "http://s3", caSecret: ca  | ''
+      http://p | endpoint: "https://s3", caSecret: ca | HTTPS_PROXY=http://p HTTP_PROXY=http://127.0.0.1:2378 NO_PROXY= SSL_CERT_FILE=/bucket-ca/ca.crt
+      """)
+  @DisplayName("reaches the bucket as all pods do: through the proxy, and with the private CA")
+  void wayToBucket(String proxy, String s3, String variables) {
+    Stream<String> given =
+        pod("etcd", proxy, s3).getSpec().getContainers().get(0).getEnv().stream()
+            .map(variable -> variable.getName() + "=" + variable.getValue())
+            .filter(variable -> !variable.startsWith("GOOGLE"));
+
+    assertThat(String.join(" ", given.toList())).isEqualTo(variables);
   }
 
   @Test
-  @DisplayName("says that the cluster has no backups")
+  @DisplayName("is refused for a cluster without backups")
   void none() {
-    assertThat(run(CLUSTER.formatted("etcd", ""))).isEqualTo(3);
-
-    assertThat(out.toString(StandardCharsets.UTF_8)).isEmpty();
-    assertThat(err.toString(StandardCharsets.UTF_8))
-        .startsWith("EtcdCluster demo has no spec.backup");
+    assertThat(run("etcd", "")).isEqualTo(3);
+    assertThat(out.size()).isZero();
+    assertThat(err.toString(UTF_8)).startsWith("EtcdCluster demo has no spec.backup");
   }
 
-  private int run(String cluster) {
+  private Pod pod(String namespace, String proxy, String s3) {
+    assertThat(run(namespace, BUCKET.formatted(proxy, s3))).isZero();
+    return Serialization.unmarshal(out.toString(UTF_8), Pod.class);
+  }
+
+  private int run(String namespace, String fields) {
+    EtcdCluster cluster = SampleClusters.cluster(fields);
+    cluster.getMetadata().setNamespace(namespace);
+    cluster.getMetadata().setUid("1-2");
     return ListingPodCommand.run(
-        List.of("requorum/operator:1"),
-        new ByteArrayInputStream(cluster.getBytes(StandardCharsets.UTF_8)),
-        new PrintStream(out, true, StandardCharsets.UTF_8),
-        new PrintStream(err, true, StandardCharsets.UTF_8));
+        List.of("operator:1"),
+        new ByteArrayInputStream(Serialization.asJson(cluster).getBytes(UTF_8)),
+        new PrintStream(out, true, UTF_8),
+        new PrintStream(err, true, UTF_8));
   }
 }

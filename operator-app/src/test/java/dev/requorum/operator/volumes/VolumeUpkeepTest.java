@@ -1,398 +1,223 @@
 package dev.requorum.operator.volumes;
 
-import static dev.requorum.operator.volumes.Peace.FORMER;
-import static dev.requorum.operator.volumes.Peace.IN_USE;
-import static dev.requorum.operator.volumes.Peace.kept;
+import static dev.requorum.operator.volumes.RestoredCluster.IN_USE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.requorum.core.RecoveryPolicy;
+import dev.requorum.core.engine.Turn;
 import dev.requorum.core.quorum.Verdict;
 import dev.requorum.fabric8.Fabric8Restoration;
 import dev.requorum.fabric8.Fabric8Workload;
 import dev.requorum.fabric8.controlplane.Await;
-import dev.requorum.fabric8.internal.ClaimAnnotations;
 import dev.requorum.operator.api.EtcdCluster;
-import dev.requorum.operator.objects.ClusterObjects;
-import dev.requorum.operator.spec.SpecReader;
+import dev.requorum.operator.objects.ObjectsFixture;
+import dev.requorum.operator.spec.SampleClusters;
+import dev.requorum.operator.status.Finding;
+import dev.requorum.operator.status.StatusReport;
+import dev.requorum.operator.status.Turns;
 import dev.requorum.operator.world.OperatorWorld;
-import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.kubernetes.VolumeMark;
-import dev.requorum.ports.kubernetes.VolumeMarks;
-import dev.requorum.ports.kubernetes.VolumeMarks.KeptDirectory;
+import dev.requorum.ports.kubernetes.VolumeView;
 import dev.requorum.ports.record.RecoveryRecord;
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
-import io.fabric8.kubernetes.api.model.PodConditionBuilder;
-import io.fabric8.kubernetes.api.model.PodStatusBuilder;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
-import io.fabric8.kubernetes.api.model.batch.v1.JobConditionBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName(
-    "Directories that were kept, on a real API server under the rights that the repository ships")
+@DisplayName("Kept directories, on a real API server with the rights that the repository ships")
 class VolumeUpkeepTest {
 
-  private static final String IMAGE = "requorum/operator:test";
+  private static final String IDLE = "AsDesired";
+  private static final String REMOVING = "RemovingDirectory: removing directory old";
+  private static final String SPEC =
+      """
+      size: 1, storageSpec: {volumeSizeRequest: 1Gi},
+      podTemplate: {spec: {tolerations: [{key: etcd, operator: Exists}],
+        imagePullSecrets: [{name: login}], securityContext: {runAsUser: 1000}}}
+      """;
 
   private final OperatorWorld world = OperatorWorld.shared();
   private final String namespace = world.newNamespace();
-  private final KubernetesClient client = world.operator();
-  private final Fabric8Restoration claims = new Fabric8Restoration(client, IMAGE);
-  private final ClusterRef demo = new ClusterRef(namespace, "demo");
-  private final VolumeUpkeep upkeep = new VolumeUpkeep(claims, new RemovalJobs(client, IMAGE));
-  private EtcdCluster cluster;
+  @AutoClose private final KubernetesClient client = world.operator();
+  private final Fabric8Restoration claims = new Fabric8Restoration(client, "");
+  private final EtcdCluster cluster = world.create(namespace, "demo", SPEC);
+  private final RestoredCluster restored = new RestoredCluster();
+  private StatusReport report;
 
   @BeforeEach
   void runningCluster() {
-    cluster =
-        world.create(
-            namespace,
-            """
-            apiVersion: operator.etcd.io/v1alpha1
-            kind: EtcdCluster
-            metadata: {name: demo}
-            spec:
-              version: v3.6.16
-              size: 1
-              storageSpec: {volumeSizeRequest: 1Gi}
-              podTemplate:
-                spec:
-                  tolerations: [{key: etcd, operator: Exists}]
-                  imagePullSecrets: [{name: login}]
-                  securityContext: {runAsUser: 1000}
-            """);
-    new ClusterObjects(client, InstantSource.system(), Duration.ofHours(1))
-        .ensure(
-            cluster,
-            ((SpecReader.Accepted) new SpecReader(RecoveryPolicy.defaults(), "etcd").read(cluster))
-                .request(),
-            RecoveryRecord.empty(),
-            () -> false);
-    Await.until(
-        "the member's pod and claim are made",
-        () ->
-            pod() == null || claim() == null
-                ? Optional.of("pod %s, claim %s".formatted(pod(), claim()))
-                : Optional.empty());
-    ready(true);
-  }
-
-  @AfterEach
-  void close() {
-    client.close();
+    ObjectsFixture.objects(client)
+        .ensure(SampleClusters.request(cluster), RecoveryRecord.empty(), () -> false);
+    Await.until("the member has a pod", Duration.ofMinutes(1), () -> pod() != null, () -> "");
+    ready("True");
+    restored.uid = cluster.uid();
+    restored.claimUid = claim().uid();
+    mark(IN_USE, "i-1/old i-3/.");
   }
 
   @Test
-  @DisplayName("are removed by a Job beside the member's pod, as nobody, from that claim alone")
+  @DisplayName("are removed by a restricted Job beside the member's pod, once that is ready")
   void begun() {
-    keep(kept("i-1", null));
+    mark(IN_USE, "i-1/.");
+    ready("False");
+    assertThat(tend()).contains("until demo-0 is ready");
+    assertThat(job()).isNull();
 
-    Upkeep told = tend(new Peace());
-
-    assertThat(told.state()).isEqualTo(Upkeep.State.UNDER_WAY);
+    ready("True");
+    assertThat(tend()).startsWith("RemovingDirectory: removing the former data");
     var spec = job().getSpec().getTemplate().getSpec();
-    assertThat(spec.getContainers().get(0).getImage()).isEqualTo("requorum/operator:test");
-    assertThat(spec.getContainers().get(0).getArgs())
-        .containsExactly("remove-directory", "/var/lib/etcd", ".", IN_USE);
-    assertThat(spec.getContainers().get(0).getVolumeMounts().get(0).getSubPath())
-        .isEqualTo("demo-0");
-    assertThat(spec.getVolumes().get(0).getPersistentVolumeClaim().getClaimName())
-        .isEqualTo("etcd-data-demo-0");
-    assertThat(
-            spec.getAffinity()
-                .getPodAffinity()
-                .getRequiredDuringSchedulingIgnoredDuringExecution()
-                .get(0)
-                .getLabelSelector()
-                .getMatchLabels())
-        .isEqualTo(Map.of("statefulset.kubernetes.io/pod-name", "demo-0"));
-    assertThat(pod().getMetadata().getLabels())
-        .containsEntry("statefulset.kubernetes.io/pod-name", "demo-0");
+    var container = spec.getContainers().get(0);
+    assertThat(container.getImage()).isEqualTo("operator:test");
+    assertThat(container.getArgs())
+        .containsExactly("remove-directory", "/var/lib/etcd", ".", "new");
+    assertThat(container.getVolumeMounts()).extracting("subPath").containsExactly("demo-0");
+    assertThat(spec.getVolumes())
+        .extracting("persistentVolumeClaim.claimName")
+        .containsExactly("etcd-data-demo-0");
+    var beside =
+        spec.getAffinity().getPodAffinity().getRequiredDuringSchedulingIgnoredDuringExecution();
+    assertThat(beside.get(0).getLabelSelector().getMatchLabels().entrySet())
+        .containsExactly(Map.entry("statefulset.kubernetes.io/pod-name", "demo-0"))
+        .isSubsetOf(pod().getMetadata().getLabels().entrySet());
     assertThat(spec.getTolerations()).extracting("key").containsExactly("etcd");
     assertThat(spec.getImagePullSecrets()).extracting("name").containsExactly("login");
     assertThat(spec.getSecurityContext().getRunAsUser()).as("who owns the data").isEqualTo(1000);
-    assertThat(job().getMetadata().getOwnerReferences()).extracting("name").containsExactly("demo");
+    assertThat(job().hasOwnerReferenceFor(cluster)).isTrue();
     assertThat(job().getSpec().getTemplate().getMetadata().getLabels())
         .doesNotContainKeys("app", "controller");
-    assertThat(marks().kept()).containsExactly(kept("i-1", null));
+    OperatorWorld.edit(
+        world.admin().namespaces().withName(namespace),
+        own ->
+            own.getMetadata().getLabels().put("pod-security.kubernetes.io/enforce", "restricted"));
+    Pod pod = new PodBuilder().withNewMetadata().withName("a").endMetadata().withSpec(spec).build();
+    assertThat(world.admin().resource(pod).inNamespace(namespace).dryRun().create()).isNotNull();
   }
 
   @Test
-  @DisplayName("are removed by pods that keep to the restricted pod security standard")
-  void restricted() {
-    world
-        .admin()
-        .namespaces()
-        .withName(namespace)
-        .edit(
-            found -> {
-              found
-                  .getMetadata()
-                  .getLabels()
-                  .put("pod-security.kubernetes.io/enforce", "restricted");
-              return found;
-            });
-    keep(kept("i-1", FORMER));
-    tend(new Peace());
-    Pod pod =
-        new PodBuilder()
-            .withNewMetadata()
-            .withNamespace(namespace)
-            .withName("demo-remove-kept-1")
-            .endMetadata()
-            .withSpec(job().getSpec().getTemplate().getSpec())
-            .build();
-
-    assertThat(world.admin().resource(pod).dryRun().create()).isNotNull();
-  }
-
-  @Test
-  @DisplayName("are taken off the claim once the Job has succeeded, and the Job is deleted")
+  @DisplayName("are taken off the claim once the Job has succeeded. Unacknowledged ones stay")
   void succeeded() {
-    keep(kept("i-1", FORMER), kept("i-9", null));
-    tend(new Peace());
+    tend();
     assertThat(job().getSpec().getTemplate().getSpec().getContainers().get(0).getArgs())
-        .containsExactly("remove-directory", "/var/lib/etcd", FORMER, IN_USE);
-    assertThat(tend(new Peace()).state()).isEqualTo(Upkeep.State.UNDER_WAY);
-    assertThat(marks().kept()).hasSize(2);
-    ended("SuccessCriteriaMet", "Complete");
+        .endsWith("old", "new");
+    assertThat(tend()).startsWith(REMOVING);
+    assertKept("i-1/old i-3/.");
+    completeJob();
 
-    tend(new Peace());
-
-    assertThat(marks())
-        .isEqualTo(
-            new VolumeMarks(
-                Optional.of(IN_USE),
-                Optional.of(Peace.MEMBER),
-                List.of(kept("i-9", null)),
-                Optional.of(cluster.getMetadata().getUid())));
-    awaitNoJob();
-    assertThat(tend(new Peace())).isEqualTo(Upkeep.idle());
+    assertThat(tend()).endsWith("was removed");
+    assertKept("i-3/.");
+    assertThat(tend()).startsWith(IDLE);
     assertThat(job()).isNull();
   }
 
   @Test
-  @DisplayName("stay on the claim where the Job failed, which stays too and is not made again")
+  @DisplayName("stay if the Job failed, until a human deletes it")
   void failed() {
-    keep(kept("i-1", FORMER));
-    tend(new Peace());
-    ended("FailureTarget", "Failed");
+    tend();
+    endJob("FailureTarget", "Failed", "");
 
-    Upkeep told = tend(new Peace());
-
-    assertThat(told.state()).isEqualTo(Upkeep.State.FAILED);
-    assertThat(told.key()).isEqualTo(job().getMetadata().getUid());
-    assertThat(told.message())
+    assertThat(tend())
         .contains(
-            FORMER + " on claim etcd-data-demo-0 could not be removed: it went wrong",
+            "DirectoryNotRemoved: directory old on claim etcd-data-demo-0",
+            "could not be removed: it went wrong",
             "delete Job demo-remove-kept");
-    assertThat(marks().kept()).hasSize(1);
+    assertThat(report.warnings().get(0).key()).endsWith(job().getMetadata().getUid());
+    assertKept("i-1/old i-3/.");
 
     world.admin().resource(job()).delete();
-    awaitNoJob();
-    assertThat(tend(new Peace()).state()).isEqualTo(Upkeep.State.UNDER_WAY);
+    assertThat(tend()).startsWith(REMOVING);
     assertThat(job()).isNotNull();
   }
 
   @Test
-  @DisplayName(
-      "are left alone while there is no quorum, and the Job is deleted, so that its claim can be")
+  @DisplayName("are left alone without a quorum. The Job is deleted, so that its claim can be")
   void incident() {
-    keep(kept("i-1", FORMER));
-    tend(new Peace());
-    ended("SuccessCriteriaMet", "Complete");
+    tend();
+    completeJob();
+    restored.verdict = Verdict.LOST;
 
-    assertThat(tend(new Peace().verdict(Verdict.LOST))).isEqualTo(Upkeep.idle());
-
-    assertThat(marks().kept()).hasSize(1);
-    awaitNoJob();
-  }
-
-  @Test
-  @DisplayName("stay while nobody has acknowledged their incident")
-  void unacknowledged() {
-    keep(kept("i-2", FORMER));
-
-    assertThat(tend(new Peace().incident(Peace.unacknowledged("i-2")))).isEqualTo(Upkeep.idle());
+    assertThat(tend()).startsWith(IDLE);
+    assertKept("i-1/old i-3/.");
     assertThat(job()).isNull();
   }
 
   @Test
-  @DisplayName("are taken off the claim without a Job where they are what the members use")
+  @DisplayName("wait until the claim names the directory in use, which is never removed")
   void inUse() {
-    keep(kept("i-1", IN_USE));
+    mark(Optional.empty(), "i-1/new");
 
-    tend(new Peace());
-
-    assertThat(job()).isNull();
-    assertThat(marks().kept()).isEmpty();
-    assertThat(marks().directory()).contains(IN_USE);
-  }
-
-  @Test
-  @DisplayName("wait for the member's pod to be ready, so that its volume is where the Job goes")
-  void podNotReady() {
-    keep(kept("i-1", FORMER));
-    ready(false);
-
-    assertThat(tend(new Peace()).message()).contains("until demo-0 is ready");
+    assertThat(tend()).startsWith(IDLE);
+    assertKept("i-1/new");
+    assertThat(tend()).endsWith("stays, because it is in use");
+    assertKept("");
     assertThat(job()).isNull();
   }
 
   @Test
-  @DisplayName("are not touched for a Job of that name that is somebody else's")
+  @DisplayName("are not touched for a Job of that name that does not belong to the cluster")
   void foreignJob() {
-    keep(kept("i-1", FORMER));
-    tend(new Peace());
-    Job foreign = job();
-    foreign.getMetadata().setOwnerReferences(List.of());
-    world.admin().resource(foreign).update();
-    ended("SuccessCriteriaMet", "Complete");
+    tend();
+    OperatorWorld.edit(world.admin().resource(job()), job -> job.removeOwnerReference(cluster));
+    completeJob();
 
-    Upkeep told = tend(new Peace());
-
-    assertThat(told.state()).isEqualTo(Upkeep.State.FAILED);
-    assertThat(told.message()).contains("Job demo-remove-kept is refused", "already exists");
-    assertThat(marks().kept()).hasSize(1);
+    assertThat(tend())
+        .contains("DirectoryNotRemoved", "Job demo-remove-kept is refused", "already exists");
+    assertKept("i-1/old i-3/.");
     assertThat(job()).isNotNull();
   }
 
-  @Test
-  @DisplayName("are beside a mark of the directory in use on each claim, before anything else")
-  void markedFirst() {
-    claims.mark(
-        demo,
-        List.of(
-            new VolumeMark(
-                "demo-0",
-                claim().getMetadata().getUid(),
-                new VolumeMarks(
-                    Optional.empty(), Optional.empty(), List.of(kept("i-1", FORMER))))));
-
-    assertThat(tend(new Peace())).isEqualTo(Upkeep.idle());
-
-    assertThat(marks().directory()).contains(IN_USE);
-    assertThat(marks().kept()).containsExactly(kept("i-1", FORMER));
-    assertThat(job()).isNull();
+  /** Returns what the condition Progressing says then. */
+  private String tend() {
+    report = Turns.healthy().report();
+    Turn turn = restored.turn(claim(), new Fabric8Workload(client).observe(cluster.ref()).pods());
+    new VolumeUpkeep(claims, client, "operator:test").tend(cluster, turn, report);
+    Finding progressing = report.finding(Finding.Type.PROGRESSING).orElseThrow();
+    return progressing.reason().word() + ": " + progressing.message();
   }
 
-  private Upkeep tend(Peace peace) {
-    return upkeep.tend(cluster, peace.of(demo, new Fabric8Workload(client).observe(demo)).turn());
+  private void mark(Optional<String> directory, String kept) {
+    VolumeMark mark = new VolumeMark("demo-0", restored.claimUid, restored.marks(directory, kept));
+    assertThat(claims.mark(cluster.ref(), List.of(mark)).isDone()).isTrue();
   }
 
-  private void keep(KeptDirectory... kept) {
-    VolumeMarks marks =
-        new VolumeMarks(
-            Optional.of(IN_USE),
-            Optional.of(Peace.MEMBER),
-            List.of(kept),
-            Optional.of(cluster.getMetadata().getUid()));
-    assertThat(
-            claims
-                .mark(
-                    demo, List.of(new VolumeMark("demo-0", claim().getMetadata().getUid(), marks)))
-                .isDone())
-        .isTrue();
+  private void assertKept(String kept) {
+    assertThat(claim().marks()).isEqualTo(restored.marks(IN_USE, kept));
   }
 
-  private VolumeMarks marks() {
-    return ClaimAnnotations.of(claim());
-  }
-
-  private PersistentVolumeClaim claim() {
-    return world
-        .admin()
-        .persistentVolumeClaims()
-        .inNamespace(namespace)
-        .withName("etcd-data-demo-0")
-        .get();
+  private VolumeView claim() {
+    return new Fabric8Workload(client).observe(cluster.ref()).volume("demo-0").orElseThrow();
   }
 
   private Pod pod() {
-    return world.admin().pods().inNamespace(namespace).withName("demo-0").get();
-  }
-
-  private void ready(boolean ready) {
-    world
-        .admin()
-        .pods()
-        .inNamespace(namespace)
-        .withName("demo-0")
-        .editStatus(
-            pod -> {
-              pod.setStatus(
-                  new PodStatusBuilder()
-                      .withPhase("Running")
-                      .withConditions(
-                          new PodConditionBuilder()
-                              .withType("Ready")
-                              .withStatus(ready ? "True" : "False")
-                              .build())
-                      .build());
-              return pod;
-            });
+    return world.get(Pod.class, namespace, "demo-0");
   }
 
   private Job job() {
-    return world
-        .admin()
-        .batch()
-        .v1()
-        .jobs()
-        .inNamespace(namespace)
-        .withName("demo-remove-kept")
-        .get();
+    return world.get(Job.class, namespace, "demo-remove-kept");
   }
 
-  private void awaitNoJob() {
-    Await.until(
-        "the Job is gone",
-        () -> job() == null ? Optional.empty() : Optional.of(job().getMetadata().toString()));
+  private void ready(String truth) {
+    String status = "phase: Running, conditions: [{type: Ready, status: '%s'}]";
+    OperatorWorld.patchStatus(world.admin().resource(pod()), status.formatted(truth));
   }
 
-  /** As the Job controller says it, which takes two conditions. */
-  private void ended(String first, String second) {
-    for (List<String> types : List.of(List.of(first), List.of(first, second))) {
-      world
-          .admin()
-          .batch()
-          .v1()
-          .jobs()
-          .inNamespace(namespace)
-          .withName("demo-remove-kept")
-          .editStatus(
-              job -> {
-                job.getStatus().setStartTime(Instant.EPOCH.toString());
-                if (second.equals("Complete") && types.size() == 2) {
-                  job.getStatus().setSucceeded(1);
-                  job.getStatus().setCompletionTime(Instant.EPOCH.toString());
-                }
-                job.getStatus()
-                    .setConditions(
-                        types.stream()
-                            .map(
-                                type ->
-                                    new JobConditionBuilder()
-                                        .withType(type)
-                                        .withStatus("True")
-                                        .withReason("Test")
-                                        .withMessage("it went wrong")
-                                        .withLastTransitionTime(Instant.EPOCH.toString())
-                                        .build())
-                            .toList());
-                return job;
-              });
-    }
+  private void completeJob() {
+    endJob("SuccessCriteriaMet", "Complete", "completionTime: '2026-01-01T00:00:00Z',");
+  }
+
+  /** The API server demands both conditions. */
+  private void endJob(String first, String second, String more) {
+    String status =
+        """
+        %s startTime: '2026-01-01T00:00:00Z',
+        conditions: [{type: %s, status: 'True'}, {type: %s, status: 'True', message: it went wrong}]
+        """;
+    OperatorWorld.patchStatus(world.admin().resource(job()), status.formatted(more, first, second));
   }
 }

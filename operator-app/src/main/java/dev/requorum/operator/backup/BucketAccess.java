@@ -1,13 +1,13 @@
-package dev.requorum.operator.objects;
+package dev.requorum.operator.backup;
 
 import com.google.common.base.Strings;
 import dev.requorum.backup.Destination;
 import dev.requorum.backup.TlsProxy;
+import dev.requorum.fabric8.internal.TaskPod;
 import dev.requorum.operator.api.DestinationSpec;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
-import io.fabric8.kubernetes.api.model.PodSpecBuilder;
-import io.fabric8.kubernetes.api.model.Volume;
-import io.fabric8.kubernetes.api.model.VolumeBuilder;
+import io.fabric8.kubernetes.api.model.EnvVar;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -18,18 +18,15 @@ import java.util.TreeMap;
  *
  * @param spec a valid destination
  */
-public record BucketAccess(DestinationSpec spec) {
+record BucketAccess(DestinationSpec spec) {
 
-  private static final String KEYS = "bucket-keys";
   private static final String KEYS_DIR = "/bucket-keys";
-  private static final String CA = "bucket-ca";
   private static final String CA_DIR = "/bucket-ca";
-  private static final String CLAIM = "backups";
   private static final String CLAIM_DIR = "/backups";
   private static final String DEFAULT_REGION = "us-east-1";
 
   /** Its settings without any key. */
-  public Destination destination() {
+  Destination destination() {
     Map<String, String> options = new TreeMap<>();
     options.put("root", "/" + Strings.nullToEmpty(spec.prefix));
     return switch (spec.provider) {
@@ -71,79 +68,36 @@ public record BucketAccess(DestinationSpec spec) {
         : "the identity of ServiceAccount " + spec.serviceAccountName;
   }
 
-  /** Only an endpoint with TLS has one. */
-  private Optional<String> caSecret() {
-    return Optional.ofNullable(spec.s3)
-        .filter(s3 -> Strings.nullToEmpty(s3.endpoint).startsWith("https:"))
-        .map(s3 -> Strings.emptyToNull(s3.caSecret));
-  }
-
-  /** Gives the pod what its containers need. */
-  void addTo(PodSpecBuilder pod) {
-    if (hasKeys()) {
-      pod.addToVolumes(secret(KEYS, spec.secretRef.getName()));
-    } else {
-      pod.withServiceAccountName(spec.serviceAccountName);
-    }
-    caSecret().ifPresent(secret -> pod.addToVolumes(secret(CA, secret)));
-    if (spec.volume != null) {
-      pod.addNewVolume()
-          .withName(CLAIM)
-          .withNewPersistentVolumeClaim()
-          .withClaimName(spec.volume.claimName)
-          .endPersistentVolumeClaim()
-          .endVolume();
-    }
-  }
-
-  private static Volume secret(String volume, String name) {
-    return new VolumeBuilder()
-        .withName(volume)
-        .withNewSecret()
-        .withSecretName(name)
-        .endSecret()
-        .build();
-  }
-
-  /** Lets a container of that pod use the destination. */
-  void addTo(ContainerBuilder container) {
-    if (hasKeys()) {
-      container
-          .addNewEnvFrom()
-          .withNewSecretRef()
-          .withName(spec.secretRef.getName())
-          .endSecretRef()
-          .endEnvFrom()
-          .addNewEnv() // only Google's keys are a file
-          .withName("GOOGLE_APPLICATION_CREDENTIALS")
-          .withValue(KEYS_DIR + "/credentials.json")
-          .endEnv()
-          .addNewVolumeMount()
-          .withName(KEYS)
-          .withMountPath(KEYS_DIR)
-          .withReadOnly(true)
-          .endVolumeMount();
-    }
+  /** A container that runs a command with access to the destination. The pod gets what it needs. */
+  ContainerBuilder container(TaskPod pod, String image, String... command) {
+    ContainerBuilder container = pod.operator(image, List.of(command));
+    // Java unpacks the native library of OpenDAL in /tmp.
+    container.withVolumeMounts(
+        SnapshotFetch.scratch(pod), pod.scratch("/tmp").edit().withSubPath("tmp").build());
     Map<String, String> variables = new TreeMap<>();
+    if (hasKeys()) {
+      container.addNewEnvFrom().withNewSecretRef(spec.secretRef.getName(), null).endEnvFrom();
+      // Only Google's keys are a file.
+      container.addToVolumeMounts(pod.secret("bucket-keys", spec.secretRef.getName(), KEYS_DIR));
+      variables.put("GOOGLE_APPLICATION_CREDENTIALS", KEYS_DIR + "/credentials.json");
+    } else {
+      pod.spec().withServiceAccountName(spec.serviceAccountName);
+    }
     if (!Strings.isNullOrEmpty(spec.proxy)) {
       variables.put("HTTP_PROXY", spec.proxy);
       variables.put("HTTPS_PROXY", spec.proxy);
     }
-    if (caSecret().isPresent()) {
+    boolean tls = spec.s3 != null && Strings.nullToEmpty(spec.s3.endpoint).startsWith("https:");
+    if (tls && !Strings.isNullOrEmpty(spec.s3.caSecret)) {
+      container.addToVolumeMounts(pod.secret("bucket-ca", spec.s3.caSecret, CA_DIR));
       variables.put("SSL_CERT_FILE", CA_DIR + "/ca.crt");
       variables.put("HTTP_PROXY", TlsProxy.URL.toString());
       variables.put("NO_PROXY", "");
-      container
-          .addNewVolumeMount()
-          .withName(CA)
-          .withMountPath(CA_DIR)
-          .withReadOnly(true)
-          .endVolumeMount();
     }
-    variables.forEach(
-        (name, value) -> container.addNewEnv().withName(name).withValue(value).endEnv());
     if (spec.volume != null) {
-      container.addNewVolumeMount().withName(CLAIM).withMountPath(CLAIM_DIR).endVolumeMount();
+      container.addToVolumeMounts(pod.claim("backups", spec.volume.claimName, CLAIM_DIR));
     }
+    variables.forEach((name, value) -> container.addToEnv(new EnvVar(name, value, null)));
+    return container;
   }
 }

@@ -1,0 +1,62 @@
+package dev.requorum.backup;
+
+import dev.requorum.ports.ClusterRef;
+import dev.requorum.ports.PortFailure;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.util.List;
+
+/** Runs a command of a pod that makes, fetches or lists backups. */
+public record BackupCommands(Workplace place, PrintStream out, PrintStream err) {
+
+  /** Takes a {@link BackupOrder} as JSON. Its termination message is a {@link BackupResult}. */
+  public static final String MAKE = "make-backup";
+
+  /** Takes a {@link FetchOrder} as JSON. Its termination message describes the backup. */
+  public static final String FETCH = "fetch-backup";
+
+  /** Prints the backups of a cluster, the newest first. Takes a {@link Destination} as JSON. */
+  public static final String LIST = "list-backups";
+
+  private static final String ROW = "%-22s %-12s %-10s %-9s %s%n";
+
+  /** Runs the command that the first word names, and returns its exit code. */
+  public int run(List<String> words) {
+    String name = words.get(0);
+    boolean lists = name.equals(LIST);
+    if (words.size() != (lists ? 4 : 2)) {
+      err.printf("usage: %s %s%n", name, lists ? "DESTINATION NAMESPACE NAME" : "ORDER");
+      return 2;
+    }
+    String json = words.get(1);
+    try {
+      switch (name) {
+        case MAKE -> new MakeBackupCommand(place, Json.read(json, BackupOrder.class)).run();
+        case FETCH -> new FetchBackupCommand(place, Json.read(json, FetchOrder.class)).run();
+        default -> list(Json.read(json, Destination.class), words.get(2), words.get(3));
+      }
+      return 0;
+    } catch (BackupFailure | PortFailure | IOException e) {
+      err.println(e.getMessage());
+      try {
+        place.say(String.valueOf(e.getMessage()));
+      } catch (IOException unwritten) {
+        err.println("no termination message could be written: " + unwritten);
+      }
+      return 1;
+    }
+  }
+
+  private void list(Destination destination, String namespace, String cluster) {
+    try (Bucket bucket = new Bucket(destination)) {
+      Catalog catalog = new Catalog(bucket);
+      List<BackupName> backups = catalog.of(new ClusterRef(namespace, cluster));
+      out.printf(ROW, "TAKEN", "REVISION", "ETCD", "MB", "FILE");
+      for (BackupName name : backups) {
+        BackupDescription one = catalog.describe(name);
+        String megabytes = "%.1f".formatted(one.fileBytes() / 1e6);
+        out.printf(ROW, one.takenAt(), one.revision(), one.etcdVersion(), megabytes, one.file());
+      }
+    }
+  }
+}

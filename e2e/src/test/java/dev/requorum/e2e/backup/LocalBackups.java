@@ -1,0 +1,129 @@
+package dev.requorum.e2e.backup;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.requorum.backup.BackupCommands;
+import dev.requorum.backup.BackupOrder;
+import dev.requorum.backup.Destination;
+import dev.requorum.backup.FetchOrder;
+import dev.requorum.backup.Json;
+import dev.requorum.backup.Workplace;
+import dev.requorum.e2e.world.S3Server;
+import dev.requorum.fabric8.controlplane.Binaries;
+import dev.requorum.fabric8.controlplane.Daemon;
+import dev.requorum.ports.ClusterRef;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+
+/**
+ * Runs the commands of the pods of backups in the test's own process. Each returns what it printed,
+ * after its exit code if that is not 0.
+ */
+final class LocalBackups {
+
+  static final String BUCKET = "etcd-backups";
+
+  /** In the form that garage demands. */
+  static final S3Server.Access ACCESS =
+      new S3Server.Access("GK0123456789abcdef01234567", "0123456789abcdef".repeat(4));
+
+  private static final ClusterRef DEMO = new ClusterRef("default", "demo");
+  private static final String ETCD = "http://127.0.0.1:" + Workplace.PORT;
+  private static Daemon etcd;
+
+  private final Destination to;
+  private final Workplace place;
+
+  /** Each backup gets a second of its own, since all have the same revision. */
+  private Instant takenAt = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+
+  LocalBackups(Destination to, Path scratch) {
+    this.to = to;
+    this.place = new Workplace(scratch, scratch.resolve("none"), scratch.resolve("message"));
+  }
+
+  /** Makes a backup and fetches it, given an endpoint and a directory with a snapshot. */
+  public static void main(String[] arguments) {
+    var backups = new LocalBackups(bucket(URI.create(arguments[0])), Path.of(arguments[1]));
+    String failure = backups.make();
+    System.out.println("ended " + (failure.isEmpty() ? backups.fetch() : failure));
+    System.exit(0);
+  }
+
+  /** With the keys among its options, so that OpenDAL looks for none. */
+  static Destination bucket(URI endpoint) {
+    Map<String, String> options = new HashMap<>();
+    options.put("bucket", BUCKET);
+    options.put("endpoint", endpoint.toString());
+    options.put("region", ACCESS.region());
+    options.put("access_key_id", ACCESS.accessKey());
+    options.put("secret_access_key", ACCESS.secretKey());
+    options.put("disable_config_load", "true");
+    options.put("disable_ec2_metadata", "true");
+    return new Destination("bucket " + BUCKET, "the key in Secret s3", "s3", options);
+  }
+
+  /** Does the work of the first containers, with a snapshot that gzip cannot make smaller. */
+  Path prepare(int megabytes) throws IOException {
+    startEtcd();
+    byte[] megabyte = new byte[1 << 20];
+    new Random(1).nextBytes(megabyte);
+    try (OutputStream out = Files.newOutputStream(place.snapshot())) {
+      for (int i = 0; i < megabytes; i++) {
+        out.write(megabyte);
+      }
+    }
+    return place.snapshot();
+  }
+
+  /** One etcd for all tests is the restored snapshot and the only member, so both are equal. */
+  private static synchronized void startEtcd() throws IOException {
+    if (etcd == null) {
+      Path directory = Files.createTempDirectory("lone-etcd");
+      List<String> arguments =
+          List.of(
+              "--data-dir=" + directory.resolve("data"),
+              "--listen-client-urls=" + ETCD,
+              "--advertise-client-urls=" + ETCD,
+              "--listen-peer-urls=http://127.0.0.1:2380",
+              "--unsafe-no-fsync");
+      etcd = new Daemon(Binaries.path("etcd"), directory, arguments);
+    }
+  }
+
+  String make() {
+    takenAt = takenAt.plusSeconds(1);
+    Map<String, URI> members = Map.of("demo-0", URI.create(ETCD));
+    var order = new BackupOrder(DEMO, "uid", takenAt, "3.6.16", Duration.ofDays(30), members, to);
+    return run(BackupCommands.MAKE, Json.write(order));
+  }
+
+  String fetch() {
+    var order = new FetchOrder(to, Optional.empty(), Optional.of(DEMO), Optional.empty(), "3.6.16");
+    return run(BackupCommands.FETCH, Json.write(order));
+  }
+
+  String list() {
+    return run(BackupCommands.LIST, Json.write(to), DEMO.namespace(), DEMO.name());
+  }
+
+  private String run(String... words) {
+    ByteArrayOutputStream said = new ByteArrayOutputStream();
+    PrintStream out = new PrintStream(said, true, UTF_8);
+    int code = new BackupCommands(place, out, out).run(List.of(words));
+    return (code == 0 ? "" : code + ": ") + said.toString(UTF_8).strip();
+  }
+}

@@ -1,0 +1,5 @@
+/**
+ * When backups are made, and the pods that make, fetch and list them. The door is {@link
+ * dev.requorum.operator.backup.Backups}.
+ */
+package dev.requorum.operator.backup;

@@ -1,0 +1,188 @@
+package dev.requorum.operator.volumes;
+
+import static dev.requorum.fabric8.internal.ClaimAnnotations.isDirectory;
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
+import com.google.common.io.MoreFiles;
+import dev.requorum.core.internal.quorum.CopiedData;
+import dev.requorum.fabric8.Fabric8Restoration;
+import dev.requorum.fabric8.internal.ClaimAnnotations;
+import dev.requorum.operator.objects.FormerData;
+import dev.requorum.ports.ClusterRef;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Map;
+
+/** Copies, removes and checks the data directories of etcd on a volume. Pods run these commands. */
+public record VolumeCommands(PrintStream out, PrintStream err) {
+
+  public static final String COPY = Fabric8Restoration.COPY;
+  public static final String REMOVE = "remove-directory";
+  public static final String CHECK = FormerData.COMMAND;
+
+  static final int DONE = 0;
+
+  /** A part of the work may be done. */
+  static final int FAILED = 1;
+
+  /** Nothing was changed. */
+  static final int REFUSED = 2;
+
+  /** What etcd writes in its data directory. */
+  private static final String MEMBER = "member";
+
+  private static final Map<String, String> USAGE =
+      Map.of(
+          COPY,
+          """
+          usage: copy-directory MOUNT FROM INTO
+          Copies the data directory FROM of etcd to INTO. Both are names of directories in
+          MOUNT. FROM may be . for MOUNT itself.
+          """,
+          REMOVE,
+          """
+          usage: remove-directory MOUNT DIRECTORY IN_USE
+          Removes a former data directory of etcd. DIRECTORY and IN_USE, which stays, are names
+          of directories in MOUNT, or . for MOUNT itself.
+          """,
+          CHECK,
+          """
+          usage: check-data MOUNT DIRECTORY NAMESPACE NAME
+          Tells whether the data in DIRECTORY, a directory in MOUNT or . for MOUNT itself, is a
+          copy of that of another cluster than NAMESPACE/NAME.
+          """);
+
+  /** Runs the command that the first word names, and returns its exit code. */
+  public int run(List<String> words) {
+    String name = words.get(0);
+    if (name.equals(CHECK) ? words.size() != 5 || !isDirectory(words.get(2)) : words.size() != 4) {
+      err.print(USAGE.get(name));
+      return REFUSED;
+    }
+    Path mount = Path.of(words.get(1)).toAbsolutePath().normalize();
+    return switch (name) {
+      case COPY -> copy(mount, words.get(2), words.get(3));
+      case REMOVE -> remove(mount, words.get(2), words.get(3));
+      default -> check(mount.resolve(words.get(2)), new ClusterRef(words.get(3), words.get(4)));
+    };
+  }
+
+  /**
+   * Makes the copy on which {@code --force-new-cluster} works, and flushes it to the disk. It only
+   * reads the original, and never writes to an existing directory. No etcd may run on the original.
+   */
+  private int copy(Path mount, String original, String copy) {
+    if (!isDirectory(original) || !ClaimAnnotations.isLeaf(copy)) {
+      return refuseCopy("FROM and INTO must be names of directories, such as 20261125-034918-0-1");
+    }
+    Path from = mount.resolve(original).normalize().resolve(MEMBER);
+    Path into = mount.resolve(copy);
+    if (!Files.isDirectory(from, NOFOLLOW_LINKS)) {
+      return refuseCopy(from + " does not exist");
+    }
+    if (Files.exists(into, NOFOLLOW_LINKS)) {
+      return refuseCopy(into + " exists already");
+    }
+    try {
+      Files.copy(from, into, StandardCopyOption.COPY_ATTRIBUTES, NOFOLLOW_LINKS);
+      copyTree(from, into.resolve(MEMBER));
+      flush(into, StandardOpenOption.READ);
+      flush(mount, StandardOpenOption.READ);
+      out.printf("copied %s into %s%n", from, into);
+      return DONE;
+    } catch (IOException e) {
+      err.printf("%s: %s could not be copied into %s: %s%n", COPY, from, into, e);
+      return FAILED;
+    }
+  }
+
+  private int refuseCopy(String why) {
+    err.printf("%s: %s. Nothing was copied%n", COPY, why);
+    return REFUSED;
+  }
+
+  /** With the permissions and, if allowed, the owner. */
+  private static void copyTree(Path from, Path to) throws IOException {
+    boolean directory = Files.isDirectory(from, NOFOLLOW_LINKS);
+    if (!directory && !Files.isRegularFile(from, NOFOLLOW_LINKS)) {
+      throw new IOException(from + " is not a regular file");
+    }
+    Files.copy(from, to, StandardCopyOption.COPY_ATTRIBUTES, NOFOLLOW_LINKS);
+    if (directory) {
+      for (Path child : MoreFiles.listFiles(from)) {
+        copyTree(child, to.resolve(child.getFileName()));
+      }
+    }
+    flush(to, directory ? StandardOpenOption.READ : StandardOpenOption.WRITE);
+  }
+
+  private static void flush(Path path, StandardOpenOption mode) throws IOException {
+    try (FileChannel channel = FileChannel.open(path, mode)) {
+      channel.force(true);
+    }
+  }
+
+  /**
+   * Refuses to remove the data in use, a link, and anything that is not directly in the mount. It
+   * follows no links. Of the top directory it removes only what is etcd's.
+   */
+  private int remove(Path mount, String former, String current) {
+    if (!isDirectory(former) || !isDirectory(current)) {
+      return refuseRemoval(
+          "DIRECTORY and IN_USE must be names of directories, such as 20261125-034918-0-1, or .");
+    }
+    Path target = mount.resolve(former.equals(ClaimAnnotations.TOP) ? MEMBER : former).normalize();
+    Path inUse = mount.resolve(current.equals(ClaimAnnotations.TOP) ? MEMBER : current).normalize();
+    if (!mount.equals(target.getParent()) || !mount.equals(inUse.getParent())) {
+      return refuseRemoval(target + " is not directly in " + mount);
+    }
+    if (target.startsWith(inUse) || inUse.startsWith(target)) {
+      return refuseRemoval(target + " is in use");
+    }
+    if (!Files.isDirectory(mount)) {
+      return refuseRemoval(mount + " is not a directory");
+    }
+    if (!Files.exists(target, NOFOLLOW_LINKS)) {
+      out.printf("%s does not exist%n", target);
+      return DONE;
+    }
+    if (!Files.isDirectory(target, NOFOLLOW_LINKS)) {
+      return refuseRemoval(target + " is not a directory");
+    }
+    try {
+      MoreFiles.deleteRecursively(target);
+      out.printf("removed %s%n", target);
+      return DONE;
+    } catch (IOException e) {
+      err.printf("%s: %s could not be removed: %s%n", REMOVE, target, e);
+      return FAILED;
+    }
+  }
+
+  private int refuseRemoval(String why) {
+    err.printf("%s: %s. Nothing was removed%n", REMOVE, why);
+    return REFUSED;
+  }
+
+  /** Only reads. If the data is a copy, it prints {@code <namespace>/<name>} of the original. */
+  private int check(Path directory, ClusterRef cluster) {
+    Path database = directory.resolve("member/snap/db");
+    if (Files.notExists(database)) {
+      return DONE;
+    }
+    try {
+      var original = CopiedData.original(StoredMembers.peerUrls(database), cluster);
+      original.ifPresent(err::println);
+      return original.isPresent() ? FormerData.COPIED : DONE;
+    } catch (IOException e) {
+      err.printf("%s cannot be read: %s%n", database, e.getMessage());
+      return FAILED;
+    }
+  }
+}
