@@ -1,115 +1,105 @@
 package dev.requorum.fabric8;
 
+import static dev.requorum.fabric8.controlplane.Kubectl.patch;
+import static dev.requorum.fabric8.controlplane.Manifests.parse;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.requorum.fabric8.controlplane.Await;
 import dev.requorum.fabric8.controlplane.ControlPlane;
-import dev.requorum.fabric8.controlplane.Manifests;
+import dev.requorum.fabric8.controlplane.Kubectl;
+import dev.requorum.fabric8.internal.JsonPatch;
 import dev.requorum.ports.ClusterRef;
+import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.RecoveryRecords;
 import dev.requorum.ports.record.RecoveryRecordsContract;
 import dev.requorum.ports.record.SampleRecords;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Resource;
-import java.util.HashMap;
+import java.time.Duration;
 import java.util.Map;
-import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("Recovery records in the status of an EtcdCluster")
 class Fabric8RecoveryRecordsTest extends RecoveryRecordsContract {
 
-  private final ControlPlane plane = ControlPlane.shared();
-  private final KubernetesClient admin = plane.admin();
+  private final ClusterRef demo = Kubectl.newCluster();
+  private final Resource<GenericKubernetesResource> resource = new Kubectl(demo).etcdCluster();
 
   @Override
   protected RecoveryRecords records() {
-    return new Fabric8RecoveryRecords(plane.operator());
+    return new Fabric8RecoveryRecords(ControlPlane.shared().operator());
   }
 
   @Override
   protected ClusterRef newCluster() {
-    ClusterRef cluster = new ClusterRef("default", "r" + UUID.randomUUID());
-    Manifests.createCluster(admin, cluster);
-    return cluster;
+    return demo;
   }
 
   @Override
   protected void touch(ClusterRef cluster) {
-    Resource<GenericKubernetesResource> resource = resource(cluster);
-    GenericKubernetesResource now = resource.get();
-    now.getMetadata().setLabels(Map.of("touched", "yes"));
-    admin.resource(now).update();
+    patch(resource, "metadata: {labels: {touched: now}}");
   }
 
   @Override
   protected void spoil(ClusterRef cluster) {
-    changeStatus(cluster, "recovery", Map.of("phase", "Exploded"));
+    patch(resource, "status: {recovery: {phase: Dance}}");
   }
 
   @Test
-  @DisplayName("Nothing of the status but the record is touched")
-  void restOfStatus() {
-    ClusterRef cluster = newCluster();
-    Map<String, Object> others = Map.of("memberCount", 3, "leaderID", "ab", "unheardOf", "kept");
-    others.forEach((key, value) -> changeStatus(cluster, key, value));
-    RecoveryRecords records = records();
+  @DisplayName("Any other change of the resource is a conflict, and is not overwritten")
+  void otherChange() {
+    String seen = records().load(demo).version();
+    patch(resource, "status: {unheardOf: kept}");
+    assertThat(records().store(demo, SampleRecords.detecting(), seen)).isEmpty();
+    assertThat(records().load(demo).record()).isEqualTo(RecoveryRecord.empty());
 
-    records.store(cluster, SampleRecords.completed(), records.load(cluster).version());
-
-    Map<String, Object> status = status(resource(cluster).get());
-    assertThat(status).containsAllEntriesOf(others).containsKey("recovery");
-    assertThat(resource(cluster).get().<Integer>get("spec", "size")).isEqualTo(3);
+    store();
+    assertThat(resource.get().<String>get("status", "unheardOf")).isEqualTo("kept");
+    assertThat(resource.get().<Integer>get("spec", "size")).isEqualTo(3);
   }
 
   @Test
-  @DisplayName("A change of anything in the EtcdCluster loses the update, at the API server itself")
-  void conflictAtTheServer() {
-    ClusterRef cluster = newCluster();
-    String seen = records().load(cluster).version();
-    touch(cluster);
-
-    assertThat(records().store(cluster, SampleRecords.detecting(), seen)).isEmpty();
-    assertThat(records().load(cluster).record()).isEqualTo(RecoveryRecord.empty());
-  }
-
-  @Test
-  @DisplayName("What cannot be understood is named: the cluster, the field and the value")
+  @DisplayName("The error for an unreadable record names the cluster, the field and the value")
   void namedGarbage() {
-    ClusterRef cluster = newCluster();
-    RecoveryRecords records = records();
-    records.store(cluster, SampleRecords.rebuilding(), records.load(cluster).version());
-    Map<String, Object> recovery =
-        new HashMap<>(resource(cluster).get().<Map<String, Object>>get("status", "recovery"));
-    recovery.put("phase", "Dance");
-    changeStatus(cluster, "recovery", recovery);
+    store();
+    spoil(demo);
 
-    assertThatThrownBy(() -> records.load(cluster))
-        .hasMessageContaining(cluster.toString())
-        .hasMessageContaining("status.recovery.phase")
-        .hasMessageContaining("Dance");
+    assertThatThrownBy(() -> records().load(demo))
+        .hasMessageContainingAll(demo.toString(), "status.recovery.phase", "Dance");
   }
 
-  private void changeStatus(ClusterRef cluster, String key, Object value) {
-    GenericKubernetesResource now = resource(cluster).get();
-    Map<String, Object> status = new HashMap<>(status(now));
-    status.put(key, value);
-    now.setAdditionalProperty("status", status);
-    admin.resource(now).updateStatus();
+  @Test
+  @Tag("S07")
+  @DisplayName("It is a failure if the installed schema keeps only a part of the record")
+  void narrowSchema() {
+    installSchema("properties: {recovery: {type: object}}", false);
+    try {
+      assertThatThrownBy(this::store)
+          .isInstanceOf(PortFailure.class)
+          .hasMessageContainingAll(demo.toString(), "CustomResourceDefinition");
+    } finally {
+      installSchema("x-kubernetes-preserve-unknown-fields: true", true);
+    }
   }
 
-  private static Map<String, Object> status(GenericKubernetesResource resource) {
-    Map<String, Object> status = resource.get("status");
-    return status == null ? Map.of() : status;
+  private void store() {
+    records().store(demo, SampleRecords.rebuilding(), records().load(demo).version()).orElseThrow();
   }
 
-  private Resource<GenericKubernetesResource> resource(ClusterRef cluster) {
-    return admin
-        .genericKubernetesResources("operator.etcd.io/v1alpha1", "EtcdCluster")
-        .inNamespace(cluster.namespace())
-        .withName(cluster.name());
+  private void installSchema(String ofStatus, boolean keepsAll) {
+    var admin = ControlPlane.shared().admin();
+    var definitions = admin.apiextensions().v1().customResourceDefinitions();
+    String path = "/spec/versions/0/schema/openAPIV3Schema/properties/status";
+    new JsonPatch()
+        .set(path, parse(Map.class, "type: object, " + ofStatus))
+        .applyTo(admin, definitions.withName("etcdclusters.operator.etcd.io").get());
+    BooleanSupplier inForce =
+        () -> keepsAll == "kept".equals(patch(resource, "status: {a: kept}").get("status", "a"));
+    Await.until("the schema is in force", Duration.ofMinutes(2), inForce, resource::get);
   }
 }

@@ -32,20 +32,11 @@ class InitialClusterDataTest {
     assertThat(parse(InitialClusterData.render(beneath))).isEqualTo(beneath);
   }
 
-  @ParameterizedTest(name = "[{0}]")
+  @ParameterizedTest
   @ValueSource(
-      strings = {
-        "",
-        "/",
-        "/var/lib",
-        "/var/lib/etcd/",
-        "/var/lib/etcd2",
-        "/var/lib/etcd/../etc",
-        "/var/lib/etcd/i-1/member",
-        "/var/lib/etcd/UPPER",
-        "var/lib/etcd/i-1",
-      })
-  @DisplayName("that nobody here wrote makes the whole content one that names no member")
+      strings = {"", "/", "/var/lib", "/var/lib/etcd/", "/var/lib/etcd2", "var/lib/etcd/a"})
+  @ValueSource(strings = {"/var/lib/etcd/../etc", "/var/lib/etcd/a/member", "/var/lib/etcd/UPPER"})
+  @DisplayName("makes the content one without members if it is invalid")
   void garbage(String path) {
     Map<String, String> data = new HashMap<>(InitialClusterData.render(AT_TOP));
     data.put("ETCD_DATA_DIR", path);

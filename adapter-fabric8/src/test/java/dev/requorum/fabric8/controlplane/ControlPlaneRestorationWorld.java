@@ -1,5 +1,7 @@
 package dev.requorum.fabric8.controlplane;
 
+import static dev.requorum.fabric8.controlplane.Kubectl.patch;
+
 import dev.requorum.fabric8.BackupSource;
 import dev.requorum.fabric8.Fabric8Restoration;
 import dev.requorum.ports.ClusterRef;
@@ -8,19 +10,10 @@ import dev.requorum.ports.kubernetes.RestorationWorld;
 import dev.requorum.ports.kubernetes.WorkloadPart;
 import dev.requorum.ports.kubernetes.WorkloadWorld;
 import dev.requorum.ports.record.Backup;
-import io.fabric8.kubernetes.api.model.ContainerState;
-import io.fabric8.kubernetes.api.model.ContainerStateBuilder;
-import io.fabric8.kubernetes.api.model.ContainerStatusBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodSpec;
-import io.fabric8.kubernetes.api.model.PodStatusBuilder;
-import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceQuota;
-import io.fabric8.kubernetes.api.model.ResourceQuotaBuilder;
-import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.util.Map;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.Optional;
 
 /** The world of the restoration's contract on a real control plane. */
@@ -30,7 +23,6 @@ public final class ControlPlaneRestorationWorld implements RestorationWorld {
   public static final String OPERATOR = "requorum/operator:test";
 
   private final ControlPlane plane = ControlPlane.shared();
-  private final KubernetesClient admin = plane.admin();
   private final ControlPlaneWorld workloads = new ControlPlaneWorld();
   private Optional<Backup> newest = Optional.empty();
 
@@ -65,17 +57,18 @@ public final class ControlPlaneRestorationWorld implements RestorationWorld {
 
   @Override
   public void keepVolume(ClusterRef cluster, String member) {
-    new Volumes(admin).keep(workloads.volumeOf(cluster, member));
+    patch(new Kubectl(cluster).volumeOf(member), "spec: {persistentVolumeReclaimPolicy: Retain}");
   }
 
   @Override
-  public void release(String persistentVolume) {
-    new Volumes(admin).release(persistentVolume);
+  public void release(String volume) {
+    patch(Kubectl.volume(volume), "spec: {claimRef: null}");
   }
 
   @Override
-  public void deleteVolume(String persistentVolume) {
-    new Volumes(admin).delete(persistentVolume);
+  public void deleteVolume(String volume) {
+    patch(Kubectl.volume(volume), "metadata: {finalizers: null}");
+    Kubectl.volume(volume).delete();
   }
 
   @Override
@@ -85,114 +78,38 @@ public final class ControlPlaneRestorationWorld implements RestorationWorld {
 
   @Override
   public String refusePods(ClusterRef cluster) {
-    Map<String, Quantity> hard = Map.of("limits.cpu", new Quantity("100"));
-    ResourceQuota quota =
-        new ResourceQuotaBuilder()
-            .withNewMetadata()
-            .withNamespace(cluster.namespace())
-            .withName("team")
-            .endMetadata()
-            .withNewSpec()
-            .withHard(hard)
-            .endSpec()
-            .build();
-    admin.resource(quota).create();
-    admin
-        .resource(quota)
-        .editStatus(
-            created ->
-                new ResourceQuotaBuilder(created)
-                    .withNewStatus()
-                    .withHard(hard)
-                    .addToUsed("limits.cpu", new Quantity("0"))
-                    .endStatus()
-                    .build());
-    Await.until("the quota counts", () -> isAccepted(cluster));
+    Kubectl kubectl = new Kubectl(cluster);
+    var quota = kubectl.draft(ResourceQuota.class, "team", "spec: {hard: {limits.cpu: 100}}");
+    quota.create();
+    patch(quota, "status: {hard: {limits.cpu: 100}, used: {limits.cpu: 0}}");
+    var pod = kubectl.draft(Pod.class, "any", "spec: {containers: [{name: any, image: any}]}");
+    Kubectl.awaitRefusal(pod, "must specify limits.cpu");
     return "must specify limits.cpu";
-  }
-
-  private Optional<String> isAccepted(ClusterRef cluster) {
-    Pod pod =
-        new PodBuilder()
-            .withNewMetadata()
-            .withNamespace(cluster.namespace())
-            .withName("without-limits")
-            .endMetadata()
-            .withNewSpec()
-            .addNewContainer()
-            .withName("any")
-            .withImage("any")
-            .endContainer()
-            .endSpec()
-            .build();
-    try {
-      admin.resource(pod).dryRun().create();
-      return Optional.of("a pod without limits is accepted");
-    } catch (KubernetesClientException e) {
-      return Optional.of(e.getMessage()).filter(why -> !why.contains("limits.cpu"));
-    }
   }
 
   @Override
   public void run(ClusterRef cluster) {
-    new Kubelets(admin, cluster.namespace()).schedule(pod(cluster));
-    ContainerState running = new ContainerStateBuilder().withNewRunning().endRunning().build();
-    become(cluster, "Running", running);
+    report(cluster, "Running", "running: {}");
   }
 
   @Override
   public void succeed(ClusterRef cluster) {
-    become(cluster, "Succeeded", ended(0, ""));
+    report(cluster, "Succeeded", "terminated: {exitCode: 0}");
   }
 
   @Override
   public void fail(ClusterRef cluster, String words) {
-    become(cluster, "Failed", ended(1, "{\"level\":\"info\"}\nError: " + words + "\n"));
+    String log = Serialization.asJson("{\"level\":\"info\"}\nError: " + words + "\n");
+    report(cluster, "Failed", "terminated: {exitCode: 1, message: " + log + "}");
   }
 
   @Override
   public void doomVolume(ClusterRef cluster, String member) {
     plane.pauseControllers();
-    admin
-        .persistentVolumeClaims()
-        .inNamespace(cluster.namespace())
-        .withName("etcd-data-" + member)
-        .delete();
+    new Kubectl(cluster).claim(member).delete();
   }
 
-  private static ContainerState ended(int exitCode, String message) {
-    return new ContainerStateBuilder()
-        .withNewTerminated()
-        .withExitCode(exitCode)
-        .withMessage(message)
-        .endTerminated()
-        .build();
-  }
-
-  private void become(ClusterRef cluster, String phase, ContainerState state) {
-    Pod pod = pod(cluster);
-    new Kubelets(admin, cluster.namespace())
-        .replaceStatus(
-            pod,
-            new PodStatusBuilder(pod.getStatus())
-                .withPhase(phase)
-                .withContainerStatuses(
-                    new ContainerStatusBuilder()
-                        .withName(pod.getSpec().getContainers().get(0).getName())
-                        .withImage(pod.getSpec().getContainers().get(0).getImage())
-                        .withImageID("")
-                        .withReady(false)
-                        .withRestartCount(0)
-                        .withState(state)
-                        .build())
-                .build());
-  }
-
-  private Pod pod(ClusterRef cluster) {
-    return admin
-        .pods()
-        .inNamespace(cluster.namespace())
-        .withName(cluster.name() + "-restore")
-        .require();
+  private static void report(ClusterRef cluster, String phase, String state) {
+    new Kubelets(new Kubectl(cluster)).report(cluster.name() + "-restore", phase, state);
   }
 }

@@ -1,33 +1,30 @@
 package dev.requorum.fabric8.controlplane;
 
+import static dev.requorum.fabric8.controlplane.Kubectl.patch;
+
 import dev.requorum.fabric8.Fabric8Workload;
+import dev.requorum.fabric8.internal.EtcdContainer;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.kubernetes.Workload;
 import dev.requorum.ports.kubernetes.WorkloadPart;
 import dev.requorum.ports.kubernetes.WorkloadWorld;
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
-import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.Taint;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
-import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
-import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.dsl.RollableScalableResource;
+import io.fabric8.kubernetes.api.model.apps.StatefulSetSpec;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.function.Consumer;
 
 /** The world of the workload's contract on a real control plane: a namespace for each cluster. */
 public final class ControlPlaneWorld implements WorkloadWorld {
 
-  private static final AtomicInteger CLUSTERS = new AtomicInteger();
-
   private final ControlPlane plane = ControlPlane.shared();
-  private final KubernetesClient admin = plane.admin();
+
+  /** Removes the nodes of earlier tests, because each look lists all nodes. */
+  public ControlPlaneWorld() {
+    plane.admin().nodes().delete();
+    addNode("spare");
+  }
 
   @Override
   public Workload workload() {
@@ -49,269 +46,131 @@ public final class ControlPlaneWorld implements WorkloadWorld {
 
   @Override
   public ClusterRef cluster(int size) {
-    ClusterRef cluster = nothing();
-    populate(cluster, size, "statefulset.yaml");
-    return cluster;
+    return cluster(size, spec -> {});
   }
 
-  /**
-   * Makes the cluster where there is nothing yet.
-   *
-   * @param manifest a test resource: the StatefulSet, but for its name and size
-   */
-  public void populate(ClusterRef cluster, int size, String manifest) {
-    Manifests.createCluster(admin, cluster);
-    Manifests.createStatefulSet(admin, cluster, size, manifest);
+  /** A new cluster whose StatefulSet has this change. */
+  public ClusterRef cluster(int size, Consumer<StatefulSetSpec> change) {
+    ClusterRef cluster = Kubectl.newCluster();
+    StatefulSet set =
+        Serialization.unmarshal(
+            getClass().getResourceAsStream("/statefulset.yaml"), StatefulSet.class);
+    set.getSpec().setReplicas(size);
+    change.accept(set.getSpec());
+    plane.admin().resource(set).inNamespace(cluster.namespace()).create();
     settle(cluster);
+    return cluster;
   }
 
   @Override
   public ClusterRef nothing() {
-    ClusterRef cluster = new ClusterRef("w" + CLUSTERS.incrementAndGet(), "demo");
-    Manifests.createNamespace(admin, cluster.namespace());
-    return cluster;
+    return new ClusterRef("default", "nothing");
   }
 
   @Override
   public void settle(ClusterRef cluster) {
     plane.resumeControllers();
-    Kubelets kubelets = new Kubelets(admin, cluster.namespace());
-    Await.until(
-        "cluster " + cluster + " settles",
-        () -> {
-          kubelets.act();
-          return unsettled(cluster);
-        });
+    Await.until("cluster " + cluster + " settles", new Kubelets(new Kubectl(cluster))::act);
   }
 
   @Override
   public void changeSpec(ClusterRef cluster) {
-    OnConflict.again(
-        () ->
-            statefulSet(cluster)
-                .edit(
-                    set ->
-                        new StatefulSetBuilder(set)
-                            .editSpec()
-                            .withRevisionHistoryLimit(
-                                Optional.ofNullable(set.getSpec().getRevisionHistoryLimit())
-                                        .orElse(10)
-                                    + 1)
-                            .endSpec()
-                            .build()));
+    var set = new Kubectl(cluster).set();
+    patch(set, "spec: {revisionHistoryLimit: %d}", 10 + set.get().getMetadata().getGeneration());
   }
 
   @Override
   public void changeStatus(ClusterRef cluster) {
-    OnConflict.again(
-        () ->
-            statefulSet(cluster)
-                .editStatus(
-                    set ->
-                        new StatefulSetBuilder(set)
-                            .editStatus()
-                            .addNewCondition()
-                            .withType("Touched")
-                            .withStatus("True")
-                            .endCondition()
-                            .endStatus()
-                            .build()));
+    patch(new Kubectl(cluster).set(), "status: {conditions: [{type: At%d}]}", System.nanoTime());
   }
 
   @Override
   public void deletePod(ClusterRef cluster, String pod) {
     plane.pauseControllers();
-    admin.pods().inNamespace(cluster.namespace()).withName(pod).withGracePeriod(0).delete();
+    new Kubectl(cluster).pod(pod).withGracePeriod(0).delete();
   }
 
   @Override
   public void deletePodAndVolume(ClusterRef cluster, String member) {
     deletePod(cluster, member);
-    admin
-        .persistentVolumeClaims()
-        .inNamespace(cluster.namespace())
-        .withName("etcd-data-" + member)
-        .delete();
+    new Kubectl(cluster).claim(member).delete();
   }
 
   @Override
   public void crash(ClusterRef cluster, String pod, String reason) {
-    new Kubelets(admin, cluster.namespace())
-        .crash(admin.pods().inNamespace(cluster.namespace()).withName(pod).get(), reason);
+    new Kubelets(new Kubectl(cluster)).report(pod, "Running", "waiting: {reason: " + reason + "}");
   }
 
   @Override
   public void removeNode(String node) {
-    admin.nodes().withName(node).delete();
+    Kubectl.node(node).delete();
   }
 
   @Override
   public void addNode(String node) {
-    new Kubelets(admin, "any").register(node);
+    Kubelets.register(node, node);
   }
 
   @Override
   public void addNodeInZoneOf(String node) {
-    new Kubelets(admin, "any").register(node + "-next", Kubelets.zoneOf(node));
+    Kubelets.register(node + "-next", node);
   }
 
   @Override
   public void bindVolumeToNode(ClusterRef cluster, String member) {
-    new Volumes(admin).bindTo(volumeOf(cluster, member), Volumes.HOSTNAME, nodeOf(cluster, member));
+    bindVolume(new Kubectl(cluster), member, Kubelets.HOSTNAME);
   }
 
   @Override
   public void bindVolumeToZone(ClusterRef cluster, String member) {
-    String zone = Kubelets.zoneOf(nodeOf(cluster, member));
-    new Volumes(admin).bindTo(volumeOf(cluster, member), Volumes.ZONE, zone);
+    bindVolume(new Kubectl(cluster), member, Kubelets.ZONE);
+  }
+
+  private static void bindVolume(Kubectl kubectl, String member, String label) {
+    String node = kubectl.pod(member).get().getSpec().getNodeName();
+    String term =
+        "matchExpressions: [{key: %s, operator: In, values: [%s]}]".formatted(label, node);
+    String affinity = "spec: {nodeAffinity: {required: {nodeSelectorTerms: [{%s}]}}}";
+    patch(kubectl.volumeOf(member), affinity, term);
   }
 
   @Override
   public void askForAnotherVolume(ClusterRef cluster, String member) {
-    admin
-        .persistentVolumeClaims()
-        .inNamespace(cluster.namespace())
-        .withName("etcd-data-" + member)
-        .edit(
-            claim ->
-                new PersistentVolumeClaimBuilder(claim)
-                    .editMetadata()
-                    .addToAnnotations("operator.etcd.io/replace-volume", "true")
-                    .endMetadata()
-                    .build());
-  }
-
-  private String nodeOf(ClusterRef cluster, String member) {
-    return admin
-        .pods()
-        .inNamespace(cluster.namespace())
-        .withName(member)
-        .get()
-        .getSpec()
-        .getNodeName();
-  }
-
-  String volumeOf(ClusterRef cluster, String member) {
-    return admin
-        .persistentVolumeClaims()
-        .inNamespace(cluster.namespace())
-        .withName("etcd-data-" + member)
-        .get()
-        .getSpec()
-        .getVolumeName();
+    String annotation = "operator.etcd.io/replace-volume: 'true'";
+    patch(new Kubectl(cluster).claim(member), "metadata: {annotations: {%s}}", annotation);
   }
 
   @Override
-  public boolean keeps(String persistentVolume) {
-    return "Retain"
-        .equals(
-            admin
-                .persistentVolumes()
-                .withName(persistentVolume)
-                .get()
-                .getSpec()
-                .getPersistentVolumeReclaimPolicy());
+  public boolean keeps(String volume) {
+    var spec = Kubectl.volume(volume).get().getSpec();
+    return spec.getPersistentVolumeReclaimPolicy().equals("Retain");
   }
 
   @Override
   public void silence(String node) {
-    new Kubelets(admin, "any").heartbeat(node, "Unknown");
+    patch(Kubectl.node(node), "status: {conditions: [{type: Ready, status: Unknown}]}");
   }
 
   @Override
   public void takeOutOfService(String node) {
-    OnConflict.again(
-        () ->
-            admin
-                .nodes()
-                .withName(node)
-                .edit(
-                    now -> {
-                      now.getSpec()
-                          .setTaints(
-                              List.of(
-                                  new Taint(
-                                      "NoExecute",
-                                      "node.kubernetes.io/out-of-service",
-                                      null,
-                                      "nodeshutdown")));
-                      return now;
-                    }));
+    String taint = "key: node.kubernetes.io/out-of-service, effect: NoExecute";
+    patch(Kubectl.node(node), "spec: {taints: [{%s}]}", taint);
   }
 
   @Override
   public void editInitialCluster(ClusterRef cluster, String members) {
-    admin
-        .configMaps()
-        .inNamespace(cluster.namespace())
-        .withName(cluster.name() + "-state")
-        .edit(
-            now -> {
-              now.getData().put("ETCD_INITIAL_CLUSTER", members);
-              return now;
-            });
+    patch(new Kubectl(cluster).state(), "data: {ETCD_INITIAL_CLUSTER: '%s'}", members);
   }
 
   @Override
   public Object restOfSpec(ClusterRef cluster) {
-    StatefulSet set = statefulSet(cluster).get();
-    set.getSpec()
-        .getTemplate()
-        .getSpec()
-        .getContainers()
-        .get(0)
-        .getArgs()
-        .remove("--force-new-cluster");
+    StatefulSet set = new Kubectl(cluster).set().get();
+    EtcdContainer.of(set).container().getArgs().remove("--force-new-cluster");
     set.getSpec().setReplicas(null);
     set.getSpec().setOrdinals(null);
-    set.getMetadata().getAnnotations().remove("operator.etcd.io/force-new-cluster");
-    set.getMetadata().getAnnotations().remove("operator.etcd.io/ordinals");
-    return Map.of(
-        "spec", Serialization.asJson(set.getSpec()),
-        "labels", set.getMetadata().getLabels(),
-        "annotations", set.getMetadata().getAnnotations());
-  }
-
-  private Optional<String> unsettled(ClusterRef cluster) {
-    StatefulSet set = statefulSet(cluster).get();
-    int start = set.getSpec().getOrdinals() == null ? 0 : set.getSpec().getOrdinals().getStart();
-    Set<String> wanted =
-        IntStream.range(start, start + set.getSpec().getReplicas())
-            .mapToObj(cluster::memberName)
-            .collect(Collectors.toSet());
-    List<Pod> pods = admin.pods().inNamespace(cluster.namespace()).list().getItems();
-    Set<String> running =
-        pods.stream()
-            .filter(Kubelets::isReady)
-            .map(pod -> pod.getMetadata().getName())
-            .collect(Collectors.toSet());
-    boolean claimsSettled =
-        admin.persistentVolumeClaims().inNamespace(cluster.namespace()).list().getItems().stream()
-            .allMatch(
-                claim ->
-                    claim.getMetadata().getDeletionTimestamp() == null
-                        && "Bound".equals(claim.getStatus().getPhase()));
-    Long observed = set.getStatus().getObservedGeneration();
-    boolean settled =
-        running.equals(wanted)
-            && pods.size() == wanted.size()
-            && pods.stream().allMatch(pod -> pod.getMetadata().getDeletionTimestamp() == null)
-            && claimsSettled
-            && set.getMetadata().getGeneration().equals(observed);
-    return settled
-        ? Optional.empty()
-        : Optional.of(
-            "wanted %s, running %s of %d pods, claims settled: %s, generation %d observed %d"
-                .formatted(
-                    wanted,
-                    running,
-                    pods.size(),
-                    claimsSettled,
-                    set.getMetadata().getGeneration(),
-                    observed));
-  }
-
-  private RollableScalableResource<StatefulSet> statefulSet(ClusterRef cluster) {
-    return admin.apps().statefulSets().inNamespace(cluster.namespace()).withName(cluster.name());
+    Map<String, String> annotations = set.getMetadata().getAnnotations();
+    annotations.remove("operator.etcd.io/force-new-cluster");
+    annotations.remove("operator.etcd.io/ordinals");
+    return List.of(set.getSpec(), set.getMetadata().getLabels(), annotations);
   }
 }

@@ -1,169 +1,99 @@
 package dev.requorum.fabric8.controlplane;
 
-import io.fabric8.kubernetes.api.model.BindingBuilder;
-import io.fabric8.kubernetes.api.model.ContainerState;
-import io.fabric8.kubernetes.api.model.ContainerStateBuilder;
-import io.fabric8.kubernetes.api.model.ContainerStatus;
-import io.fabric8.kubernetes.api.model.ContainerStatusBuilder;
-import io.fabric8.kubernetes.api.model.NodeBuilder;
-import io.fabric8.kubernetes.api.model.NodeConditionBuilder;
+import static dev.requorum.fabric8.controlplane.Kubectl.patch;
+import static dev.requorum.fabric8.controlplane.Manifests.parse;
+
+import dev.requorum.fabric8.internal.StatefulSets;
+import io.fabric8.kubernetes.api.model.Binding;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.PodBuilder;
-import io.fabric8.kubernetes.api.model.PodStatus;
-import io.fabric8.kubernetes.api.model.PodStatusBuilder;
-import io.fabric8.kubernetes.client.KubernetesClient;
-import java.time.Instant;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.client.readiness.Readiness;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
-/** Plays scheduler, kubelets and volume binder: every pod has a node to itself, and starts. */
-final class Kubelets {
+/** Plays scheduler, kubelets and provisioner. Each pod has its own node, in its own zone. */
+record Kubelets(Kubectl kubectl) {
 
-  private final KubernetesClient admin;
-  private final String namespace;
-  private final Volumes volumes;
+  static final String HOSTNAME = "kubernetes.io/hostname";
+  static final String ZONE = "topology.kubernetes.io/zone";
 
-  Kubelets(KubernetesClient admin, String namespace) {
-    this.admin = admin;
-    this.namespace = namespace;
-    this.volumes = new Volumes(admin);
-  }
-
-  void act() {
-    for (PersistentVolumeClaim claim :
-        admin.persistentVolumeClaims().inNamespace(namespace).list().getItems()) {
-      if (claim.getMetadata().getDeletionTimestamp() == null) {
-        volumes.bind(claim);
+  /** Does what is due. Returns what is still missing; empty if exactly the wanted pods run. */
+  Optional<String> act() {
+    StatefulSet set = kubectl.set().get();
+    List<String> missing = new ArrayList<>();
+    StatefulSets.window(set).ordinals().forEach(i -> missing.add(kubectl.cluster().memberName(i)));
+    for (Pod pod : kubectl.list(Pod.class)) {
+      String name = pod.getMetadata().getName();
+      if (pod.isMarkedForDeletion()) {
+        kubectl.pod(name).withGracePeriod(0).delete();
+      } else if (!Readiness.isPodReady(pod)) {
+        report(name, "Running", "running: {}");
+      }
+      if (pod.isMarkedForDeletion() || !missing.remove(name)) {
+        missing.add("the end of " + name);
       }
     }
-    for (Pod pod : admin.pods().inNamespace(namespace).list().getItems()) {
-      if (pod.getMetadata().getDeletionTimestamp() != null) {
-        admin.pods().resource(pod).withGracePeriod(0).delete();
-      } else if (pod.getSpec().getNodeName() == null) {
-        schedule(pod);
-      } else if (!Boolean.TRUE.equals(isReady(pod))) {
-        start(pod);
+    for (PersistentVolumeClaim claim : kubectl.list(PersistentVolumeClaim.class)) {
+      if (claim.isMarkedForDeletion()) {
+        missing.add("the end of " + claim.getMetadata().getName());
+      } else if (claim.getSpec().getVolumeName() == null) {
+        provision(claim);
       }
     }
+    boolean settled = missing.isEmpty() && StatefulSets.currentStatus(set).isPresent();
+    return settled ? Optional.empty() : Optional.of(missing + ", " + set.getStatus());
   }
 
-  static boolean isReady(Pod pod) {
-    return pod.getStatus().getConditions().stream()
-        .anyMatch(c -> "Ready".equals(c.getType()) && "True".equals(c.getStatus()));
-  }
-
-  void start(Pod pod) {
-    ContainerState running =
-        new ContainerStateBuilder()
-            .withNewRunning()
-            .withStartedAt(Instant.now().toString())
-            .endRunning()
-            .build();
-    replaceStatus(pod, status(pod, true, restarts(pod), running));
-  }
-
-  void crash(Pod pod, String reason) {
-    ContainerState waiting =
-        new ContainerStateBuilder()
-            .withNewWaiting()
-            .withReason(reason)
-            .withMessage("back-off")
-            .endWaiting()
-            .build();
-    replaceStatus(pod, status(pod, false, restarts(pod) + 1, waiting));
-  }
-
-  /** The kubelet's heartbeats, or their absence: {@code True}, {@code False}, {@code Unknown}. */
-  void heartbeat(String node, String ready) {
-    admin
-        .nodes()
-        .withName(node)
-        .editStatus(
-            now ->
-                new NodeBuilder(now)
-                    .editOrNewStatus()
-                    .withConditions(
-                        new NodeConditionBuilder().withType("Ready").withStatus(ready).build())
-                    .endStatus()
-                    .build());
-  }
-
-  /** The zone that a node has to itself, until another one joins there. */
-  static String zoneOf(String node) {
-    return "zone-of-" + node;
-  }
-
-  /** A node joins the cluster, and reports. */
-  void register(String node) {
-    register(node, zoneOf(node));
-  }
-
-  void register(String node, String zone) {
-    admin
-        .nodes()
-        .resource(
-            new NodeBuilder()
-                .withNewMetadata()
-                .withName(node)
-                .addToLabels(Volumes.HOSTNAME, node)
-                .addToLabels(Volumes.ZONE, zone)
-                .endMetadata()
-                .build())
-        .create();
-    heartbeat(node, "True");
-  }
-
-  void schedule(Pod pod) {
-    String node = "node-of-" + namespace + "-" + pod.getMetadata().getName();
-    if (admin.nodes().withName(node).get() == null) {
-      register(node);
+  /** Reports the state of the pod's container. One that waits was restarted once more. */
+  void report(String name, String phase, String state) {
+    Pod pod = kubectl.pod(name).require();
+    if (pod.getSpec().getNodeName() == null) {
+      String node = "node-of-" + kubectl.cluster().namespace() + "-" + name;
+      register(node, node);
+      kubectl.draft(Binding.class, name, "target: {kind: Node, name: %s}", node).create();
     }
-    admin
-        .bindings()
-        .inNamespace(namespace)
-        .resource(
-            new BindingBuilder()
-                .withNewMetadata()
-                .withName(pod.getMetadata().getName())
-                .withNamespace(namespace)
-                .endMetadata()
-                .withNewTarget()
-                .withKind("Node")
-                .withName(node)
-                .endTarget()
-                .build())
-        .create();
+    int restarts =
+        pod.getStatus().getContainerStatuses().stream()
+            .mapToInt(one -> one.getRestartCount())
+            .sum();
+    patch(
+        kubectl.pod(name),
+        """
+        status: {phase: %s, podIP: 10.1.2.3, conditions: [{type: Ready, status: '%s'}],
+          containerStatuses: [{name: %s, restartCount: %d, state: {%s}}]}
+        """,
+        phase,
+        state.startsWith("running") ? "True" : "False",
+        pod.getSpec().getContainers().get(0).getName(),
+        state.startsWith("waiting") ? restarts + 1 : restarts,
+        state);
   }
 
-  private static int restarts(Pod pod) {
-    return pod.getStatus().getContainerStatuses().stream()
-        .mapToInt(ContainerStatus::getRestartCount)
-        .max()
-        .orElse(0);
+  /** A node joins and reports, unless it exists. */
+  static void register(String node, String zone) {
+    String fields = "metadata: {name: %s}, status: {conditions: [{type: Ready, status: 'True'}]}";
+    Node ready = parse(Node.class, fields, node);
+    ready.getMetadata().setLabels(Map.of(HOSTNAME, node, ZONE, zone));
+    ControlPlane.shared().admin().resource(ready).createOr(exists -> ready);
   }
 
-  private static PodStatus status(Pod pod, boolean ready, int restarts, ContainerState state) {
-    return new PodStatusBuilder(pod.getStatus())
-        .withPhase("Running")
-        .withPodIP("10.1.2.3")
-        .withPodIPs(new io.fabric8.kubernetes.api.model.PodIP("10.1.2.3"))
-        .withConditions(
-            new io.fabric8.kubernetes.api.model.PodConditionBuilder()
-                .withType("Ready")
-                .withStatus(ready ? "True" : "False")
-                .build())
-        .withContainerStatuses(
-            new ContainerStatusBuilder()
-                .withName("etcd")
-                .withImage(pod.getSpec().getContainers().get(0).getImage())
-                .withImageID("")
-                .withReady(ready)
-                .withRestartCount(restarts)
-                .withState(state)
-                .build())
-        .build();
-  }
-
-  void replaceStatus(Pod pod, PodStatus status) {
-    admin.pods().resource(new PodBuilder(pod).withStatus(status).build()).updateStatus();
+  /** Binds the claim to a new volume that any node can mount. */
+  private void provision(PersistentVolumeClaim claim) {
+    var of = claim.getMetadata();
+    String volume = "pvc-" + of.getUid();
+    String spec =
+        """
+        spec: {accessModes: [ReadWriteOnce], capacity: {storage: 64Mi}, hostPath: {path: /disk},
+          persistentVolumeReclaimPolicy: Delete, claimRef: {namespace: %s, name: %s, uid: %s}}
+        """
+            .formatted(of.getNamespace(), of.getName(), of.getUid());
+    kubectl.draft(PersistentVolume.class, volume, spec).create();
+    patch(ControlPlane.shared().admin().resource(claim), "spec: {volumeName: %s}", volume);
+    patch(ControlPlane.shared().admin().resource(claim), "status: {phase: Bound}");
   }
 }

@@ -1,55 +1,20 @@
 package dev.requorum.fabric8.controlplane;
 
-import dev.requorum.ports.ClusterRef;
-import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
-import io.fabric8.kubernetes.api.model.GenericKubernetesResourceBuilder;
-import io.fabric8.kubernetes.api.model.NamespaceBuilder;
-import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import java.util.Map;
+import io.fabric8.kubernetes.client.utils.Serialization;
 
-/** Objects that somebody else made. */
+/** Makes objects for tests. */
 public final class Manifests {
 
   private Manifests() {}
 
+  /** Makes an object of its fields in YAML's flow style, such as {@code spec: {replicas: %d}}. */
+  public static <T> T parse(Class<T> kind, String fields, Object... values) {
+    return Serialization.unmarshal("---\n{" + fields.formatted(values) + "}", kind);
+  }
+
   public static void createNamespace(KubernetesClient admin, String name) {
-    admin
-        .namespaces()
-        .resource(new NamespaceBuilder().withNewMetadata().withName(name).endMetadata().build())
-        .create();
-  }
-
-  public static GenericKubernetesResource createCluster(
-      KubernetesClient admin, ClusterRef cluster) {
-    return admin
-        .resource(
-            new GenericKubernetesResourceBuilder()
-                .withApiVersion("operator.etcd.io/v1alpha1")
-                .withKind("EtcdCluster")
-                .withNewMetadata()
-                .withNamespace(cluster.namespace())
-                .withName(cluster.name())
-                .endMetadata()
-                .withAdditionalProperties(Map.of("spec", Map.of("size", 3)))
-                .build())
-        .create();
-  }
-
-  /**
-   * @param manifest a test resource that is complete but for the name and the size
-   */
-  static void createStatefulSet(
-      KubernetesClient admin, ClusterRef cluster, int size, String manifest) {
-    StatefulSet set =
-        admin
-            .apps()
-            .statefulSets()
-            .load(Manifests.class.getResourceAsStream("/" + manifest))
-            .item();
-    set.getMetadata().setName(cluster.name());
-    set.getMetadata().setNamespace(cluster.namespace());
-    set.getSpec().setReplicas(size);
-    admin.apps().statefulSets().resource(set).create();
+    admin.resource(parse(Namespace.class, "metadata: {name: %s}", name)).create();
   }
 }

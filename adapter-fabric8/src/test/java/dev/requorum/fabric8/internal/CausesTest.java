@@ -1,10 +1,10 @@
 package dev.requorum.fabric8.internal;
 
+import static dev.requorum.fabric8.controlplane.Manifests.parse;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -25,6 +25,7 @@ class CausesTest {
 
   private final List<Event> events = new ArrayList<>();
   private Map<String, Pod> pods = Map.of();
+  private Map<String, PersistentVolumeClaim> claims = Map.of();
 
   @ParameterizedTest
   @CsvSource(
@@ -57,22 +58,19 @@ class CausesTest {
   @Test
   @DisplayName("of a pod without a claim is why the StatefulSet cannot create that")
   void refusedClaim() {
-    pods = Map.of("demo-0", pod("null", "{}"));
+    pod(null, "");
     event("Normal", "SuccessfulCreate", 1, CREATED.formatted("demo-0"));
-    event(
-        "Warning",
-        "FailedCreate",
-        2,
-        "create Claim etcd-data-demo-0 for Pod demo-0 in StatefulSet demo failed error: too small");
+    String refused = "create Claim a for Pod demo-0 in StatefulSet demo failed error: too small";
+    event("Warning", "FailedCreate", 2, refused);
 
-    assertThat(new Causes(new StatefulSet(), object -> events).of(pods.keySet(), pods, Map.of()))
-        .containsEntry("demo-0", "too small");
+    assertThat(causes("demo-0")).containsEntry("demo-0", "too small");
   }
 
   @Test
   @DisplayName("of a pod that waits for its claim is why that is not bound")
   void unbound() {
-    pods = Map.of("demo-0", pod("null", "{}"));
+    pod(null, "");
+    claims = Map.of("demo-0", parse(PersistentVolumeClaim.class, "spec: {}"));
     event("Normal", "WaitForFirstConsumer", 3, "waiting for first consumer");
     assertThat(causes("demo-0")).isEmpty();
 
@@ -86,9 +84,7 @@ class CausesTest {
   @Test
   @DisplayName("of a pod that is being created is its last trouble, unless its node went on since")
   void beingCreated() {
-    String creating =
-        "{containerStatuses: [{name: etcd, state: {waiting: {reason: ContainerCreating}}}]}";
-    pods = Map.of("demo-0", pod("node-1", creating));
+    pod("node-1", "state: {waiting: {reason: ContainerCreating}}");
     event("Warning", "FailedAttachVolume", 1, "Multi-Attach error");
     assertThat(causes("demo-0")).containsEntry("demo-0", "Multi-Attach error");
 
@@ -96,41 +92,46 @@ class CausesTest {
     assertThat(causes("demo-0")).isEmpty();
   }
 
-  @Test
-  @DisplayName("of a crash is what etcd said")
-  void crashed() {
-    String crashed =
-        "{containerStatuses: [{name: etcd, state: {waiting: {reason: CrashLoopBackOff}}, lastState:"
-            + " {terminated: {exitCode: 2, message: \"flag provided but not defined: -x\\nUsage:\\n\"}}}]}";
-    pods = Map.of("demo-0", pod("node-1", crashed));
-    assertThat(causes("demo-0")).containsEntry("demo-0", "flag provided but not defined: -x");
+  /** With the ends of logs of etcd 3.6.16. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          2   | invalid value "8Gi" for flag -x | invalid value "8Gi" for flag -x⏎Usage:⏎⏎  etcd [flags]
+          1   | unknown mode "foo"  | {"level":"info","msg":"Running: "}⏎{"level":"warn","error":"unknown mode \\"foo\\""}
+          1   | no local name "a"   | er":"embed/etcd.go:428"}⏎{"level":"fatal","error":"no local name \\"a\\"","stacktrace":"main.main\\n"}
+          1   | tocommit(9) is out of range | {"level":"warn","error":"refused"}⏎panic: tocommit(9) is out of range⏎⏎goroutine 131
+          1   | | go.etcd.io/etcd/server/v3/storage/backend.New(...)⏎backend.go:167
+          137 | | {"level":"warn","error":"timeout"}
+          0   | | {"level":"warn","error":"timeout"}
+          1   | |
+          """)
+  @DisplayName(
+      "of a crash is etcd's last error without the log around it, unless a signal ended it")
+  void crashed(int code, String cause, String log) {
+    String message = Serialization.asJson(log).replace("⏎", "\\n");
+    String exit = "exitCode: %d, message: %s".formatted(code, message);
+    pod("node-1", "state: {waiting: {}}, lastState: {terminated: {" + exit + "}}");
+
+    assertThat(causes("demo-0").get("demo-0")).isEqualTo(cause);
   }
 
   private Map<String, String> causes(String... wanted) {
-    PersistentVolumeClaim claim =
-        new PersistentVolumeClaimBuilder().withNewSpec().endSpec().build();
-    return new Causes(new StatefulSet(), object -> events)
-        .of(Set.of(wanted), pods, Map.of("demo-0", claim));
+    return new Causes(new StatefulSet(), object -> events).of(Set.of(wanted), pods, claims);
   }
 
   private void event(String type, String reason, int second, String message) {
-    Event event = new Event();
-    event.setType(type);
-    event.setReason(reason);
-    event.setLastTimestamp("2026-01-31T12:00:0%dZ".formatted(second));
-    event.setMessage(message);
-    events.add(event);
+    String fields = "type: %s, reason: %s, lastTimestamp: '2026-01-31T12:00:0%dZ', message: '%s'";
+    events.add(parse(Event.class, fields, type, reason, second, message));
   }
 
-  private static Pod pod(String node, String status) {
-    String manifest =
+  private void pod(String node, String etcd) {
+    String fields =
         """
-        apiVersion: v1
-        kind: Pod
-        metadata: {name: demo-0}
-        spec: {nodeName: %s, containers: [{name: etcd}]}
-        status: %s
+        metadata: {name: demo-0}, spec: {nodeName: %s, containers: [{name: etcd}]},
+        status: {containerStatuses: [{name: etcd, %s}]}
         """;
-    return Serialization.unmarshal(manifest.formatted(node, status), Pod.class);
+    pods = Map.of("demo-0", parse(Pod.class, fields, node, etcd));
   }
 }

@@ -1,18 +1,18 @@
 package dev.requorum.fabric8.internal;
 
+import static dev.requorum.fabric8.internal.ClaimAnnotations.UNREADABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.ports.kubernetes.VolumeMarks;
 import dev.requorum.ports.kubernetes.VolumeMarks.KeptDirectory;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("Marks as annotations of a claim")
 class ClaimAnnotationsTest {
@@ -63,41 +63,25 @@ class ClaimAnnotationsTest {
     assertThat(ClaimAnnotations.with(written, MARKS)).containsAllEntriesOf(written);
   }
 
-  @ParameterizedTest(name = "{0} = [{1}]")
-  @CsvSource({
-    "data-directory, ''",
-    "data-directory, ../i-2-1",
-    "data-directory, i-2/member",
-    "data-directory, -rf",
-    "data-directory, UPPER",
-    "member, ''",
-    "member, nobody",
-    "member, 0",
-    "member, 10000000000000000",
-    "kept-directories, ''",
-    "kept-directories, ' '",
-    "kept-directories, i-1",
-    "kept-directories, '=.'",
-    "kept-directories, 'i-1='",
-    "kept-directories, i-1=..",
-    "kept-directories, i-1=/",
-    "kept-directories, 'i-1=.,'",
-    "kept-directories, 'i-1=.;i-2=i-1-1'",
-  })
-  @DisplayName("A garbled one tells nobody to start, and keeps the claim from being deleted")
-  void garbled(String key, String garbage) {
-    Map<String, String> annotations = new java.util.HashMap<>(WRITTEN);
-    annotations.put("operator.etcd.io/" + key, garbage);
+  @Test
+  @DisplayName("An invalid one lets no member start, and keeps the claim from being deleted")
+  void garbled() {
+    assertGarbled("data-directory", "", "../i-2-1", "i-2/member", "-rf", "UPPER");
+    assertGarbled("member", "", "nobody", "0", "10000000000000000");
+    assertGarbled("kept-directories", "", " ", "a", "=.", "a=", "a=..", "a=/", "a=.,", "a=.;b=c");
+  }
 
-    VolumeMarks marks = read(annotations);
+  private static void assertGarbled(String key, String... values) {
+    for (String value : values) {
+      Map<String, String> annotations = new HashMap<>(WRITTEN);
+      annotations.put("operator.etcd.io/" + key, value);
+      VolumeMarks marks = read(annotations);
 
-    assertThat(marks.directory()).isEmpty();
-    assertThat(marks.member()).contains(new MemberId(0));
-    assertThat(marks.kept())
-        .contains(
-            new KeptDirectory(
-                ClaimAnnotations.UNREADABLE, Optional.of(ClaimAnnotations.UNREADABLE)));
-    assertThat(ClaimAnnotations.readable(marks)).isFalse();
+      assertThat(ClaimAnnotations.readable(marks)).as("%s=%s", key, value).isFalse();
+      assertThat(marks.directory()).isEmpty();
+      assertThat(marks.member()).contains(new MemberId(0));
+      assertThat(marks.kept()).contains(new KeptDirectory(UNREADABLE, Optional.of(UNREADABLE)));
+    }
   }
 
   @Test
@@ -114,11 +98,7 @@ class ClaimAnnotationsTest {
   }
 
   private static VolumeMarks read(Map<String, String> annotations) {
-    return ClaimAnnotations.of(
-        new PersistentVolumeClaimBuilder()
-            .withNewMetadata()
-            .withAnnotations(annotations)
-            .endMetadata()
-            .build());
+    var metadata = new PersistentVolumeClaimBuilder().withNewMetadata();
+    return ClaimAnnotations.of(metadata.withAnnotations(annotations).endMetadata().build());
   }
 }

@@ -1,10 +1,9 @@
 package dev.requorum.fabric8.internal;
 
+import static dev.requorum.fabric8.controlplane.Manifests.parse;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.PodBuilder;
-import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -13,17 +12,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 @DisplayName("A quota without room for another pod")
 class QuotaExcessTest {
 
-  private static final Pod MEMBER =
-      new PodBuilder()
-          .withNewSpec()
-          .addNewContainer()
-          .withNewResources()
-          .addToRequests("memory", new Quantity("128Mi"))
-          .addToLimits("cpu", new Quantity("500m"))
-          .endResources()
-          .endContainer()
-          .endSpec()
-          .build();
+  private static final String NEEDS = "resources: {requests: {memory: 128Mi}, limits: {cpu: 500m}}";
+  private static final Pod MEMBER = parse(Pod.class, "spec: {containers: [{%s}]}", NEEDS);
 
   @ParameterizedTest
   @CsvSource(

@@ -6,7 +6,6 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("What others said is passed on")
 class QuotationTest {
@@ -19,22 +18,13 @@ class QuotationTest {
     "header Authorization: Bearer hunter2, header Authorization: Bearer ***",
     "token eyJhbGciOi.hunter2.x refused, token *** refused",
     "bad key -----BEGIN PRIVATE KEY----- hunter2 -----END PRIVATE KEY----- here, bad key -----BEGIN *** here",
-    "bad key -----BEGIN PRIVATE KEY----- hunter2, bad key -----BEGIN ***"
+    "bad key -----BEGIN PRIVATE KEY----- hunter2, bad key -----BEGIN ***",
+    "volume \"server-secret\" : secret \"tls\" not found, volume \"server-secret\" : secret \"tls\" not found",
+    "exceeded quota: a; used: limits.cpu=3, exceeded quota: a; used: limits.cpu=3"
   })
-  @DisplayName("without secrets")
+  @DisplayName("without secrets, and otherwise unchanged")
   void secrets(String said, String told) {
     assertThat(Quotation.of(said)).isEqualTo(told);
-  }
-
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "MountVolume.SetUp failed for volume \"server-secret\" : secret \"demo-server-tls\" not found",
-        "exceeded quota: team-a, requested: limits.cpu=1, used: limits.cpu=3, limited: limits.cpu=3",
-      })
-  @DisplayName("as it is where it has none")
-  void open(String said) {
-    assertThat(Quotation.of(said)).isEqualTo(said);
   }
 
   @Test

@@ -1,12 +1,11 @@
 package dev.requorum.fabric8.internal;
 
+import static dev.requorum.fabric8.controlplane.Manifests.parse;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.ports.ClusterRef;
-import dev.requorum.ports.kubernetes.Remains;
 import dev.requorum.ports.record.Backup;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
-import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
@@ -32,18 +31,12 @@ class RemainingVolumesTest {
   void usedSince(String namespace, String claim, String phase, String since, boolean used) {
     String manifest =
         """
-        apiVersion: v1
-        kind: PersistentVolume
-        metadata: {name: disk}
-        spec: {claimRef: {namespace: %s, name: %s, uid: claim}}
+        metadata: {name: disk}, spec: {claimRef: {namespace: %s, name: %s, uid: claim}},
         status: {phase: %s, lastPhaseTransitionTime: %s}
         """;
-    PersistentVolume volume =
-        Serialization.unmarshal(
-            manifest.formatted(namespace, claim, phase, since), PersistentVolume.class);
+    var volume = parse(PersistentVolume.class, manifest, namespace, claim, phase, since);
 
-    Remains remains =
-        RemainingVolumes.beside(AT_NOON, new ClusterRef("etcd", "demo"), List.of(volume));
+    var remains = RemainingVolumes.beside(AT_NOON, new ClusterRef("etcd", "demo"), List.of(volume));
 
     assertThat(remains.usedSince().contains("claim")).isEqualTo(used);
   }

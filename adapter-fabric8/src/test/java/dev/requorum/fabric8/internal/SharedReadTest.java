@@ -8,14 +8,10 @@ import dev.requorum.fabric8.controlplane.Await;
 import dev.requorum.ports.PortFailure;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -24,15 +20,9 @@ class SharedReadTest {
 
   private static final int CALLERS = 8;
 
-  private final ExecutorService threads = Executors.newCachedThreadPool();
   private final AtomicInteger requests = new AtomicInteger();
   private final CountDownLatch firstIsSent = new CountDownLatch(1);
   private final CountDownLatch firstMayEnd = new CountDownLatch(1);
-
-  @AfterEach
-  void stop() {
-    threads.shutdownNow();
-  }
 
   @Test
   void thoseWhoComeWhileARequestIsUnderWayShareTheNextOne() throws InterruptedException {
@@ -41,10 +31,7 @@ class SharedReadTest {
     firstIsSent.await();
     List<CompletableFuture<Integer>> later =
         Stream.generate(() -> call(read)).limit(CALLERS).toList();
-    Await.until(
-        "all callers wait",
-        Duration.ofSeconds(20),
-        () -> Optional.of(read.waiting() + " wait").filter(any -> read.waiting() < CALLERS));
+    Await.until("all wait", Duration.ofSeconds(20), () -> read.waiting() == CALLERS, read::waiting);
     firstMayEnd.countDown();
     assertThat(first.join()).isEqualTo(1);
     assertThat(later).extracting(CompletableFuture::join).containsOnly(2);
@@ -73,6 +60,6 @@ class SharedReadTest {
   }
 
   private CompletableFuture<Integer> call(SharedRead<Integer> read) {
-    return CompletableFuture.supplyAsync(read::get, threads);
+    return CompletableFuture.supplyAsync(read::get, call -> new Thread(call).start());
   }
 }

@@ -3,12 +3,13 @@ package dev.requorum.fabric8.status;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.requorum.ports.record.Incident;
-import dev.requorum.ports.record.Phase;
+import com.fasterxml.jackson.core.JsonPointer;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.SampleRecords;
-import java.util.Collections;
-import java.util.LinkedHashMap;
+import io.fabric8.crdv2.generator.v1.JsonSchema;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
@@ -16,171 +17,101 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("S07")
-@DisplayName("status.recovery holds the whole record")
+@DisplayName("status.recovery")
 class RecoveryStatusMapperTest {
 
-  static List<RecoveryRecord> records() {
-    return SampleRecords.all();
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  @Test
+  @DisplayName("has no field for an empty value, and a missing list is an empty one")
+  void absence() {
+    RecoveryRecord empty = RecoveryRecord.empty();
+    assertThat(write(empty))
+        .hasToString(
+            "{\"attempts\":0,\"history\":[],\"lastKnown\":{\"bootstrapped\":false,\"members\":[]}}");
+    assertThat(write(SampleRecords.detecting()).toString()).doesNotContain("null", "startedAt");
+    assertThat(read(with(empty, "/history", null))).isEqualTo(empty);
+    assertThat(read(with(empty, "/lastKnown/members", null))).isEqualTo(empty);
   }
 
-  @ParameterizedTest(name = "record {index}")
-  @MethodSource("records")
-  @DisplayName("A record comes back from JSON as it was, to the nanosecond")
-  void nothingIsLost(RecoveryRecord record) {
-    assertThat(read(json(record))).isEqualTo(record);
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          /phase               | Exploded   | .phase is "Exploded", which is not a word that is known here
+          /plan/survivor/basis | Hearsay    | .plan.survivor.basis is "Hearsay"
+          /detectedAt          | yesterday  | .detectedAt is "yesterday", which is not a time
+          /dataLoss/memberId   | nine       | .dataLoss.memberId is "nine", which is not an id in hexadecimal
+          /attempts            | three      | .attempts:
+          /plan                | none       | .plan:
+          /history             | none       | .history:
+          /phase               | Rebuilding | ' breaks a rule: a step goes with Rebuilding'
+          /history/0/phase     |            | .history[0].phase is missing
+          """)
+  @DisplayName("is refused if a field is invalid, and the error names the field")
+  void invalid(String path, String value, String error) {
+    assertRefused(with(SampleRecords.completed(), path, value), error);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"attempts", "lastKnown", "id", "phase", "detectedAt", "evidence"})
+  @ValueSource(strings = {"lastKnown.bootstrapped", "restore.number", "plan.survivor.name"})
+  @DisplayName("is refused if a field is missing that does not follow from others")
+  void missing(String field) {
+    JsonNode stored = with(SampleRecords.rebuilding(), "/" + field.replace('.', '/'), null);
+    assertRefused(stored, "." + field + " is missing");
   }
 
   @Test
-  @DisplayName("No status.recovery at all is the empty record")
-  void absenceIsEmpty() {
-    assertThat(read(null)).isEqualTo(RecoveryRecord.empty());
+  @DisplayName("is refused if it is not a record at all, or a list has a null")
+  void noRecord() {
+    List.of("", "text", 7, List.of(), Map.of()).forEach(stored -> assertRefused(stored, ""));
+    ObjectNode stored = write(RecoveryRecord.empty());
+    stored.putArray("history").addNull();
+    assertRefused(stored, ".history[0] is missing");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"/step, Dance", "/reason, Whatever", "/unheardOf, x", "/message,", "/stepSince,"})
+  @DisplayName("is read if a label is missing, or of another release")
+  void labels(String path, String value) {
+    assertThat(read(with(SampleRecords.rebuilding(), path, value)).incident().orElseThrow().plan())
+        .isEqualTo(SampleRecords.rebuilding().incident().orElseThrow().plan());
   }
 
   @Test
-  @DisplayName("A list that is not there is an empty one")
-  void absentLists() {
-    Map<String, Object> stored = json(RecoveryRecord.empty());
-    stored.remove("history");
-    child(stored, "lastKnown").remove("members");
-
-    assertThat(read(stored)).isEqualTo(RecoveryRecord.empty());
+  @DisplayName("has a description for each field in its schema")
+  void described() {
+    assertDescribed(JSON.valueToTree(JsonSchema.from(RecoveryStatus.class)));
   }
 
-  @Test
-  @DisplayName("The fields that operators look for stand at the top of status.recovery")
-  void namesOfTheFields() {
-    Map<String, Object> stored = json(SampleRecords.completed());
-
-    assertThat(stored)
-        .containsKeys("phase", "reason", "attempts", "detectedAt", "startedAt", "completedAt")
-        .containsEntry("phase", "Completed")
-        .containsEntry("attempts", 3);
-    assertThat(child(child(stored, "plan"), "survivor"))
-        .containsEntry("memberId", "ffeeddccbbaa9988");
-    assertThat(child(stored, "dataLoss"))
-        .containsOnlyKeys(
-            "memberId",
-            "retainedRevision",
-            "raftIndex",
-            "recoveredAt",
-            "lostRevisionsAtLeast",
-            "lastSeen",
-            "clusterIdBefore",
-            "clusterIdAfter",
-            "revisionBump",
-            "original",
-            "message");
-    assertThat(child(stored, "plan")).containsEntry("hash", "0123456789abcdef");
+  private static void assertDescribed(JsonNode schema) {
+    assertThat(schema.path("properties")).allMatch(field -> field.has("description"));
+    schema.forEach(RecoveryStatusMapperTest::assertDescribed);
   }
 
-  @Test
-  @DisplayName("An optional field that is empty is not written, not even as null")
-  void emptyIsAbsent() {
-    assertThat(json(RecoveryRecord.empty())).containsOnlyKeys("attempts", "history", "lastKnown");
-    assertThat(json(SampleRecords.detecting())).doesNotContainKeys("step", "plan", "startedAt");
-  }
-
-  @ParameterizedTest(name = "{0} = {1}")
-  @CsvSource({
-    "phase, Exploded, status.recovery.phase",
-    "detectedAt, yesterday, status.recovery.detectedAt",
-    "attempts, three, status.recovery.attempts",
-    "plan, none, status.recovery.plan",
-    "history, none, status.recovery.history",
-  })
-  @DisplayName("Garbage is refused, and the field is named")
-  void garbage(String field, String value, String named) {
-    Map<String, Object> stored = json(SampleRecords.rebuilding());
-    stored.put(field, value);
-
+  private static void assertRefused(Object stored, String error) {
     assertThatThrownBy(() -> read(stored))
         .isInstanceOf(UnreadableStatusException.class)
-        .hasMessageContaining(named);
+        .hasMessageStartingWith("status.recovery" + error);
   }
 
-  @ParameterizedTest(name = "{0} = {1}")
-  @CsvSource({"step, Dance", "reason, Whatever", "unheardOf, x", "message,", "stepSince,"})
-  @DisplayName("A label that is missing, or of another release, keeps no record from being read")
-  void labels(String field, String value) {
-    Map<String, Object> stored = json(SampleRecords.rebuilding());
-    stored.put(field, value);
-
-    assertThat(read(stored).incident().map(Incident::plan))
-        .isEqualTo(SampleRecords.rebuilding().incident().map(Incident::plan));
+  private static JsonNode with(RecoveryRecord record, String path, String value) {
+    JsonNode stored = write(record);
+    JsonPointer field = JsonPointer.compile(path);
+    stored.withObject(field.head()).put(field.last().getMatchingProperty(), value);
+    return stored;
   }
 
-  @Test
-  @DisplayName("A survivor's basis that there is not is refused, and not taken for an answer")
-  void unknownBasis() {
-    Map<String, Object> stored = json(SampleRecords.rebuilding());
-    child(child(stored, "plan"), "survivor").put("basis", "Hearsay");
-
-    assertThatThrownBy(() -> read(stored))
-        .isInstanceOf(UnreadableStatusException.class)
-        .hasMessageContaining("status.recovery.plan.survivor.basis");
+  static ObjectNode write(RecoveryRecord record) {
+    return JSON.valueToTree(RecoveryStatusJson.write(RecoveryStatusMapper.toStatus(record)));
   }
 
-  @ParameterizedTest(name = "{0}")
-  @CsvSource({"attempts", "lastKnown", "id", "phase", "detectedAt", "evidence"})
-  @DisplayName("A missing field that no other tells is refused and named")
-  void missingField(String field) {
-    Map<String, Object> stored = json(SampleRecords.rebuilding());
-    stored.remove(field);
-
-    assertThatThrownBy(() -> read(stored)).hasMessageContaining("status.recovery." + field);
-  }
-
-  @Test
-  @DisplayName("Something that is no object at all is refused")
-  void notAnObject() {
-    for (Object stored : List.of("", "text", 7, List.of(), Map.of())) {
-      assertThatThrownBy(() -> read(stored))
-          .isInstanceOf(UnreadableStatusException.class)
-          .hasMessageContaining("status.recovery");
-    }
-  }
-
-  @Test
-  @DisplayName("An id that is not hexadecimal is refused deep inside, and the place is named")
-  void deepGarbage() {
-    Map<String, Object> stored = json(SampleRecords.completed());
-    Map<String, Object> loss = child(stored, "dataLoss");
-    loss.put("memberId", "number nine");
-
-    assertThatThrownBy(() -> read(stored))
-        .hasMessageContaining("status.recovery.dataLoss.memberId")
-        .hasMessageContaining("hexadecimal");
-  }
-
-  @Test
-  @DisplayName("Fields that contradict each other are refused, also in the history")
-  void contradiction() {
-    Map<String, Object> stored = json(SampleRecords.completed());
-    stored.put("phase", Phase.REBUILDING.word());
-    assertThatThrownBy(() -> read(stored)).hasMessageContaining("a step goes with Rebuilding");
-
-    Map<String, Object> earlier = json(SampleRecords.completed());
-    earlier.put("history", List.of(Collections.singletonMap("id", "i1")));
-    assertThatThrownBy(() -> read(earlier))
-        .hasMessageContaining("status.recovery.history[0].phase is missing");
-  }
-
-  private static Map<String, Object> json(RecoveryRecord record) {
-    Map<String, Object> copy = new LinkedHashMap<>();
-    RecoveryStatusJson.write(RecoveryStatusMapper.toStatus(record))
-        .forEach((key, value) -> copy.put((String) key, value));
-    return copy;
-  }
-
-  private static RecoveryRecord read(Object stored) {
+  static RecoveryRecord read(Object stored) {
     return RecoveryStatusMapper.toRecord(RecoveryStatusJson.read(stored));
-  }
-
-  @SuppressWarnings("unchecked")
-  private static Map<String, Object> child(Map<String, Object> parent, String name) {
-    return (Map<String, Object>) parent.get(name);
   }
 }

@@ -1,5 +1,7 @@
 package dev.requorum.fabric8.status;
 
+import static dev.requorum.fabric8.status.RecoveryStatusMapperTest.read;
+import static dev.requorum.fabric8.status.RecoveryStatusMapperTest.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -53,10 +55,7 @@ class StoredFormatsTest {
   @DisplayName("is read, and nothing of its account is lost when it is stored again")
   void nothingIsLost(int format, String name, JsonNode stored) {
     Map<String, String> before = values(stored);
-    Map<String, String> after =
-        values(
-            JSON.valueToTree(
-                RecoveryStatusJson.write(RecoveryStatusMapper.toStatus(read(stored)))));
+    Map<String, String> after = values(write(read(stored)));
 
     before.keySet().removeIf(path -> format == 1 && DROPPED.matcher(path).matches());
     assertThat(after.keySet()).containsAll(before.keySet());
@@ -85,19 +84,13 @@ class StoredFormatsTest {
   @DisplayName("can be read by releases of format 1 after it is stored here")
   void former(int format, String name, JsonNode stored) {
     RecoveryRecord record = read(stored);
-    JsonNode written =
-        JSON.valueToTree(RecoveryStatusJson.write(RecoveryStatusMapper.toStatus(record)));
+    JsonNode written = write(record);
 
     boolean committed = record.incident().orElseThrow().phase() != Phase.DETECTING;
     Set<String> fields = values(written).keySet();
     assertThat(written.has("survivor")).isEqualTo(committed);
     assertThat(written.get("armedAt")).isEqualTo(written.get("noReturnAt"));
     assertThat(fields.contains("/restore/since")).isEqualTo(fields.contains("/restore/number"));
-  }
-
-  private static RecoveryRecord read(JsonNode stored) {
-    return RecoveryStatusMapper.toRecord(
-        RecoveryStatusJson.read(JSON.convertValue(stored, Map.class)));
   }
 
   /** Each value by its path, such as {@code /plan/survivor/name}. */

@@ -1,6 +1,0 @@
-apiVersion: v1
-kind: PersistentVolumeClaim
-metadata: {name: shared}
-spec:
-  accessModes: [ReadWriteMany]
-  resources: {requests: {storage: 64Mi}}
