@@ -70,7 +70,7 @@ public final class BackupBench {
 
       LargeCluster large =
           new LargeCluster(new TestCluster(site, namespace, "large"), site.world());
-      large.cluster().startWith(large.manifest(), 3);
+      large.cluster().start(Setup.SPEC, "storageSpec: {volumeSizeRequest: 8Gi}");
       new BackupBench(large, bucket).run();
       large.measureDefragmentation();
     }
@@ -122,7 +122,7 @@ public final class BackupBench {
     List<Long> before = large.databases();
     pod.waitUntilCondition(Objects::isNull, Setup.LIMIT.toSeconds(), TimeUnit.SECONDS);
     CompletableFuture<?> stored = pod.informOnCondition(BackupBench::hasSucceeded);
-    cluster.apply(large.manifest() + bucket.backup("2m"));
+    cluster.change(bucket.backup("2m"));
     pod.waitUntilCondition(Objects::nonNull, Setup.LIMIT.toSeconds(), TimeUnit.SECONDS);
     Instant start = Instant.now();
     writer.take();
@@ -142,8 +142,8 @@ public final class BackupBench {
     refused.add(writes.refused());
     memory.add(Collections.max(bytes) / 1e6);
     List<Long> after = large.databases();
-    TestCluster.ordinals(3).forEach(i -> growth.add(100.0 * after.get(i) / before.get(i) - 100));
-    cluster.apply(large.manifest());
+    List.of(0, 1, 2).forEach(i -> growth.add(100.0 * after.get(i) / before.get(i) - 100));
+    cluster.change("backup: null");
   }
 
   private static boolean hasSucceeded(List<Pod> pods) {

@@ -5,6 +5,7 @@ import dev.requorum.e2e.scenario.OperatorDeployment;
 import dev.requorum.e2e.scenario.OperatorHandle;
 import dev.requorum.e2e.scenario.Site;
 import dev.requorum.e2e.scenario.TestCluster;
+import dev.requorum.e2e.scenario.TestMember;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -59,7 +60,7 @@ public final class ClusterBench {
           60);
       growth.print();
       TestCluster lookedAt = cluster("looked-at");
-      lookedAt.startWith(Setup.manifest(lookedAt, 3), 3);
+      lookedAt.start(Setup.SPEC);
       new OperatorFootprint(new OperatorDeployment(site.client())).print(runs);
     }
     site.deleteNamespace(namespace);
@@ -75,19 +76,20 @@ public final class ClusterBench {
   /** One cluster recovers while twelve grow. Then the twelve lose their majority at once. */
   private void measureMany(String name) {
     List<TestCluster> many = IntStream.range(0, 12).mapToObj(i -> cluster(name + "-" + i)).toList();
-    many.forEach(one -> one.apply(Setup.manifest(one, 1)));
-    many.forEach(one -> one.awaitHealthy(1, Setup.LIMIT));
+    many.forEach(one -> one.create(Setup.SPEC, "size: 1"));
+    many.forEach(TestCluster::awaitHealthy);
     amongMany.loseMajority(
-        cluster(name + "-other"), () -> many.forEach(one -> one.apply(Setup.manifest(one, 3))));
-    many.forEach(one -> one.awaitHealthy(3, Setup.LIMIT));
+        cluster(name + "-other"), () -> many.forEach(one -> one.change("size: 3")));
+    many.forEach(TestCluster::awaitHealthy);
 
-    List<String> lost = many.stream().flatMap(one -> one.pods(LOST).stream()).toList();
+    var members = many.stream().flatMap(one -> one.members(LOST).stream()).toList();
+    List<String> lost = members.stream().map(TestMember::name).toList();
     site.holdDown(namespace, lost);
     Instant start = Instant.now();
-    many.forEach(one -> one.deleteClaims(LOST));
-    many.forEach(one -> one.awaitPhase(Setup.LIMIT, "Rebuilding", "ScalingOut"));
+    members.forEach(member -> member.claim().delete());
+    many.forEach(one -> one.awaitPhase("Rebuilding", "ScalingOut"));
     site.release(namespace, lost);
-    many.forEach(one -> one.awaitPhase(Setup.LIMIT, "Completed"));
+    many.forEach(one -> one.awaitPhase("Completed"));
     allWhole.addSeconds(start, Instant.now());
     many.forEach(TestCluster::delete);
   }

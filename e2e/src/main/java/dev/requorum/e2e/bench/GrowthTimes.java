@@ -2,7 +2,6 @@ package dev.requorum.e2e.bench;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import dev.requorum.e2e.scenario.TestCluster;
-import dev.requorum.fabric8.controlplane.Await;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -15,9 +14,9 @@ final class GrowthTimes {
   private final Figure toFive = new Figure("s");
 
   void measure(TestCluster cluster) {
-    cluster.startWith(Setup.manifest(cluster, 1), 1);
+    cluster.start(Setup.SPEC, "size: 1");
     grow(cluster, 3, toThree);
-    Instant joined = Instant.parse(cluster.podResource(2).get().getStatus().getStartTime());
+    Instant joined = Instant.parse(cluster.member(2).pod().get().getStatus().getStartTime());
     Uninterruptibles.sleepUninterruptibly(
         Duration.between(Instant.now(), joined.plus(SETTLED_AFTER)));
     grow(cluster, 5, toFive);
@@ -26,11 +25,10 @@ final class GrowthTimes {
 
   private static void grow(TestCluster cluster, int size, Figure figure) {
     Instant start = Instant.now();
-    cluster.apply(Setup.manifest(cluster, size));
-    Await.until(
-        size + " voters", Setup.LIMIT, () -> cluster.voters(0).size() == size, cluster::describe);
+    cluster.change("size: " + size);
+    cluster.await(size + " voters", () -> cluster.member(0).voters().size() == size);
     figure.addSeconds(start, Instant.now());
-    cluster.awaitHealthy(size, Setup.LIMIT);
+    cluster.awaitHealthy();
   }
 
   void print() {

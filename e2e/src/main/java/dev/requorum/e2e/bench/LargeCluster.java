@@ -13,23 +13,19 @@ import java.util.List;
 record LargeCluster(TestCluster cluster, World world) {
   private static final List<Integer> ALL = List.of(0, 1, 2);
 
-  String manifest() {
-    return Setup.manifest(cluster, 3).replace("64Mi", "8Gi");
-  }
-
   int leader() {
-    return ALL.stream().filter(i -> cluster.memberStatus(i).leads()).findFirst().orElseThrow();
+    return ALL.stream().filter(i -> cluster.member(i).status().leads()).findFirst().orElseThrow();
   }
 
   /** Ordinals wrap around. */
   String address(int ordinal) {
-    return world.pod(cluster.namespace(), cluster.pod(ordinal % 3)).address();
+    return cluster.member(ordinal % 3).local().address();
   }
 
   /** The size of each member's database, in bytes. */
   List<Long> databases() {
     return ALL.stream()
-        .map(ordinal -> cluster.etcdctl(ordinal, "endpoint", "status", "-w", "json"))
+        .map(ordinal -> cluster.member(ordinal).etcdctl("endpoint", "status", "-w", "json"))
         .map(json -> Long.valueOf(json.replaceAll("(?s).*\"dbSize\":(\\d+).*", "$1")))
         .toList();
   }
@@ -40,19 +36,21 @@ record LargeCluster(TestCluster cluster, World world) {
    */
   void measureDefragmentation() {
     long before = mebibytes();
-    cluster.patch("{\"spec\": {\"upkeep\": {\"enabled\": false}}}");
-    cluster.etcdctl(0, "del", "/registry/pods/1", "/registry/pods/4", "--command-timeout=1m");
-    String revision = String.valueOf(cluster.memberStatus(0).revision());
-    cluster.etcdctl(0, "compact", "--physical", "--command-timeout=5m", revision);
+    cluster.change("upkeep: {enabled: false}");
+    cluster
+        .member(0)
+        .etcdctl("del", "/registry/pods/1", "/registry/pods/4", "--command-timeout=1m");
+    String revision = String.valueOf(cluster.member(0).status().revision());
+    cluster.member(0).etcdctl("compact", "--physical", "--command-timeout=5m", revision);
     List<Member> members = ALL.stream().map(ordinal -> new Member(address(ordinal))).toList();
     try (SteadyWriter writer = new SteadyWriter(members)) {
       Instant start = Instant.now();
-      cluster.patch("{\"spec\": {\"upkeep\": null}}");
-      Await.until("the upkeep begins", Setup.LIMIT, () -> !cluster.isHealthy(3), cluster::describe);
+      cluster.change("upkeep: null");
+      Await.until("the upkeep begins", Setup.LIMIT, () -> !cluster.isHealthy(), cluster::describe);
       Await.until(
           "all databases are small",
           Setup.LIMIT,
-          () -> cluster.isHealthy(3) && mebibytes() < before / 2,
+          () -> cluster.isHealthy() && mebibytes() < before / 2,
           cluster::describe);
       SteadyWriter.Writes writes = writer.take();
       long slow = writes.millis().stream().filter(took -> took > 1000).count();

@@ -20,13 +20,13 @@ final class RecoveryTimes {
 
   /** Creates the cluster, and takes two of its members away with their volumes. */
   void loseMajority(TestCluster cluster, Runnable duringRebuild) {
-    cluster.startWith(Setup.manifest(cluster, 3), 3);
-    cluster.put(SURVIVOR, "key", "value");
+    cluster.start(Setup.SPEC);
+    cluster.member(SURVIVOR).put("key", "value");
     Stopwatch stopwatch;
     try (HeldDown held = HeldDown.of(cluster, List.of(0, 2))) {
-      cluster.awaitPhase(Setup.LIMIT, "Detecting", "Rebuilding");
+      cluster.awaitPhase("Detecting", "Rebuilding");
       stopwatch = Stopwatch.start(cluster, SURVIVOR, 3);
-      held.awaitRebuilding(Setup.LIMIT);
+      held.awaitRebuilding();
     }
     duringRebuild.run();
     finish(cluster, stopwatch);
@@ -34,8 +34,8 @@ final class RecoveryTimes {
 
   /** Creates the cluster, waits for a backup, and takes all of its volumes away. */
   void loseAllDisks(TestCluster cluster, BackupBucket bucket) {
-    cluster.startWith(Setup.manifest(cluster, 3) + bucket.backup("2m"), 3);
-    cluster.put(0, "key", "value");
+    cluster.start(Setup.SPEC, bucket.backup("2m"));
+    cluster.member(0).put("key", "value");
     Await.until(
         "a backup has the key",
         Setup.LIMIT,
@@ -44,14 +44,13 @@ final class RecoveryTimes {
           return backup != null && backup.latest != null && backup.latest.revision >= 2;
         },
         cluster::describe);
-    cluster.deleteClaims(TestCluster.ordinals(3));
-    TestCluster.ordinals(3).forEach(ordinal -> cluster.podResource(ordinal).delete());
-    cluster.awaitPhase(Setup.LIMIT, "Detecting", "Rebuilding");
+    cluster.loseAllDisks();
+    cluster.awaitPhase("Detecting", "Rebuilding");
     finish(cluster, Stopwatch.start(cluster, 0, 3));
   }
 
   private void finish(TestCluster cluster, Stopwatch stopwatch) {
-    cluster.awaitPhase(Setup.LIMIT, "Completed");
+    cluster.awaitPhase("Completed");
     Instant windowEnd = stopwatch.windowEnd(Setup.GRACE_PERIOD);
     writesBack.addSeconds(windowEnd, stopwatch.writesBack());
     allVoters.addSeconds(windowEnd, stopwatch.allVoters());

@@ -1,7 +1,5 @@
 package dev.requorum.e2e.bench;
 
-import dev.requorum.e2e.scenario.ManifestText;
-import dev.requorum.e2e.scenario.TestCluster;
 import java.time.Duration;
 
 /** What all benchmarks share: their settings from the environment, and their manifest. */
@@ -10,11 +8,9 @@ final class Setup {
   static final Duration GRACE_PERIOD = Duration.ofSeconds(5);
   static final Duration LIMIT = Duration.ofMinutes(10);
 
-  private Setup() {}
+  static final String SPEC = "version: " + VERSION + ", recovery: {downGracePeriod: 60s}";
 
-  static String manifest(TestCluster cluster, int size) {
-    return ManifestText.cluster(cluster.name(), size, VERSION, GRACE_PERIOD, Duration.ofMinutes(1));
-  }
+  private Setup() {}
 
   /** Ends the process if the variable is not a positive number. */
   static int number(String name, int otherwise) {

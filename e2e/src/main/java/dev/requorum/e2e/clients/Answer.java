@@ -1,6 +1,5 @@
 package dev.requorum.e2e.clients;
 
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -21,9 +20,8 @@ public record Answer(
    */
   public record Entry(String key, String value, long revision) {}
 
-  public Answer {
-    Objects.requireNonNull(clusterId, "clusterId");
-    Objects.requireNonNull(memberId, "memberId");
-    Objects.requireNonNull(found, "found");
+  /** The revision that wrote the key last, or 0 if there is no such key. */
+  long revisionOfKey() {
+    return written ? revision : found.map(Entry::revision).orElse(0L);
   }
 }

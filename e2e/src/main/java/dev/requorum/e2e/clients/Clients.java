@@ -1,12 +1,9 @@
 package dev.requorum.e2e.clients;
 
-import com.google.common.util.concurrent.AbstractScheduledService;
-import com.google.common.util.concurrent.Service;
-import com.google.common.util.concurrent.ServiceManager;
+import com.google.common.collect.Iterables;
+import dev.requorum.e2e.scenario.Repeater;
 import dev.requorum.e2e.scenario.TestCluster;
-import dev.requorum.e2e.world.Await;
-import dev.requorum.e2e.world.World;
-import dev.requorum.e2e.world.WorldException;
+import dev.requorum.e2e.scenario.TestMember;
 import java.net.ConnectException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,172 +12,104 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.concurrent.TimeoutException;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 
 /**
- * Clients of a cluster in the local world, at work until they are closed. They write and read a few
- * keys that all of them use, and write each key of their own once. A client stays with a member
- * that answers, mostly, and goes to the next one if it does not.
+ * Five clients of a cluster in the local world, at work until they are closed. They write and read
+ * a few shared keys, and write each key of their own once. A client mostly stays with a member that
+ * answers.
  */
 public final class Clients implements AutoCloseable {
-
-  private static final int NUMBER = 5;
-  private static final int SHARED_KEYS = 3;
-  private static final Duration PAUSE = Duration.ofMillis(40);
-  private static final Duration LIMIT = Duration.ofMinutes(5);
-
-  private final World world;
   private final TestCluster cluster;
-  private final int size;
-  private final List<Operation> operations = new ArrayList<>();
-  private final ServiceManager services =
-      new ServiceManager(IntStream.range(0, NUMBER).mapToObj(Client::new).toList());
+  private final List<TestMember> members;
+  private final ConcurrentLinkedQueue<Operation> operations = new ConcurrentLinkedQueue<>();
+  private final List<Repeater> clients = new ArrayList<>();
 
-  private Clients(World world, TestCluster cluster, int size) {
-    this.world = world;
+  public Clients(TestCluster cluster) {
     this.cluster = cluster;
-    this.size = size;
-  }
-
-  /** They work when this returns. */
-  public static Clients start(World world, TestCluster cluster, int size) {
-    Clients clients = new Clients(world, cluster, size);
-    clients.services.startAsync().awaitHealthy();
-    return clients;
-  }
-
-  /** A member's pod, if a node runs it. */
-  public static Optional<Member> member(World world, TestCluster cluster, int ordinal) {
-    try {
-      String address = world.pod(cluster.namespace(), cluster.pod(ordinal)).address();
-      return Optional.of(new Member(address));
-    } catch (WorldException noPod) {
-      return Optional.empty();
+    members = cluster.members();
+    for (int number = 0; number < 5; number++) {
+      clients.add(new Repeater(Duration.ofMillis(40), new Client(number)));
     }
   }
 
-  private final class Client extends AbstractScheduledService {
+  private final class Client implements Runnable {
     private final int number;
     private final Random random = new Random();
     private final Map<String, Long> lastSeen = new HashMap<>();
-    private int home;
-    private int asked;
+    private int moves;
+    private int writes;
 
     private Client(int number) {
       this.number = number;
-      this.home = number;
     }
 
     @Override
-    protected Scheduler scheduler() {
-      return Scheduler.newFixedDelaySchedule(Duration.ZERO, PAUSE);
-    }
-
-    @Override
-    protected void runOneIteration() {
+    public void run() {
       Request request = next();
-      Optional<Answer> answer = ask(request);
-      if (answer.isEmpty() || random.nextInt(10) == 0) {
-        home++;
-      }
-      answer.ifPresent(
-          a ->
-              lastSeen.put(
-                  request.key(),
-                  a.written() ? a.revision() : a.found().map(Answer.Entry::revision).orElse(0L)));
-    }
-
-    private Optional<Answer> ask(Request request) {
-      int ordinal = home % size;
+      int ordinal = (number + moves) % members.size();
       long called = System.nanoTime();
-      Optional<Member> member = member(world, cluster, ordinal);
       Optional<Answer> answer = Optional.empty();
-      boolean reached = member.isPresent();
+      boolean reached = true;
       try {
-        if (reached) {
-          answer = member.get().ask(request);
-        }
+        answer = Member.of(members.get(ordinal)).orElseThrow(ConnectException::new).ask(request);
       } catch (ConnectException neverSent) {
         reached = false;
       }
-      long returned = System.nanoTime();
-      note(new Operation(number, ordinal, request, called, returned, answer, reached));
-      return answer;
+      operations.add(
+          new Operation(number, ordinal, request, called, System.nanoTime(), answer, reached));
+      answer.ifPresent(given -> lastSeen.put(request.key(), given.revisionOfKey()));
+      if (answer.isEmpty() || random.nextInt(10) == 0) {
+        moves++;
+      }
     }
 
     private Request next() {
-      String key = "shared/" + random.nextInt(SHARED_KEYS);
+      String key = "shared/" + random.nextInt(3);
       int choice = random.nextInt(100);
       if (choice < 35) {
         return Request.get(key);
       }
-      String value = "%d-%d".formatted(number, ++asked);
-      if (choice < 60) {
-        return Request.put(key, value);
-      }
-      return choice < 80
+      String value = number + "-" + ++writes;
+      return choice < 55
           ? Request.swap(key, lastSeen.getOrDefault(key, 0L), value)
-          : Request.put("own/" + value, value);
+          : Request.put(choice < 80 ? key : "own/" + value, value);
     }
-  }
-
-  private synchronized void note(Operation operation) {
-    operations.add(operation);
   }
 
   /** All up to now, in the order in which they returned. */
-  public synchronized List<Operation> operations() {
+  public List<Operation> operations() {
     return List.copyOf(operations);
   }
 
-  private synchronized long count(Predicate<Operation> which) {
-    return operations.stream().filter(which).count();
-  }
-
   /** The last write that was acknowledged: there was a quorum then. */
-  public synchronized Optional<Operation> lastAcknowledged() {
-    return operations.stream().filter(Operation::isAcknowledged).reduce((one, next) -> next);
+  public Operation lastAcknowledged() {
+    return Iterables.getLast(Iterables.filter(operations, Operation::isAcknowledged));
   }
 
-  /** Waits until so many more writes were acknowledged by one of these members. */
-  public void awaitWrites(int more, List<Integer> ordinals) {
+  /** Waits until these members have acknowledged so many more writes. */
+  public void awaitWrites(int more, List<TestMember> by) {
     await(
-        "%d more writes are acknowledged by members %s".formatted(more, ordinals),
         more,
-        operation -> operation.isAcknowledged() && ordinals.contains(operation.member()));
+        "writes through " + by,
+        o -> o.isAcknowledged() && by.contains(members.get(o.member())));
   }
 
-  /** Waits until so many more requests ended, with or without an answer. */
+  /** Waits until so many more requests have ended, with or without an answer. */
   public void awaitRequests(int more) {
-    await("%d more requests ended".formatted(more), more, any -> true);
+    await(more, "requests", any -> true);
   }
 
-  /**
-   * @throws IllegalStateException if a client failed for a reason of its own
-   */
-  private void await(String what, int more, Predicate<Operation> which) {
-    long wanted = count(which) + more;
-    Await.until(
-        what,
-        LIMIT,
-        () -> {
-          for (Service client : services.servicesByState().get(Service.State.FAILED)) {
-            throw new IllegalStateException("a client failed", client.failureCause());
-          }
-          return count(which) >= wanted;
-        },
-        cluster::describe);
+  private void await(int more, String what, Predicate<Operation> which) {
+    long wanted = operations.stream().filter(which).count() + more;
+    cluster.await(
+        more + " more " + what, () -> operations.stream().filter(which).count() >= wanted);
   }
 
-  /** Returns when each has ended what it was doing. */
+  /** Returns when each client has ended its request. */
   public void stop() {
-    try {
-      services.stopAsync().awaitStopped(LIMIT);
-    } catch (TimeoutException e) {
-      throw new IllegalStateException("the clients did not end", e);
-    }
+    clients.forEach(Repeater::close);
   }
 
   @Override

@@ -7,6 +7,7 @@ import com.google.common.collect.Multimaps;
 import dev.requorum.e2e.clients.Answer.Entry;
 import dev.requorum.e2e.clients.History.Told;
 import dev.requorum.e2e.clients.History.Write;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -44,41 +45,33 @@ public final class Judge {
 
   /** In sentences; empty if all is as it must be. */
   public List<String> violations() {
-    Stream<String> eras =
-        IntStream.range(0, history.clusters().size())
-            .boxed()
-            .flatMap(era -> Stream.of(fork(era), belowFloor(era), backwards(era), twice(era)))
-            .flatMap(each -> each.limit(1));
-    Stream<String> accounts =
-        IntStream.range(0, losses.size())
-            .boxed()
-            .flatMap(era -> Stream.concat(thereThoughLost(era), lessThanReported(era)));
-    return Stream.of(
-            history.unexplained().stream(), unknownClusters(), eras, accounts, goneThoughKept())
-        .flatMap(each -> each)
-        .toList();
+    List<String> found = new ArrayList<>(history.unexplained());
+    for (int era = 0; era < history.clusters().size(); era++) {
+      Stream.of(fork(era), belowFloor(era), backwards(era), twice(era))
+          .forEach(each -> each.findFirst().ifPresent(found::add));
+    }
+    for (int era = 0; era < losses.size(); era++) {
+      Stream.concat(thereThoughLost(era), lessThanReported(era)).forEach(found::add);
+    }
+    store.ifPresent(
+        all -> Stream.concat(unknownClusters(), goneThoughKept(all)).forEach(found::add));
+    return found;
   }
 
   private Stream<String> unknownClusters() {
     return history.clusters().stream()
         .skip(losses.size() + 1L)
-        .filter(id -> store.isPresent())
         .map("cluster %s answered, and no account names it"::formatted);
   }
 
   /** An earlier cluster answers what was asked for after this one had answered. */
   private Stream<String> fork(int era) {
-    return history.told(era).stream().min(comparing(Told::returned)).stream()
-        .flatMap(
-            first ->
-                IntStream.range(0, era)
-                    .boxed()
-                    .flatMap(earlier -> history.told(earlier).stream())
-                    .filter(told -> told.by().called() > first.returned())
-                    .map(
-                        told ->
-                            "two clusters answer: %s; before, %s"
-                                .formatted(told.by(), first.by())));
+    Told first = history.told(era).stream().min(comparing(Told::returned)).orElse(null);
+    return IntStream.range(0, era)
+        .boxed()
+        .flatMap(earlier -> history.told(earlier).stream())
+        .filter(told -> first != null && told.by().called() > first.returned())
+        .map(told -> "two clusters answer: %s; before, %s".formatted(told.by(), first.by()));
   }
 
   /** After a loss, revisions go on from what was kept and the bump. */
@@ -97,14 +90,13 @@ public final class Judge {
         .sorted(comparingLong(Told::returned))
         .filter(t -> latest.isEmpty() || t.revision() >= latest.lastEntry().getValue().revision())
         .forEach(t -> latest.put(t.returned(), t));
-    return history.told(era).stream()
-        .flatMap(
-            told ->
-                Optional.ofNullable(latest.lowerEntry(told.by().called()))
-                    .map(Map.Entry::getValue)
-                    .filter(before -> before.revision() > told.revision())
-                    .map(t -> "revisions go back: %s; before, %s".formatted(told.by(), t.by()))
-                    .stream());
+    for (Told told : history.told(era)) {
+      var before = latest.lowerEntry(told.by().called());
+      if (before != null && before.getValue().revision() > told.revision()) {
+        return Stream.of("revisions go back: " + told.by() + "; before, " + before.getValue().by());
+      }
+    }
+    return Stream.empty();
   }
 
   private Stream<String> twice(int era) {
@@ -140,16 +132,11 @@ public final class Judge {
         : Stream.empty();
   }
 
-  private Stream<String> goneThoughKept() {
-    return store.stream()
-        .flatMap(
-            all ->
-                history.kept(history.clusters().size()).values().stream()
-                    .filter(write -> !write.entry().equals(all.get(write.entry().key())))
-                    .map(
-                        write ->
-                            "%s; no account says that it is lost, but there is %s"
-                                .formatted(write.by(), all.get(write.entry().key()))));
+  private Stream<String> goneThoughKept(Map<String, Entry> all) {
+    String gone = "%s; no account says that it is lost, but there is %s";
+    return history.kept(history.clusters().size()).values().stream()
+        .filter(write -> !write.entry().equals(all.get(write.entry().key())))
+        .map(write -> gone.formatted(write.by(), all.get(write.entry().key())));
   }
 
   /** The figures, in one line. */

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.requorum.e2e.clients.Answer.Entry;
 import dev.requorum.e2e.clients.History.Told;
 import dev.requorum.e2e.clients.History.Write;
-import dev.requorum.e2e.world.Binaries;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -18,9 +17,7 @@ import java.util.stream.Stream;
  * Says whether what each cluster answered is linearizable, beginning with what was kept of the one
  * before. Porcupine judges that, in a program of its own (e2e/histories).
  */
-public final class Linearizability {
-
-  private static final String NAME = "check-history";
+public record Linearizability(Path program) {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   /** An operation as the program reads it; its source explains the fields. */
@@ -63,26 +60,6 @@ public final class Linearizability {
       Entry found = told.answer().found().orElseGet(() -> new Entry("", "", 0));
       return of(told.by(), told.by().called(), told.returned(), null, found);
     }
-  }
-
-  private final Path program;
-
-  private Linearizability(Path program) {
-    this.program = program;
-  }
-
-  /**
-   * With the program that {@code e2e/binaries/ensure.sh check-history} builds.
-   *
-   * @throws IllegalStateException if it has not been built
-   */
-  public static Linearizability fromEnvironment() {
-    Path program = Binaries.fromEnvironment().directory().resolve(NAME);
-    if (!Files.isExecutable(program)) {
-      throw new IllegalStateException(
-          "no %s: run e2e/binaries/ensure.sh %s".formatted(program, NAME));
-    }
-    return new Linearizability(program);
   }
 
   /**

@@ -3,7 +3,6 @@ package dev.requorum.e2e.clients;
 import dev.requorum.fabric8.status.DataLossStatus;
 import dev.requorum.fabric8.status.IncidentStatus;
 import dev.requorum.ports.record.Survivor;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -33,21 +32,9 @@ public record Loss(
     long detectedAt,
     long committedAt) {
 
-  public Loss {
-    Objects.requireNonNull(incident, "incident");
-    Objects.requireNonNull(clusterBefore, "clusterBefore");
-    Objects.requireNonNull(clusterAfter, "clusterAfter");
-    Objects.requireNonNull(survivor, "survivor");
-    membersBefore = Set.copyOf(membersBefore);
-  }
-
-  /**
-   * The account in a cluster's status.
-   *
-   * @throws NullPointerException if it says nothing of a loss
-   */
+  /** The account of an incident that has one. */
   public static Loss of(IncidentStatus incident, long detectedAt, long committedAt) {
-    DataLossStatus loss = Objects.requireNonNull(incident.dataLoss, "dataLoss");
+    DataLossStatus loss = incident.dataLoss;
     return new Loss(
         incident.id,
         loss.clusterIdBefore,

@@ -1,9 +1,13 @@
 package dev.requorum.e2e.clients;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.io.BaseEncoding;
 import dev.requorum.e2e.clients.Answer.Entry;
+import dev.requorum.e2e.scenario.TestMember;
+import dev.requorum.e2e.world.WorldException;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
@@ -11,7 +15,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -34,19 +37,20 @@ public record Member(String address) {
   private static final HttpClient HTTP =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(PATIENCE).build();
 
-  /**
-   * What a member says of itself.
-   *
-   * @param serves whether it is a voter that knows a leader
-   */
-  public record Status(String clusterId, String memberId, boolean serves) {}
+  /** What a member says of itself. It serves if it is a voter that knows a leader. */
+  public record Status(String memberId, boolean serves) {}
 
-  /**
-   * All that a member has in its own store.
-   *
-   * @param revision of the store
-   */
+  /** All that a member has in its own store. */
   public record Store(long revision, Map<String, Entry> entries) {}
+
+  /** Empty if no node runs its pod. */
+  public static Optional<Member> of(TestMember member) {
+    try {
+      return Optional.of(new Member(member.local().address()));
+    } catch (WorldException noPod) {
+      return Optional.empty();
+    }
+  }
 
   /** Empty if it does not answer in time. */
   public Optional<Status> status() {
@@ -54,7 +58,6 @@ public record Member(String address) {
         .map(
             body ->
                 new Status(
-                    hex(body.path("header").path("cluster_id")),
                     hex(body.path("header").path("member_id")),
                     !hex(body.path("leader")).equals("0") && !body.path("isLearner").asBoolean()));
   }
@@ -69,8 +72,7 @@ public record Member(String address) {
 
   /** Whether a write was accepted, and answered in time. */
   public boolean put(String key, byte[] value) {
-    return tryPost(
-            "kv/put", Map.of("key", key.getBytes(StandardCharsets.UTF_8), "value", value), PATIENCE)
+    return tryPost("kv/put", Map.of("key", key.getBytes(UTF_8), "value", value), PATIENCE)
         .isPresent();
   }
 
@@ -81,28 +83,19 @@ public record Member(String address) {
    * @throws ConnectException if it was never sent
    */
   Optional<Answer> ask(Request request) throws ConnectException {
-    byte[] key = request.key().getBytes(StandardCharsets.UTF_8);
+    byte[] key = request.key().getBytes(UTF_8);
     Map<String, ?> get = Map.of("request_range", Map.of("key", key));
-    Map<String, ?> wanted =
-        request
-            .value()
-            .<Map<String, ?>>map(
-                value ->
-                    Map.of(
-                        "request_put",
-                        Map.of("key", key, "value", value.getBytes(StandardCharsets.UTF_8))))
-            .orElse(get);
+    Map<String, ?> wanted = get;
+    if (request.value().isPresent()) {
+      byte[] value = request.value().get().getBytes(UTF_8);
+      wanted = Map.of("request_put", Map.of("key", key, "value", value));
+    }
     List<?> conditions =
         request.expected().stream()
-            .mapToObj(
-                revision ->
-                    Map.of("key", key, "target", "MOD", "mod_revision", String.valueOf(revision)))
+            .mapToObj(revision -> Map.of("key", key, "target", "MOD", "mod_revision", revision))
             .toList();
-    return post(
-            "kv/txn",
-            Map.of("compare", conditions, "success", List.of(wanted), "failure", List.of(get)),
-            PATIENCE)
-        .map(Member::answer);
+    var txn = Map.of("compare", conditions, "success", List.of(wanted), "failure", List.of(get));
+    return post("kv/txn", txn, PATIENCE).map(Member::answer);
   }
 
   private static Answer answer(JsonNode body) {
@@ -145,9 +138,7 @@ public record Member(String address) {
       return response.statusCode() == 200
           ? Optional.of(JSON.readTree(response.body()))
           : Optional.empty();
-    } catch (ConnectException neverSent) {
-      throw neverSent;
-    } catch (HttpConnectTimeoutException neverSent) {
+    } catch (ConnectException | HttpConnectTimeoutException neverSent) {
       throw new ConnectException(neverSent.getMessage());
     } catch (IOException noAnswer) {
       return Optional.empty();
@@ -162,6 +153,6 @@ public record Member(String address) {
   }
 
   private static String text(JsonNode base64) {
-    return new String(BaseEncoding.base64().decode(base64.asText()), StandardCharsets.UTF_8);
+    return new String(BaseEncoding.base64().decode(base64.asText()), UTF_8);
   }
 }

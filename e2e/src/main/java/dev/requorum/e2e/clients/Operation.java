@@ -1,6 +1,5 @@
 package dev.requorum.e2e.clients;
 
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -19,11 +18,6 @@ public record Operation(
     long returned,
     Optional<Answer> answer,
     boolean reached) {
-
-  public Operation {
-    Objects.requireNonNull(request, "request");
-    Objects.requireNonNull(answer, "answer");
-  }
 
   /** Whether the client was told that it wrote. */
   boolean isAcknowledged() {

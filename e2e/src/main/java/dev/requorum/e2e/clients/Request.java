@@ -1,6 +1,5 @@
 package dev.requorum.e2e.clients;
 
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -12,12 +11,6 @@ import java.util.OptionalLong;
  *     instead; 0 if there must be no such key, empty if that does not matter
  */
 public record Request(String key, Optional<String> value, OptionalLong expected) {
-
-  public Request {
-    Objects.requireNonNull(key, "key");
-    Objects.requireNonNull(value, "value");
-    Objects.requireNonNull(expected, "expected");
-  }
 
   static Request get(String key) {
     return new Request(key, Optional.empty(), OptionalLong.empty());

@@ -1,12 +1,12 @@
 package dev.requorum.e2e.demo;
 
+import com.google.common.base.Joiner;
 import com.google.common.base.Throwables;
+import dev.requorum.e2e.scenario.Baseline;
+import dev.requorum.e2e.scenario.Check;
 import dev.requorum.e2e.scenario.FailureBundle;
 import dev.requorum.e2e.scenario.HeldDown;
-import dev.requorum.e2e.scenario.ManifestText;
 import dev.requorum.e2e.scenario.OperatorHandle;
-import dev.requorum.e2e.scenario.RecoveryCheck;
-import dev.requorum.e2e.scenario.RestoreCheck;
 import dev.requorum.e2e.scenario.Site;
 import dev.requorum.e2e.scenario.Stopwatch;
 import dev.requorum.e2e.scenario.TestCluster;
@@ -16,10 +16,7 @@ import dev.requorum.fabric8.status.DataLossStatus;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -32,7 +29,7 @@ import java.util.stream.IntStream;
 public final class Demo {
   private static final int SIZE = 3;
   private static final Duration GRACE_PERIOD = Duration.ofSeconds(5);
-  private static final Duration LIMIT = Duration.ofSeconds(120);
+
   private static final Path BUNDLE = Path.of("target/bundle/demo");
 
   private final Console console = new Console();
@@ -83,31 +80,26 @@ public final class Demo {
       String reason = Objects.toString(failure.getMessage(), failure.toString());
       console.failure(
           "FAILED: %s (more in %s)".formatted(reason.lines().findFirst().orElse(""), BUNDLE));
-      new FailureBundle(site, namespace, BUNDLE).write(operator::log);
+      FailureBundle bundle = new FailureBundle(BUNDLE);
+      bundle.write("operator.log", operator::log);
+      bundle.collect(site, namespace);
       return false;
     }
   }
 
   private void play(TestCluster cluster) {
     create(cluster);
-    Map<String, String> keys = new LinkedHashMap<>();
-    IntStream.rangeClosed(1, 6).forEach(i -> keys.put("demo/key-" + i, "value-" + i));
-    keys.forEach((key, value) -> cluster.put(survivor, key, value));
-    console.step("Wrote %d keys".formatted(keys.size()));
-    RecoveryCheck recovery =
-        new RecoveryCheck(cluster, survivor, SIZE, keys, cluster.claimUid(survivor));
-    RestoreCheck restore = RestoreCheck.before(cluster, SIZE, survivor, List.of(survivor));
+    Baseline before = Baseline.of(cluster, survivor);
+    console.step("Wrote 6 keys");
 
     Stopwatch stopwatch = loseMajority(cluster);
     console.waitFor("the recovery to complete");
-    cluster.awaitPhase(LIMIT, "Completed");
-    cluster.awaitHealthy(SIZE, LIMIT);
+    cluster.awaitCompleted();
 
-    List<RecoveryCheck.Result> results = new ArrayList<>(recovery.results());
-    results.addAll(restore.results());
-    List<RecoveryCheck.Result> failed = results.stream().filter(one -> !one.holds()).toList();
+    List<Check> results = before.all();
+    List<String> failed = Check.failures(results);
     if (!failed.isEmpty()) {
-      failed.forEach(result -> console.failure(result.toString()));
+      failed.forEach(console::failure);
       throw new AssertionError("%d of %d checks".formatted(failed.size(), results.size()));
     }
     summarize(stopwatch, results.size(), cluster.recovery().dataLoss);
@@ -120,21 +112,19 @@ public final class Demo {
         "Creating an EtcdCluster with %d members, etcd %s%s"
             .formatted(SIZE, version, tls ? ", over TLS" : ""));
     console.waitFor(SIZE + " healthy members");
-    String manifest =
-        ManifestText.cluster("demo", SIZE, version, GRACE_PERIOD, Duration.ofMinutes(1));
-    cluster.startWith(tls ? ManifestText.overTls(manifest) : manifest, SIZE);
+    cluster.start("version: " + version, "recovery: {downGracePeriod: 60s}", tls ? "tls: {}" : "");
   }
 
   private Stopwatch loseMajority(TestCluster cluster) {
-    List<Integer> lost = TestCluster.ordinals(SIZE).stream().filter(i -> i != survivor).toList();
-    String names = String.join(" and ", cluster.pods(lost));
+    List<Integer> lost = IntStream.range(0, SIZE).boxed().filter(i -> i != survivor).toList();
+    String names = Joiner.on(" and ").join(cluster.members(lost));
     console.step("Deleting %s with their volumes, again and again".formatted(names));
     console.waitFor("the operator to notice the loss");
     try (HeldDown held = HeldDown.of(cluster, lost)) {
-      cluster.awaitPhase(LIMIT, "Detecting", "Rebuilding");
+      cluster.awaitPhase("Detecting", "Rebuilding");
       console.waitFor("the grace period to end");
       Stopwatch stopwatch = Stopwatch.start(cluster, survivor, SIZE);
-      held.awaitRebuilding(LIMIT);
+      held.awaitRebuilding();
       return stopwatch;
     }
   }

@@ -1,125 +1,65 @@
 package dev.requorum.e2e.hunt;
 
-import dev.requorum.e2e.clients.Answer.Entry;
-import dev.requorum.e2e.clients.Clients;
+import dev.requorum.e2e.clients.Answer;
 import dev.requorum.e2e.clients.Member;
 import dev.requorum.e2e.scenario.LocalSite;
 import dev.requorum.e2e.scenario.TestCluster;
+import dev.requorum.e2e.scenario.TestMember;
 import dev.requorum.e2e.surroundings.Surroundings;
-import dev.requorum.e2e.world.Await;
-import dev.requorum.e2e.world.Party;
-import dev.requorum.e2e.world.World;
-import dev.requorum.e2e.world.WorldPod;
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
-import java.nio.file.Path;
-import java.time.Duration;
+import dev.requorum.fabric8.status.RecoveryStatus.KnownMember;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * A cluster and its operator, in a namespace of their own, and what faults did to them.
  *
- * @param size how many members the cluster is to have
- * @param endedAt when a fault last ended a member's process, by {@link System#nanoTime}
+ * @param endedAt when a fault last ended the process of a pod, by {@link System#nanoTime}
  * @param emptied the ids of the members whose volumes a fault emptied
  */
 record Arena(
-    LocalSite site,
-    TestCluster cluster,
-    int size,
-    Surroundings surroundings,
-    Map<Integer, Long> endedAt,
-    Set<String> emptied)
+    TestCluster cluster, Surroundings surroundings, Map<String, Long> endedAt, Set<String> emptied)
     implements AutoCloseable {
 
-  private static final Duration TO_AGREE = Duration.ofMinutes(1);
-
-  /** With an operator and no cluster yet. */
+  /** With an operator, and no cluster yet. */
   static Arena open(LocalSite site, Plan plan) {
-    String namespace = site.createNamespace(plan.name());
-    return new Arena(
-        site,
-        new TestCluster(site, namespace, "etcd"),
-        plan.size(),
-        Surroundings.start(site, namespace, plan.seed()),
-        new ConcurrentHashMap<>(),
-        ConcurrentHashMap.newKeySet());
+    TestCluster cluster = new TestCluster(site, site.createNamespace(plan.name()), "etcd");
+    Surroundings surroundings = new Surroundings(site, plan.name(), plan.seed());
+    return new Arena(cluster, surroundings, new HashMap<>(), new HashSet<>());
   }
 
-  World world() {
-    return site.world();
+  /** The members as a quorum last confirmed them. */
+  List<KnownMember> lastKnown() {
+    return Optional.ofNullable(cluster.recovery().lastKnown)
+        .map(known -> known.members)
+        .orElse(List.of());
   }
 
-  WorldPod pod(int ordinal) {
-    return world().pod(cluster.namespace(), cluster.pod(ordinal));
-  }
-
-  Party operatorParty() {
-    return Party.process("operator-" + cluster.namespace());
-  }
-
-  List<Integer> members() {
-    return TestCluster.ordinals(size);
-  }
-
-  /** All members but these. */
-  List<Integer> others(List<Integer> members) {
-    return members().stream().filter(ordinal -> !members.contains(ordinal)).toList();
-  }
-
-  /** What a member says of itself, if it answers. */
-  Optional<Member.Status> status(int ordinal) {
-    return Clients.member(world(), cluster, ordinal).flatMap(Member::status);
-  }
-
-  /** The uid of a member's claim, if there is one. */
-  Optional<String> claimUid(int ordinal) {
-    return Optional.ofNullable(
-            cluster
-                .client()
-                .persistentVolumeClaims()
-                .inNamespace(cluster.namespace())
-                .withName(cluster.claim(ordinal))
-                .get())
-        .map(PersistentVolumeClaim::getMetadata)
-        .map(metadata -> metadata.getUid());
-  }
-
-  Path volume(int ordinal) {
-    return world().volumeDirectory(cluster.namespace(), cluster.claim(ordinal));
+  static Optional<String> claimUid(TestMember member) {
+    return Optional.ofNullable(member.claim().get()).map(claim -> claim.getMetadata().getUid());
   }
 
   /** What is in the cluster, once all members have the same. Nobody may write any more. */
-  Map<String, Entry> store() {
-    return Await.untilPresent(
+  Map<String, Answer.Entry> store() {
+    List<Member.Store> stores = new ArrayList<>();
+    cluster.await(
         "all members have the same keys",
-        TO_AGREE,
         () -> {
-          List<Member.Store> stores = stores();
-          return stores.size() == size && Set.copyOf(stores).size() == 1
-              ? Optional.of(stores.get(0).entries())
-              : Optional.empty();
-        },
-        () ->
-            stores().stream()
-                .map(s -> "%d keys at %d".formatted(s.entries().size(), s.revision()))
-                .toList());
-  }
-
-  private List<Member.Store> stores() {
-    return members().stream()
-        .flatMap(ordinal -> Clients.member(world(), cluster, ordinal).stream())
-        .flatMap(member -> member.store().stream())
-        .toList();
+          stores.clear();
+          stores.addAll(cluster.each(m -> Member.of(m).flatMap(Member::store).orElseThrow()));
+          return Set.copyOf(stores).size() == 1;
+        });
+    return stores.get(0).entries();
   }
 
   @Override
   public void close() {
     surroundings.close();
     cluster.delete();
-    site.deleteNamespace(cluster.namespace());
+    cluster.site().deleteNamespace(cluster.namespace());
   }
 }

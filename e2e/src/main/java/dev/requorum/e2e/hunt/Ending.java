@@ -1,9 +1,12 @@
 package dev.requorum.e2e.hunt;
 
 import dev.requorum.e2e.clients.Clients;
+import dev.requorum.e2e.clients.Member;
 import dev.requorum.e2e.scenario.TestCluster;
-import dev.requorum.e2e.world.Await;
+import dev.requorum.e2e.scenario.TestMember;
+import dev.requorum.fabric8.controlplane.Await;
 import dev.requorum.fabric8.status.RecoveryStatus.KnownMember;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.time.Instant;
@@ -11,114 +14,116 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
-/** How a cluster ends that no fault strikes any more. */
+/** How a cluster ends when no fault strikes any more. */
 final class Ending {
-
-  /** All members are voters and healthy, and nothing is left to do. */
   static final String HEALTHY = "healthy";
 
   /** Why a recovery may be blocked for good if there is nothing to rebuild the cluster from. */
   private static final Set<String> NOTHING_LEFT =
       Set.of("NoSurvivor", "MemberUnreachable", "SingleMember");
 
-  /** For so long the reason must not change. */
+  /** For so long that reason must not change. */
   private static final Duration STABLE = Duration.ofSeconds(20);
 
-  /**
-   * etcd opens its client port only when it has seen a leader. So a voter whose process a fault
-   * ended about when the quorum was lost, or later, answers nobody.
-   */
-  private static final long ABOUT = TimeUnit.SECONDS.toNanos(10);
-
   private final Arena arena;
+  private final TestCluster cluster;
   private final Clients clients;
   private final Instant begun = Instant.now();
   private String blocked = "";
   private Instant since = begun;
 
-  /** From now on no fault strikes. */
   Ending(Arena arena, Clients clients) {
     this.arena = arena;
+    this.cluster = arena.cluster();
     this.clients = clients;
   }
 
-  /**
-   * Waits for it, and does meanwhile what the manual asks a human to do.
-   *
-   * @return {@link #HEALTHY}, or why the recovery is blocked
-   * @throws AssertionError if neither comes within the limit
-   */
+  /** Returns {@link #HEALTHY}, or the reason why the recovery is rightly blocked. */
   String await(Duration limit) {
     return Await.untilPresent(
-        "a healthy cluster, or one that is blocked because nothing is left to rebuild it from",
-        limit,
-        () -> {
-          try {
-            Human.act(arena);
-            return isHealthy() ? Optional.of(HEALTHY) : blocked();
-          } catch (KubernetesClientException busy) {
-            return Optional.empty();
-          }
-        },
-        arena.cluster()::describe);
+        "the cluster is healthy, or nothing is left of it", limit, this::look, cluster::describe);
+  }
+
+  private Optional<String> look() {
+    try {
+      followTheManual();
+      if (isHealthy()) {
+        return Optional.of(HEALTHY);
+      }
+      String reason = cluster.blocked();
+      if (!reason.equals(blocked) || !NOTHING_LEFT.contains(reason) || canComeBack()) {
+        blocked = reason;
+        since = Instant.now();
+      }
+      return since.plus(STABLE).isBefore(Instant.now()) ? Optional.of(reason) : Optional.empty();
+    } catch (KubernetesClientException busy) {
+      return Optional.empty();
+    }
+  }
+
+  /** Does what docs/quorum-lost.md asks a human to do. */
+  private void followTheManual() {
+    if ("VolumeKept".equals(cluster.recovery().reason)) {
+      cluster.acknowledgeLoss();
+    }
+    // All restores have failed, as on a full disk. Without the failed pod another one is tried.
+    Pod restore = cluster.restorePod().get();
+    if (restore != null
+        && "Failed".equals(restore.getStatus().getPhase())
+        && cluster.blocked().equals("RestoreFailed")) {
+      cluster.restorePod().delete();
+    }
+    if (cluster.condition("Available").getStatus().equals("True") && hasNoIncident()) {
+      // Kubernetes does not know that a volume was emptied, so a human replaces it.
+      for (KnownMember known : arena.lastKnown()) {
+        if (arena.emptied().contains(known.memberId) && member(known).isStuck("CrashLoopBackOff")) {
+          new Strike(arena, List.of(member(known).ordinal())).loseDisks();
+        }
+      }
+    }
+  }
+
+  private boolean hasNoIncident() {
+    return Set.of("", "Completed").contains(cluster.phase());
   }
 
   /** What the operator saw while faults went on does not count. */
   private boolean isHealthy() {
-    TestCluster cluster = arena.cluster();
-    return cluster.isHealthy(arena.size())
-        && Set.of("", "Completed").contains(cluster.phase())
-        && cluster.recovery().lastKnown.members.stream()
-            .allMatch(member -> Instant.parse(member.seenAt).isAfter(begun))
-        && arena.members().stream()
-            .allMatch(o -> arena.status(o).filter(status -> status.serves()).isPresent());
+    return cluster.isHealthy()
+        && hasNoIncident()
+        && arena.lastKnown().stream().allMatch(known -> Instant.parse(known.seenAt).isAfter(begun))
+        && cluster.members().stream().allMatch(member -> says(member, Member.Status::serves));
   }
 
-  private Optional<String> blocked() {
-    String now =
-        arena
-            .cluster()
-            .conditionObject("RecoveryBlocked")
-            .filter(condition -> condition.getStatus().equals("True"))
-            .map(condition -> condition.getReason())
-            .filter(reason -> NOTHING_LEFT.contains(reason) && !canComeBack())
-            .orElse("");
-    if (!now.equals(blocked)) {
-      blocked = now;
-      since = Instant.now();
-    }
-    return Optional.of(now)
-        .filter(reason -> !reason.isEmpty() && since.plus(STABLE).isBefore(Instant.now()));
-  }
-
-  /** Whether enough is left of the voters that a quorum last confirmed, by what faults did. */
+  /** Whether the faults have left enough of the voters that a quorum last confirmed. */
   private boolean canComeBack() {
-    List<KnownMember> voters =
-        Optional.ofNullable(arena.cluster().recovery().lastKnown).stream()
-            .flatMap(known -> known.members.stream())
-            .filter(member -> !Boolean.TRUE.equals(member.learner))
-            .toList();
-    List<KnownMember> intact = voters.stream().filter(this::isIntact).toList();
+    var voters = arena.lastKnown().stream().filter(m -> !Boolean.TRUE.equals(m.learner)).toList();
+    var intact = voters.stream().filter(this::isIntact).toList();
     return intact.size() > voters.size() / 2 || intact.stream().anyMatch(this::canBeAsked);
   }
 
-  private boolean isIntact(KnownMember member) {
-    return arena.claimUid(ordinal(member)).equals(Optional.ofNullable(member.volumeUid))
-        && !arena.emptied().contains(member.memberId);
+  private boolean isIntact(KnownMember known) {
+    return Arena.claimUid(member(known)).equals(Optional.ofNullable(known.volumeUid))
+        && !arena.emptied().contains(known.memberId);
   }
 
-  private boolean canBeAsked(KnownMember member) {
-    long ended = arena.endedAt().getOrDefault(ordinal(member), Long.MIN_VALUE);
-    long quorum = clients.lastAcknowledged().map(write -> write.returned()).orElse(Long.MIN_VALUE);
-    return ended < quorum - ABOUT
-        || arena
-            .status(ordinal(member))
-            .filter(s -> s.memberId().equals(member.memberId))
-            .isPresent();
+  /**
+   * etcd opens its client port only when it has seen a leader. So a voter answers nobody if a fault
+   * ended its process about when the quorum was lost, or later.
+   */
+  private boolean canBeAsked(KnownMember known) {
+    long ended = arena.endedAt().getOrDefault(known.name, Long.MIN_VALUE);
+    return ended < clients.lastAcknowledged().returned() - TimeUnit.SECONDS.toNanos(10)
+        || says(member(known), status -> status.memberId().equals(known.memberId));
   }
 
-  static int ordinal(KnownMember member) {
-    return Integer.parseInt(member.name.substring(member.name.lastIndexOf('-') + 1));
+  private static boolean says(TestMember member, Predicate<Member.Status> what) {
+    return Member.of(member).flatMap(Member::status).filter(what).isPresent();
+  }
+
+  private TestMember member(KnownMember known) {
+    return cluster.member(Integer.parseInt(known.name.substring(known.name.lastIndexOf('-') + 1)));
   }
 }

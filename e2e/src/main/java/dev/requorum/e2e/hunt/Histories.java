@@ -1,59 +1,35 @@
 package dev.requorum.e2e.hunt;
 
-import com.google.common.io.MoreFiles;
 import dev.requorum.e2e.clients.Linearizability;
-import dev.requorum.e2e.hunt.Round.Outcome;
-import dev.requorum.e2e.scenario.LocalSite;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.util.List;
+import dev.requorum.fabric8.controlplane.Binaries;
+import java.nio.file.Path;
+import java.time.Instant;
 import java.util.stream.LongStream;
 
 /**
- * {@code make histories}: clients that write and read through the loss of all members but one. What
- * they were told must be linearizable, too.
+ * {@code make histories}: clients write and read through the loss of all members but one, and what
+ * they were told must be linearizable. e2e/histories/README.md has the settings.
  */
 public final class Histories {
-
   private Histories() {}
 
-  /**
-   * @param args none. {@code $N} says how many (20), {@code $SEED} the first seed (by default the
-   *     time), {@code $AT_ONCE} how many at once (2). {@code $KEEP=1} keeps those that hold, too
-   */
   public static void main(String[] args) {
     long number = Hunt.setting("N").orElse(20L);
-    long first = Hunt.setting("SEED").orElseGet(() -> System.currentTimeMillis() / 1000);
+    long first = Hunt.setting("SEED").orElseGet(() -> Instant.now().getEpochSecond());
     boolean keep = Hunt.setting("KEEP").orElse(0L) > 0;
-    Linearizability checker = Linearizability.fromEnvironment();
-    Hunt.run(
-        Math.toIntExact(Hunt.setting("AT_ONCE").orElse(2L)),
-        hunt ->
-            Hunt.await(
-                LongStream.range(first, first + number)
-                    .mapToObj(Plan::history)
-                    .map(plan -> hunt.begin(plan, inspection(plan, checker, keep)))
-                    .toList()));
-  }
-
-  /** Plays one history. */
-  public static Outcome play(LocalSite site, long seed, Linearizability checker) {
-    Plan plan = Plan.history(seed);
-    return new Round(site, plan, inspection(plan, checker, false)).play();
-  }
-
-  private static Round.Inspection inspection(Plan plan, Linearizability checker, boolean keep) {
-    return (arena, judge) -> {
-      List<String> violations =
-          checker.violations(judge, Round.bundle(plan).resolve("history.json"));
-      if (violations.isEmpty() && !keep) {
-        try {
-          MoreFiles.deleteRecursively(Round.bundle(plan));
-        } catch (IOException e) {
-          throw new UncheckedIOException(e);
-        }
-      }
-      return violations;
-    };
+    Linearizability checker = new Linearizability(Binaries.path("check-history"));
+    Hunt hunt = new Hunt(Hunt.setting("AT_ONCE").orElse(2L));
+    hunt.inLanes(
+        LongStream.range(first, first + number).mapToObj(Plan::history).toList(),
+        plan -> {
+          Path file = plan.bundle().resolve("history.json");
+          boolean holds = hunt.play(plan, (arena, judge) -> checker.violations(judge, file));
+          if (holds && !keep) {
+            file.toFile().delete();
+            plan.bundle().toFile().delete();
+          }
+          return holds;
+        });
+    hunt.exit();
   }
 }

@@ -1,14 +1,14 @@
 package dev.requorum.e2e.hunt;
 
 import dev.requorum.e2e.hunt.Step.Moment;
-import dev.requorum.e2e.scenario.ManifestText;
+import dev.requorum.e2e.scenario.TestCluster;
 import dev.requorum.ports.record.Strategy;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Collectors;
@@ -34,39 +34,25 @@ record Plan(
     Moment end,
     Duration limit) {
 
-  private static final Duration GRACE_PERIOD = Duration.ofSeconds(4);
-  private static final Duration DOWN_GRACE_PERIOD = Duration.ofSeconds(8);
-
   /** Generous: a rebuild takes about half a minute. */
   private static final Duration LIMIT = Duration.ofMinutes(6);
 
-  private static final int FEWEST = 3;
-  private static final int MOST = 8;
-  private static final String VERSION = "3.6.16";
+  private static final String VERSION = TestCluster.VERSION;
   private static final String OLDER_VERSION = "3.5.36";
-  private static final int LIMITED_MEBIBYTES = 320;
-
-  Plan {
-    Objects.requireNonNull(name, "name");
-    Objects.requireNonNull(version, "version");
-    Objects.requireNonNull(strategy, "strategy");
-    steps = List.copyOf(steps);
-  }
+  private static final String FIELDS =
+      """
+    size: %d, version: %s, storageSpec: {%s},
+      recovery: {gracePeriod: 4s, coolDown: 1s, maxAttempts: 10, strategy: %s}""";
 
   /** Three to eight faults of any kind. Mostly, the disk of one member is spared. */
   static Plan chaos(long seed) {
     Draw draw = new Draw(seed);
     int size = draw.oneIn(5) ? 5 : 3;
+    String version = draw.oneIn(3) ? OLDER_VERSION : VERSION;
+    Strategy strategy = draw.oneIn(4) ? Strategy.FORCE_NEW_CLUSTER : Strategy.RESTORE;
+    List<Step> steps = draw.steps(size);
     return new Plan(
-        "chaos-" + seed,
-        seed,
-        size,
-        draw.oneIn(3) ? OLDER_VERSION : VERSION,
-        draw.oneIn(4) ? Strategy.FORCE_NEW_CLUSTER : Strategy.RESTORE,
-        false,
-        draw.steps(size),
-        Moment.AT_ONCE,
-        LIMIT);
+        "chaos-" + seed, seed, size, version, strategy, false, steps, Moment.AT_ONCE, LIMIT);
   }
 
   /**
@@ -85,34 +71,17 @@ record Plan(
       moment = draw.oneIn(2) ? Moment.SEEN : Moment.WRITTEN;
     }
     steps.add(Step.lasting(draw.oneIn(2) ? Fault.MAJORITY_LOST : Fault.HOLD_DOWN, lost, moment));
+    String version = draw.oneIn(4) ? OLDER_VERSION : VERSION;
+    Strategy strategy = draw.oneIn(3) ? Strategy.FORCE_NEW_CLUSTER : Strategy.RESTORE;
     return new Plan(
-        "history-" + seed,
-        seed,
-        size,
-        draw.oneIn(4) ? OLDER_VERSION : VERSION,
-        draw.oneIn(3) ? Strategy.FORCE_NEW_CLUSTER : Strategy.RESTORE,
-        false,
-        steps,
-        Moment.SCALING_OUT,
-        LIMIT);
+        "history-" + seed, seed, size, version, strategy, false, steps, Moment.SCALING_OUT, LIMIT);
   }
 
-  /**
-   * A cluster of three loses its quorum, and nobody writes meanwhile.
-   *
-   * @param deaths how often the operator is going to die
-   */
+  /** A cluster of three loses its quorum. Nobody writes, and the operator dies so many times. */
   static Plan recovery(String name, RecoveryKind kind, int deaths) {
+    Duration limit = LIMIT.plusMinutes(2L * deaths);
     return new Plan(
-        name,
-        1,
-        3,
-        VERSION,
-        kind.strategy,
-        true,
-        List.of(kind.loss),
-        Moment.SCALING_OUT,
-        LIMIT.plusMinutes(2L * deaths));
+        name, 1, 3, VERSION, kind.strategy, true, List.of(kind.loss), Moment.SCALING_OUT, limit);
   }
 
   /** The same without these faults. */
@@ -121,27 +90,22 @@ record Plan(
     return new Plan(name, seed, size, version, strategy, quiet, left, end, limit);
   }
 
-  String manifest(String cluster) {
-    String manifest = ManifestText.cluster(cluster, size, version, GRACE_PERIOD, DOWN_GRACE_PERIOD);
-    if (steps.stream().anyMatch(step -> step.fault() == Fault.DISKS_FULL)) {
-      manifest = ManifestText.onLocalVolumes(manifest, LIMITED_MEBIBYTES);
-    }
-    for (String setting :
-        List.of("coolDown: 1s", "maxAttempts: 10", "strategy: " + strategy.word())) {
-      manifest = ManifestText.with(manifest, setting);
-    }
-    return manifest;
+  /** The spec of its cluster. */
+  String fields() {
+    boolean limited = steps.stream().anyMatch(step -> step.fault() == Fault.DISKS_FULL);
+    String storage = limited ? "storageClassName: local, volumeSizeRequest: 320Mi" : "";
+    return FIELDS.formatted(size, version, storage, strategy.word());
+  }
+
+  /** Where a round leaves what explains its failure. */
+  Path bundle() {
+    return Path.of("target", "bundle", name).toAbsolutePath();
   }
 
   @Override
   public String toString() {
-    return "%s: %d members of etcd %s, %s%s"
-        .formatted(
-            name,
-            size,
-            version,
-            strategy.word(),
-            steps.stream().map(step -> "\n  " + step).collect(Collectors.joining()));
+    return "%s: %d members of etcd %s, %s".formatted(name, size, version, strategy.word())
+        + steps.stream().map(step -> "\n  " + step).collect(Collectors.joining());
   }
 
   private static final class Draw {
@@ -158,7 +122,7 @@ record Plan(
 
     private List<Step> steps(int size) {
       Optional<Integer> spared = oneIn(10) ? Optional.empty() : Optional.of(random.nextInt(size));
-      int count = FEWEST + random.nextInt(MOST - FEWEST + 1);
+      int count = 3 + random.nextInt(6);
       int loss = oneIn(4) ? count : random.nextInt(count);
       List<Step> steps = new ArrayList<>();
       for (int i = 0; i < count; i++) {
@@ -167,7 +131,7 @@ record Plan(
         steps.add(
             new Step(
                 fault,
-                members(fault.aim(), size, spared),
+                members(fault.aim, size, spared),
                 lost && !oneIn(3) ? Moment.values()[random.nextInt(4)] : Moment.AT_ONCE,
                 5 + random.nextInt(40),
                 Duration.ofSeconds(1 + random.nextInt(7)),
@@ -179,7 +143,7 @@ record Plan(
     private Fault fault() {
       List<Fault> urn =
           Arrays.stream(Fault.values())
-              .flatMap(fault -> Collections.nCopies(fault.weight(), fault).stream())
+              .flatMap(fault -> Collections.nCopies(fault.weight, fault).stream())
               .toList();
       return urn.get(random.nextInt(urn.size()));
     }

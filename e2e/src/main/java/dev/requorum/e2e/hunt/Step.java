@@ -2,7 +2,6 @@ package dev.requorum.e2e.hunt;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 
 /**
  * One fault of a plan.
@@ -21,25 +20,14 @@ record Step(
 
   /** What is awaited, for a while, before a fault strikes. */
   enum Moment {
-    /** Nothing. */
     AT_ONCE,
-    /** The operator reports a loss. */
     DETECTING,
-    /** A rebuild is under way. */
     REBUILDING,
-    /** Members are being added back. */
     SCALING_OUT,
-    /** Clients wrote more. */
+    /** Clients have written more. */
     WRITTEN,
     /** The operator has seen what clients wrote. */
     SEEN
-  }
-
-  Step {
-    Objects.requireNonNull(fault, "fault");
-    members = List.copyOf(members);
-    Objects.requireNonNull(moment, "moment");
-    Objects.requireNonNull(linger, "linger");
   }
 
   /** A fault that lasts until the plan ends. */

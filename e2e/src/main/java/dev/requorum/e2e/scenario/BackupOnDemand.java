@@ -1,66 +1,55 @@
 package dev.requorum.e2e.scenario;
 
-import dev.requorum.e2e.world.Await;
-import dev.requorum.operator.api.BackupStatus;
+import dev.requorum.fabric8.controlplane.Await;
 import dev.requorum.operator.api.EtcdBackup;
-import dev.requorum.operator.api.EtcdBackupSpec;
 import dev.requorum.operator.api.EtcdBackupStatus;
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
-import io.fabric8.kubernetes.api.model.Quantity;
-import java.time.Duration;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.Optional;
 
 /** Backs up a cluster with an EtcdBackup. */
 public record BackupOnDemand(TestCluster cluster) {
+  /** The fields of a cluster that is backed up to a claim, and only on demand. */
+  public static final String TO_CLAIM =
+      "backup: {every: 30d, destination: {provider: volume, volume: {claimName: backups}}}";
 
-  private static final Duration LIMIT = Duration.ofMinutes(4);
-  private static final String CLAIM = "backups";
+  private static final String CLAIM =
+      """
+      apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata: {name: backups}
+      spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 64Mi}}}
+      """;
+  private static final String BACKUP =
+      """
+      apiVersion: operator.etcd.io/v1alpha1
+      kind: EtcdBackup
+      metadata: {name: %1$s}
+      spec: {clusterRef: %1$s}
+      """;
 
-  /** Creates a claim for backups, and returns the end of a manifest that uses it. */
-  public String toClaim() {
-    cluster
-        .client()
-        .resource(
-            new PersistentVolumeClaimBuilder()
-                .withNewMetadata()
-                .withNamespace(cluster.namespace())
-                .withName(CLAIM)
-                .endMetadata()
-                .withNewSpec()
-                .withAccessModes("ReadWriteOnce")
-                .withNewResources()
-                .addToRequests("storage", new Quantity("64Mi"))
-                .endResources()
-                .endSpec()
-                .build())
-        .create();
-    return "  backup: {every: 30d, destination: {provider: volume, volume: {claimName: %s}}}\n"
-        .formatted(CLAIM);
+  /** Gives the cluster a claim for its backups, and {@link #make makes} one. */
+  public long makeOnClaim() {
+    cluster.site().apply(cluster.namespace(), CLAIM);
+    cluster.change(TO_CLAIM);
+    return make();
   }
 
-  /** Makes a backup, and waits until the status of the cluster has it. */
-  public BackupStatus.Stored make() {
-    EtcdBackup backup = new EtcdBackup();
-    backup.getMetadata().setName(cluster.name());
-    backup.getMetadata().setNamespace(cluster.namespace());
-    backup.setSpec(new EtcdBackupSpec());
-    backup.getSpec().clusterRef = cluster.name();
-    cluster.client().resource(backup).create();
-    BackupStatus.Stored stored =
-        Await.untilPresent(
-            "the EtcdBackup succeeds",
-            LIMIT,
-            () -> status(backup).map(status -> status.stored),
-            () -> status(backup).map(status -> status.message));
-    Await.until(
-        "the cluster counts as backed up",
-        LIMIT,
-        () -> cluster.condition("BackedUp").equals("True"),
-        cluster::describe);
-    return stored;
+  /** Makes a backup, waits until the cluster counts as backed up, and returns its revision. */
+  public long make() {
+    long revision = request("Succeeded").stored.revision;
+    cluster.awaitCondition("BackedUp", "True");
+    return revision;
   }
 
-  private Optional<EtcdBackupStatus> status(EtcdBackup backup) {
-    return Optional.ofNullable(cluster.client().resource(backup).get().getStatus());
+  /** Creates the EtcdBackup, and waits for this phase of it. */
+  public EtcdBackupStatus request(String phase) {
+    cluster.await("the operator has read the spec", () -> cluster.status().backup != null);
+    cluster.site().apply(cluster.namespace(), BACKUP.formatted(cluster.name()));
+    var backup = cluster.client().resources(EtcdBackup.class).withName(cluster.name());
+    return Await.untilPresent(
+        "the EtcdBackup is " + phase,
+        TestCluster.LIMIT,
+        () -> Optional.ofNullable(backup.get().getStatus()).filter(now -> phase.equals(now.phase)),
+        () -> Serialization.asYaml(backup.get()));
   }
 }

@@ -3,79 +3,50 @@ package dev.requorum.e2e.scenario;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
-/**
- * Members that are held down as in S24: their pods are deleted by force and their claims with them,
- * again and again, until the recovery has begun to rebuild. The survivors are never touched.
- */
+/** Deletes the pods and claims of members by force, again and again, until a rebuild has begun. */
 public final class HeldDown implements AutoCloseable {
-
   private static final Set<String> BEGUN = Set.of("Rebuilding", "ScalingOut", "Completed");
-  private static final long MILLIS_BETWEEN_ROUNDS = 400;
 
   private final TestCluster cluster;
-  private final List<Integer> ordinals;
+  private final List<TestMember> members;
   private final int attemptsBefore;
-  private final ScheduledExecutorService hand = Executors.newSingleThreadScheduledExecutor();
-  private final CompletableFuture<Void> begun = new CompletableFuture<>();
+  private final Repeater rounds;
+  private volatile boolean begun;
 
-  private HeldDown(TestCluster cluster, List<Integer> ordinals) {
+  private HeldDown(TestCluster cluster, List<TestMember> members) {
     this.cluster = cluster;
-    this.ordinals = ordinals;
-    this.attemptsBefore = cluster.attempts();
+    this.members = members;
+    attemptsBefore = cluster.attempts();
+    // Their processes end a moment later. Until then a quorum would replace members without claims.
+    deletePods();
+    rounds = new Repeater(Duration.ofMillis(400), this::round);
   }
 
-  /** Takes the members down now and holds them down. */
   public static HeldDown of(TestCluster cluster, List<Integer> ordinals) {
-    HeldDown held = new HeldDown(cluster, ordinals);
-    // Their processes end a moment later. Until then a quorum would replace members without claims.
-    held.deletePods();
-    held.hand.scheduleWithFixedDelay(
-        held::round, MILLIS_BETWEEN_ROUNDS, MILLIS_BETWEEN_ROUNDS, TimeUnit.MILLISECONDS);
-    return held;
+    return new HeldDown(cluster, cluster.members(ordinals));
   }
 
   private void round() {
-    try {
-      if (cluster.attempts() > attemptsBefore && BEGUN.contains(cluster.phase())) {
-        begun.complete(null);
-        hand.shutdown();
-      } else {
-        cluster.deleteClaims(ordinals);
-        deletePods();
-      }
-    } catch (RuntimeException e) {
-      begun.completeExceptionally(e);
-      hand.shutdown();
+    if (begun || (cluster.attempts() > attemptsBefore && BEGUN.contains(cluster.phase()))) {
+      begun = true;
+    } else {
+      members.forEach(member -> member.claim().delete());
+      deletePods();
     }
   }
 
   private void deletePods() {
-    ordinals.forEach(ordinal -> cluster.podResource(ordinal).withGracePeriod(0).delete());
+    members.forEach(member -> member.pod().withGracePeriod(0).delete());
   }
 
-  /** Waits until the recovery has begun to rebuild; nothing is deleted any more then. */
-  public void awaitRebuilding(Duration limit) {
-    try {
-      begun.get(limit.toMillis(), TimeUnit.MILLISECONDS);
-    } catch (TimeoutException e) {
-      throw new AssertionError("no rebuild within %s: %s".formatted(limit, cluster.describe()), e);
-    } catch (ExecutionException e) {
-      throw new AssertionError("could not hold the members down", e.getCause());
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException(e);
-    }
+  /** Nothing is deleted any more when this returns. */
+  public void awaitRebuilding() {
+    cluster.await("a rebuild begins", () -> begun);
   }
 
   @Override
   public void close() {
-    hand.shutdownNow();
+    rounds.close();
   }
 }

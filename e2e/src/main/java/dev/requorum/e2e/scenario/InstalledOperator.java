@@ -1,50 +1,63 @@
 package dev.requorum.e2e.scenario;
 
-import dev.requorum.e2e.world.Await;
-import io.fabric8.kubernetes.api.model.ContainerStateWaiting;
-import io.fabric8.kubernetes.api.model.ContainerStatus;
+import com.google.common.base.Strings;
+import dev.requorum.fabric8.controlplane.Await;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentStatus;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 
 /** The operator that is installed on a cluster: one Deployment, which serves all namespaces. */
-final class InstalledOperator implements OperatorHandle {
-
-  private static final Duration TO_BE_AVAILABLE = Duration.ofSeconds(180);
+public final class InstalledOperator implements OperatorHandle {
+  private static final Duration LIMIT = Duration.ofMinutes(3);
   private static final Set<String> IMAGE_TROUBLE =
       Set.of("ErrImagePull", "ImagePullBackOff", "ErrImageNeverPull", "InvalidImageName");
+  private static final String NO_IMAGE =
+      "the cluster does not have the operator's image %s (%s): load"
+          + " operator-app/target/image/requorum-operator.tar, which 'make image' builds, into it,"
+          + " or let OPERATOR_IMAGE name one that it can pull";
 
   private final KubernetesClient client;
   private final OperatorDeployment deployment;
-  private final int replicas;
-  private final StringBuilder predecessors = new StringBuilder();
+  private final Integer replicas;
+  private final List<String> formerLogs = new CopyOnWriteArrayList<>();
 
   private InstalledOperator(KubernetesClient client) {
     this.client = client;
-    this.deployment = new OperatorDeployment(client);
-    this.replicas = deployment.stored().getSpec().getReplicas();
+    deployment = new OperatorDeployment(client);
+    replicas = deployment.stored().getSpec().getReplicas();
   }
 
   /**
-   * Applies the manifest and waits until the operator is available.
+   * Applies {@code deploy/install.yaml} as a user would, and waits until the operator is available.
    *
-   * @throws IllegalStateException where its image is not to be had, or the {@link OverwriteGuard}
-   *     refuses
+   * @throws IllegalStateException if its image is missing, or the {@link OverwriteGuard} refuses
    */
-  static InstalledOperator install(KubernetesClient client) {
-    OperatorInstallation.apply(client);
+  public static InstalledOperator install(KubernetesClient client) {
+    List<HasMetadata> objects = ShippedManifest.objects(client);
+    new OverwriteGuard(client).requireFree(objects);
+    for (HasMetadata object : objects) {
+      OverwriteGuard.mark(object);
+      if (object instanceof Deployment deployment) {
+        var pod = deployment.getSpec().getTemplate();
+        Site.setting("OPERATOR_IMAGE").ifPresent(pod.getSpec().getContainers().get(0)::setImage);
+        // Restarts the operator if the image has changed under the same name.
+        var annotations = pod.getMetadata().getAnnotations();
+        Site.setting("OPERATOR_IMAGE_CONTENT")
+            .ifPresent(content -> annotations.put("requorum.dev/e2e-image-content", content));
+      }
+      client.resource(object).forceConflicts().serverSideApply();
+    }
     InstalledOperator operator = new InstalledOperator(client);
-    operator.dropPodsWithoutImage();
+    // For pods of an earlier installation, the kubelet would look for the image much later.
+    operator.podsWithoutImage().forEach(pod -> client.resource(pod).delete());
     operator.awaitAvailable();
     return operator;
   }
@@ -52,75 +65,43 @@ final class InstalledOperator implements OperatorHandle {
   private void awaitAvailable() {
     Await.until(
         "the operator is available",
-        TO_BE_AVAILABLE,
-        () -> {
-          refuseMissingImage();
-          return isRolledOut(deployment.stored(), replicas);
-        },
-        () -> "%s%n%s".formatted(deployment.pods().stream().map(Pod::getStatus).toList(), log()));
+        LIMIT,
+        this::isAvailable,
+        () -> deployment.pods().stream().map(Pod::getStatus).toList() + "\n" + log());
   }
 
-  private static boolean isRolledOut(Deployment deployment, Integer replicas) {
-    DeploymentStatus status = deployment.getStatus();
+  private boolean isAvailable() {
+    List<Pod> stuck = podsWithoutImage();
+    if (!stuck.isEmpty()) {
+      var container = stuck.get(0).getStatus().getContainerStatuses().get(0);
+      throw new IllegalStateException(
+          NO_IMAGE.formatted(container.getImage(), container.getState().getWaiting().getMessage()));
+    }
+    Deployment stored = deployment.stored();
+    DeploymentStatus status = stored.getStatus();
     return status != null
-        && Objects.equals(status.getObservedGeneration(), deployment.getMetadata().getGeneration())
+        && stored.getMetadata().getGeneration().equals(status.getObservedGeneration())
         && replicas.equals(status.getReplicas())
         && replicas.equals(status.getUpdatedReplicas())
         && replicas.equals(status.getAvailableReplicas());
   }
 
-  /** What an earlier installation left: the kubelet would look for the image again much later. */
-  private void dropPodsWithoutImage() {
-    deployment.pods().stream()
-        .filter(pod -> imageTrouble(pod).isPresent())
-        .forEach(pod -> client.resource(pod).delete());
+  private List<Pod> podsWithoutImage() {
+    return deployment.pods().stream().filter(InstalledOperator::lacksImage).toList();
   }
 
-  private void refuseMissingImage() {
-    deployment.pods().stream()
-        .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)
-        .flatMap(pod -> imageTrouble(pod).stream())
-        .findFirst()
-        .ifPresent(
-            trouble -> {
-              throw new IllegalStateException(
-                  ("the cluster does not have the operator's image %s: load"
-                          + " operator-app/target/image/requorum-operator.tar, which 'make image'"
-                          + " builds, into it, or let OPERATOR_IMAGE name one that it can pull")
-                      .formatted(trouble));
-            });
-  }
-
-  /** The image that is missing and what the kubelet says of it. */
-  private static Optional<String> imageTrouble(Pod pod) {
-    for (ContainerStatus container : pod.getStatus().getContainerStatuses()) {
-      ContainerStateWaiting waiting = container.getState().getWaiting();
-      if (waiting != null && IMAGE_TROUBLE.contains(waiting.getReason())) {
-        return Optional.of(
-            "%s (%s: %s)"
-                .formatted(container.getImage(), waiting.getReason(), waiting.getMessage()));
-      }
-    }
-    return Optional.empty();
-  }
-
-  @Override
-  public boolean isAlive() {
-    return deployment.pods().stream()
-        .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)
-        .flatMap(pod -> pod.getStatus().getContainerStatuses().stream())
-        .anyMatch(container -> container.getState().getRunning() != null);
+  private static boolean lacksImage(Pod pod) {
+    return !pod.isMarkedForDeletion()
+        && pod.getStatus().getContainerStatuses().stream()
+            .map(container -> container.getState().getWaiting())
+            .anyMatch(waiting -> waiting != null && IMAGE_TROUBLE.contains(waiting.getReason()));
   }
 
   @Override
   public void kill() {
     deployment.scale(0);
-    delete(pod -> client.resource(pod).withGracePeriod(0).delete());
-    Await.until(
-        "no operator is left",
-        TO_BE_AVAILABLE,
-        () -> deployment.pods().isEmpty(),
-        () -> deployment.pods().toString());
+    deletePods(pod -> client.resource(pod).withGracePeriod(0).delete());
+    Await.until("no operator is left", LIMIT, () -> deployment.pods().isEmpty(), deployment::pods);
   }
 
   @Override
@@ -130,53 +111,37 @@ final class InstalledOperator implements OperatorHandle {
 
   @Override
   public void replace() {
-    delete(pod -> client.resource(pod).delete());
+    deletePods(pod -> client.resource(pod).delete());
   }
 
-  /** Deletes the pods that are there and waits until they are gone. */
-  private void delete(Consumer<Pod> deletion) {
+  private void deletePods(Consumer<Pod> deletion) {
     List<Pod> doomed = deployment.pods();
-    for (Pod pod : doomed) {
-      synchronized (predecessors) {
-        predecessors.append(logOf(pod, false));
-      }
-      deletion.accept(pod);
-    }
-    Set<String> uids = uids(doomed);
+    doomed.forEach(pod -> formerLogs.add(logOf(pod, false)));
+    doomed.forEach(deletion);
     Await.until(
         "the operator's pods are gone",
-        TO_BE_AVAILABLE,
-        () -> Collections.disjoint(uids, uids(deployment.pods())),
-        () -> deployment.pods().toString());
-  }
-
-  private static Set<String> uids(List<Pod> pods) {
-    return pods.stream().map(pod -> pod.getMetadata().getUid()).collect(Collectors.toSet());
+        LIMIT,
+        () -> doomed.stream().allMatch(pod -> client.resource(pod).get() == null),
+        deployment::pods);
   }
 
   @Override
   public String log() {
-    StringBuilder log = new StringBuilder();
-    synchronized (predecessors) {
-      log.append(predecessors);
-    }
-    for (Pod pod : deployment.pods()) {
-      log.append(logOf(pod, true)).append(logOf(pod, false));
-    }
+    StringBuilder log = new StringBuilder(String.join("", formerLogs));
+    deployment.pods().forEach(pod -> log.append(logOf(pod, true)).append(logOf(pod, false)));
     return log.toString();
   }
 
   private String logOf(Pod pod, boolean previous) {
     try {
-      var resource = client.pods().resource(pod).inContainer(OperatorDeployment.CONTAINER);
-      return Optional.ofNullable(previous ? resource.terminated().getLog() : resource.getLog())
-          .orElse("");
+      var container = client.pods().resource(pod).inContainer(OperatorDeployment.CONTAINER);
+      return Strings.nullToEmpty(previous ? container.terminated().getLog() : container.getLog());
     } catch (KubernetesClientException notThere) {
       return "";
     }
   }
 
-  /** Others are served by it too: it stays, and where it was killed it is started. */
+  /** It serves other namespaces too, so it stays, and is started if it was killed. */
   @Override
   public void close() {
     start();

@@ -1,79 +1,57 @@
 package dev.requorum.e2e.scenario;
 
+import dev.requorum.e2e.world.Party;
 import dev.requorum.e2e.world.World;
 import dev.requorum.e2e.world.WorldProcess;
-import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 
 /**
- * An operator that is a process of the local world and serves one namespace. It is started again
- * whenever it has ended, as a Deployment's would be: it ends itself where it loses its Lease.
+ * An operator that is a process of the local world and serves one namespace. Like a Deployment,
+ * this starts it again whenever it has ended.
  */
-final class LocalOperator implements OperatorHandle {
-
-  private static final Duration TO_END = Duration.ofMinutes(1);
+public final class LocalOperator implements OperatorHandle {
 
   private final World world;
-  private final String name;
-  private final String namespace;
-  private final List<String> command;
-  private final Map<String, String> environment;
-  private final ScheduledExecutorService keeper = Executors.newSingleThreadScheduledExecutor();
+  private final String main;
+  private final Map<String, String> environment = new HashMap<>();
+  private final Repeater restarts;
   private boolean wanted;
   private WorldProcess process;
 
-  /** Has the rights of the namespace's ServiceAccount; is not started yet. */
-  LocalOperator(World world, String namespace, String mainClass, Map<String, String> environment) {
-    this.world = world;
-    this.namespace = namespace;
-    this.command = command(mainClass);
-    this.environment = new HashMap<>(environment(namespace));
-    this.environment.putAll(environment);
-    this.name = this.environment.get("POD_NAME");
-    keeper.scheduleWithFixedDelay(this::keep, 1, 1, TimeUnit.SECONDS);
+  /**
+   * Starts it with the rights that it is shipped with. Settings override its environment, and a
+   * {@code CLASSPATH} starts another release.
+   */
+  public LocalOperator(Site site, String namespace, Class<?> main, Map<String, String> settings) {
+    ShippedManifest.grantRights(site, namespace);
+    world = site.world();
+    this.main = main.getName();
+    environment.put("KUBECONFIG", world.kubeconfigFor(namespace, "requorum").toString());
+    environment.put("WATCH_NAMESPACES", namespace);
+    environment.put("POD_NAMESPACE", namespace);
+    environment.put("POD_NAME", party(namespace).name());
+    environment.put("OPERATOR_IMAGE", "requorum/operator:local");
+    environment.putAll(settings);
+    start();
+    restarts = new Repeater(Duration.ofSeconds(1), this::keepRunning);
   }
 
-  private synchronized void keep() {
-    try {
-      if (wanted) {
-        start();
-      }
-    } catch (KubernetesClientException busy) {
-      // It needs a token of the API server's to start with; the next look is soon.
+  /** The operator of a namespace on the world's network. */
+  public static Party party(String namespace) {
+    return Party.process("operator-" + namespace);
+  }
+
+  private synchronized void keepRunning() {
+    if (wanted && (process == null || !process.isAlive())) {
+      String name = environment.get("POD_NAME");
+      process =
+          environment.containsKey("CLASSPATH")
+              ? world.startJava(name, List.of("-Xmx96m", main), environment)
+              : world.startMain(name, main, environment);
     }
-  }
-
-  private static List<String> command(String mainClass) {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("-Xmx96m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
-    command.addAll(List.of("-cp", System.getProperty("java.class.path"), mainClass));
-    return command;
-  }
-
-  private static Map<String, String> environment(String namespace) {
-    return Map.of(
-        "WATCH_NAMESPACES",
-        namespace,
-        "POD_NAMESPACE",
-        namespace,
-        "POD_NAME",
-        "operator-" + namespace,
-        "OPERATOR_IMAGE",
-        "requorum/operator:local");
-  }
-
-  @Override
-  public synchronized boolean isAlive() {
-    return process != null && process.isAlive();
   }
 
   @Override
@@ -85,17 +63,13 @@ final class LocalOperator implements OperatorHandle {
   @Override
   public synchronized void start() {
     wanted = true;
-    if (!isAlive()) {
-      Path kubeconfig = world.kubeconfigFor(namespace, OperatorRights.SERVICE_ACCOUNT);
-      environment.put("KUBECONFIG", kubeconfig.toString());
-      process = world.startProcess(name, command, environment);
-    }
+    keepRunning();
   }
 
   @Override
   public synchronized void replace() {
     process.terminate();
-    process.awaitEnd(TO_END);
+    process.awaitEnd(Duration.ofMinutes(1));
     start();
   }
 
@@ -106,7 +80,7 @@ final class LocalOperator implements OperatorHandle {
 
   @Override
   public void close() {
-    keeper.shutdownNow();
     kill();
+    restarts.close();
   }
 }

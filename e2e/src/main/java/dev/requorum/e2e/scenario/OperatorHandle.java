@@ -2,22 +2,16 @@ package dev.requorum.e2e.scenario;
 
 /** The operator that serves a namespace, whichever process that is at the time. */
 public interface OperatorHandle extends AutoCloseable {
-
-  boolean isAlive();
-
-  /** Ends it at once; none follows before {@link #start}. */
+  /** Ends it at once. None follows before {@link #start}. */
   void kill();
 
-  /** Starts one where none is alive. */
+  /** Starts one unless one runs. */
   void start();
 
-  /**
-   * Tells it to end, waits until it has, and another follows right away: as it is where the pod of
-   * a Deployment is deleted.
-   */
+  /** Lets it end in order, and another one follow, as when its pod is deleted. */
   void replace();
 
-  /** What it and its predecessors printed up to now, as far as that is still there. */
+  /** What it and its predecessors have logged. */
   String log();
 
   /** The namespace needs it no longer. */

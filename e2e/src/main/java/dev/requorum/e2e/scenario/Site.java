@@ -1,101 +1,93 @@
 package dev.requorum.e2e.scenario;
 
 import dev.requorum.e2e.world.World;
+import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.NamespacedKubernetesClient;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/**
- * A Kubernetes that scenarios are played on: all that they need of it, so that the same words tell
- * them on any.
- */
+/** A Kubernetes that scenarios run on: the local world, or a real cluster. */
 public interface Site extends AutoCloseable {
-
-  /** The environment variable that chooses the site: {@code local} (where not set) or cluster. */
+  /** The environment variable that chooses the site: {@code local}, the default, or cluster. */
   String CHOICE = "REQUORUM_SITE";
 
-  /** The choice of the local world. */
-  String LOCAL = "local";
+  /** The label of the namespaces that scenarios create. */
+  String LABEL = "requorum.dev/e2e";
 
-  /** The choice of the cluster that {@code $KUBECONFIG} names. */
-  String CLUSTER = "cluster";
-
-  /**
-   * Opens the site that {@link #CHOICE} names.
-   *
-   * @param world starts the local world, where that is the site; it is closed with the site
-   * @throws IllegalStateException where the site named does not exist or cannot be had
-   */
+  /** Opens the chosen site. The world is only started for the local one, and is closed with it. */
   static Site open(Supplier<World> world) {
     return switch (choice()) {
-      case LOCAL -> LocalSite.in(world.get());
-      case CLUSTER -> ClusterSite.open();
+      case "local" -> LocalSite.in(world.get());
+      case "cluster" -> ClusterSite.open();
       default ->
           throw new IllegalStateException(
               "%s must be local or cluster, not '%s'".formatted(CHOICE, choice()));
     };
   }
 
-  /** Whether {@link #CHOICE} names the cluster. */
   static boolean isCluster() {
-    return choice().equals(CLUSTER);
+    return choice().equals("cluster");
   }
 
-  private static String choice() {
-    return Optional.ofNullable(System.getenv(CHOICE)).filter(v -> !v.isBlank()).orElse(LOCAL);
+  static String choice() {
+    return setting(CHOICE).orElse("local");
+  }
+
+  /** An environment variable, unless it is blank. */
+  static Optional<String> setting(String name) {
+    return Optional.ofNullable(System.getenv(name)).filter(value -> !value.isBlank());
   }
 
   /** A client with all rights. */
   KubernetesClient client();
 
-  /**
-   * Creates a namespace.
-   *
-   * @return its name, which begins or ends with the one asked for
-   */
-  String createNamespace(String name);
+  /** The same client with a default namespace. Do not close it. */
+  default KubernetesClient client(String namespace) {
+    return client().adapt(NamespacedKubernetesClient.class).inNamespace(namespace);
+  }
 
-  /** Deletes a namespace that {@link #createNamespace} made; does not wait until it is gone. */
-  void deleteNamespace(String namespace);
+  /** Throws on a real cluster. */
+  default World world() {
+    throw new IllegalStateException("this needs the local world");
+  }
 
-  /** The operator that serves the namespace, started where none did. */
+  /** Creates or changes the objects of a manifest. */
+  default void apply(String namespace, String manifest) {
+    KubernetesClient client = client(namespace);
+    client.resourceList(manifest).items().forEach(item -> client.resource(item).serverSideApply());
+  }
+
+  /** Returns the name of the new namespace, which may have a prefix. */
+  default String createNamespace(String name) {
+    var namespace = new NamespaceBuilder().withNewMetadata().withName(name);
+    client().resource(namespace.addToLabels(LABEL, "true").endMetadata().build()).create();
+    return name;
+  }
+
+  /** Does not wait until it is gone. */
+  default void deleteNamespace(String namespace) {
+    client().namespaces().withName(namespace).delete();
+  }
+
+  /** The operator that serves a namespace. The local world starts one. */
   OperatorHandle operator(String namespace);
 
-  /** Where that operator's Lease is, and on a cluster its Deployment and its pods. */
+  /** Where the Lease and the ServiceAccount of that operator are. */
   String operatorNamespace(String namespace);
 
-  /**
-   * A client with the rights of the operator that serves the namespace and no others, for some
-   * minutes.
-   */
-  KubernetesClient asOperator(String namespace);
-
-  /**
-   * Runs etcdctl against the member of one pod alone and returns what it printed.
-   *
-   * @throws RuntimeException where etcdctl fails, with what it said
-   */
+  /** Runs etcdctl against one pod, and returns its output. Throws with its error if it fails. */
   String etcdctl(String namespace, String pod, String... arguments);
 
-  /**
-   * Runs etcdutl in the container of a pod that runs, with its root file system, and returns what
-   * it printed.
-   *
-   * @throws RuntimeException where etcdutl fails, with what it said
-   */
-  String etcdutl(String namespace, String pod, String... arguments);
+  /** The same for a command that runs on the file system of the pod's container. */
+  String exec(String namespace, String pod, String... command);
 
-  /**
-   * Ends the pods' processes at once and keeps them and their successors from running; their
-   * volumes stay. The processes are gone when this returns.
-   */
+  /** Ends the processes of pods, and keeps pods of these names from running. Volumes stay. */
   void holdDown(String namespace, Collection<String> pods);
 
-  /** Lets pods of these names run again. */
   void release(String namespace, Collection<String> pods);
 
-  /** Ends or removes what the opening of the site started, but not what a user would keep. */
   @Override
   void close();
 }

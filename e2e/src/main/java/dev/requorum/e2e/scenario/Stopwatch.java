@@ -1,6 +1,6 @@
 package dev.requorum.e2e.scenario;
 
-import dev.requorum.e2e.world.Await;
+import dev.requorum.fabric8.controlplane.Await;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
@@ -25,7 +25,7 @@ public final class Stopwatch {
     this.cluster = cluster;
     this.writesBack =
         CompletableFuture.supplyAsync(
-            () -> when("writes again", () -> cluster.tryPut(survivor, "probe/write", "1")));
+            () -> when("writes again", () -> cluster.member(survivor).tryPut("probe/write", "1")));
     this.allVoters =
         writesBack.thenApplyAsync(start -> when("all voters", () -> hasVoters(survivor, size)));
   }
@@ -52,7 +52,7 @@ public final class Stopwatch {
 
   private boolean hasVoters(int survivor, int size) {
     try {
-      return cluster.voters(survivor).size() == size;
+      return cluster.member(survivor).voters().size() == size;
     } catch (RuntimeException notNow) {
       return false;
     }

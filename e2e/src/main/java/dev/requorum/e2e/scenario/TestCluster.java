@@ -1,313 +1,270 @@
 package dev.requorum.e2e.scenario;
 
-import dev.requorum.e2e.world.Await;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.requorum.fabric8.controlplane.Await;
 import dev.requorum.fabric8.status.RecoveryStatus;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.api.EtcdClusterStatus;
 import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Event;
-import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.dsl.PodResource;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** An EtcdCluster on a site, and what scenarios ask of it. */
-public final class TestCluster {
+/** An EtcdCluster on a site. Fields of its spec are given as in {@code "size: 1, tls: {}"}. */
+public record TestCluster(Site site, String namespace, String name) {
+  public static final String VERSION = "3.6.16";
 
-  private static final Duration TO_START = Duration.ofMinutes(5);
+  /** The limit of a wait. It is long enough for a busy machine. */
+  public static final Duration LIMIT = Duration.ofMinutes(5);
 
-  private final Site site;
-  private final String namespace;
-  private final String name;
+  private static final String MANIFEST =
+      """
+      apiVersion: operator.etcd.io/v1alpha1, kind: EtcdCluster, metadata: {name: %s},
+        spec: {size: 3, version: %s, recovery: {gracePeriod: 5s, downGracePeriod: 8s},
+          storageSpec: {accessModes: ReadWriteOnce, volumeSizeRequest: 64Mi}}""";
 
-  public TestCluster(Site site, String namespace, String name) {
-    this.site = site;
-    this.namespace = namespace;
-    this.name = name;
+  /** Creates it from the manifest above, with these fields merged into the spec. */
+  public void create(String... fields) {
+    ObjectNode manifest = Yaml.parse(MANIFEST.formatted(name, VERSION));
+    List.of(fields).forEach(more -> Yaml.merge(manifest.withObject("/spec"), Yaml.parse(more)));
+    site.apply(namespace, manifest.toString());
   }
 
-  public Site site() {
-    return site;
+  /** Creates it, and waits until it is healthy. */
+  public void start(String... fields) {
+    create(fields);
+    awaitHealthy();
   }
 
-  public String namespace() {
-    return namespace;
-  }
-
-  public String name() {
-    return name;
-  }
-
-  public KubernetesClient client() {
-    return site.client();
-  }
-
-  /** A member's pod, whether it is there or not. */
-  public PodResource podResource(int ordinal) {
-    return client().pods().inNamespace(namespace).withName(pod(ordinal));
-  }
-
-  /** Creates it, or changes it where it is there. */
-  public void apply(String manifest) {
-    HasMetadata parsed = client().resource(manifest).item();
-    parsed.getMetadata().setNamespace(namespace);
-    client().resource(parsed).inNamespace(namespace).serverSideApply();
-  }
-
-  /** Creates it and waits until all its members are healthy and the operator has taken note. */
-  public void startWith(String manifest, int size) {
-    apply(manifest);
-    awaitHealthy(size, TO_START);
-  }
-
-  /** Deletes it; its volumes stay unless its manifest says otherwise. */
-  public void delete() {
-    client().resources(EtcdCluster.class).inNamespace(namespace).withName(name).delete();
-  }
-
-  /** Says, as a human would, that the loss of the incident in status is known. */
-  public void acknowledgeLoss() {
-    acknowledge(recovery().id);
-  }
-
-  /** The same for an incident of that id. */
-  public void acknowledge(String incident) {
-    annotate(EtcdCluster.ACKNOWLEDGE_DATA_LOSS, incident);
+  public void change(String fields) {
+    Yaml.patch(resource(), "spec: " + Yaml.parse(fields));
   }
 
   public void annotate(String annotation, String value) {
-    patch("{\"metadata\": {\"annotations\": {\"%s\": \"%s\"}}}".formatted(annotation, value));
+    Yaml.patch(resource(), "metadata: {annotations: {%s: '%s'}}".formatted(annotation, value));
   }
 
-  /** Merges this into the EtcdCluster. */
-  public void patch(String merge) {
-    client()
-        .resources(EtcdCluster.class)
-        .inNamespace(namespace)
-        .withName(name)
-        .patch(PatchContext.of(PatchType.JSON_MERGE), merge);
+  public void acknowledgeLoss() {
+    annotate(EtcdCluster.ACKNOWLEDGE_DATA_LOSS, recovery().id);
   }
 
-  /** As it is stored now. */
-  public EtcdCluster stored() {
-    return client().resources(EtcdCluster.class).inNamespace(namespace).withName(name).require();
+  public void delete() {
+    resource().delete();
+  }
+
+  /** A client with all rights, in the cluster's namespace. */
+  public KubernetesClient client() {
+    return site.client(namespace);
+  }
+
+  public Resource<EtcdCluster> resource() {
+    return client().resources(EtcdCluster.class).withName(name);
+  }
+
+  public Resource<StatefulSet> statefulSet() {
+    return client().apps().statefulSets().withName(name);
+  }
+
+  public int replicas() {
+    return statefulSet().require().getSpec().getReplicas();
+  }
+
+  public Resource<ConfigMap> state() {
+    return client().configMaps().withName(name + "-state");
+  }
+
+  public Resource<Secret> certificate(String use) {
+    return client().secrets().withName(name + "-" + use + "-tls");
+  }
+
+  public Resource<Pod> restorePod() {
+    return client().pods().withName(name + "-restore");
+  }
+
+  public List<Event> events(String reason) {
+    var about = Map.of("involvedObject.kind", "EtcdCluster", "involvedObject.name", name);
+    return client().v1().events().withFields(about).withField("reason", reason).list().getItems();
+  }
+
+  public TestMember member(int ordinal) {
+    return new TestMember(this, ordinal);
+  }
+
+  /** All members that the spec asks for. */
+  public List<TestMember> members() {
+    return IntStream.range(0, resource().require().getSpec().size).mapToObj(this::member).toList();
+  }
+
+  public List<TestMember> members(List<Integer> ordinals) {
+    return ordinals.stream().map(this::member).toList();
+  }
+
+  /** Asks each member. */
+  public <T> List<T> each(Function<TestMember, T> question) {
+    return members().stream().map(question).toList();
+  }
+
+  /** What a rebuild would change: the StatefulSet's generation, and the uids of pods and claims. */
+  public String identity() {
+    return statefulSet().require().getMetadata().getGeneration()
+        + " "
+        + each(member -> member.podUid() + " " + member.claimUid());
   }
 
   public EtcdClusterStatus status() {
-    return Optional.ofNullable(stored().getStatus()).orElseGet(EtcdClusterStatus::new);
+    return Optional.ofNullable(resource().get())
+        .map(EtcdCluster::getStatus)
+        .orElseGet(EtcdClusterStatus::new);
   }
 
   public RecoveryStatus recovery() {
-    return Optional.ofNullable(status().recovery).orElseGet(RecoveryStatus::new);
+    return Objects.requireNonNullElseGet(status().recovery, RecoveryStatus::new);
   }
 
-  /** The phase of the recovery, empty where there is none. */
+  /** Empty if there is no incident. */
   public String phase() {
-    return Optional.ofNullable(recovery().phase).orElse("");
+    return Objects.requireNonNullElse(recovery().phase, "");
   }
 
   public int attempts() {
-    return Optional.ofNullable(recovery().attempts).orElse(0);
+    return Objects.requireNonNullElse(recovery().attempts, 0);
   }
 
-  /** The status of a condition; {@code Missing} where it is not there. */
-  public String condition(String type) {
+  /** A condition that is missing has empty fields. */
+  public Condition condition(String type) {
     return condition(status(), type);
   }
 
-  private static String condition(EtcdClusterStatus status, String type) {
-    return conditionObject(status, type).map(Condition::getStatus).orElse("Missing");
-  }
-
-  public Optional<Condition> conditionObject(String type) {
-    return conditionObject(status(), type);
-  }
-
-  private static Optional<Condition> conditionObject(EtcdClusterStatus status, String type) {
-    return Optional.ofNullable(status.conditions).orElse(List.of()).stream()
+  private static Condition condition(EtcdClusterStatus status, String type) {
+    return Stream.ofNullable(status.conditions)
+        .flatMap(List::stream)
         .filter(condition -> condition.getType().equals(type))
-        .findFirst();
+        .findFirst()
+        .orElse(new Condition("", "", 0L, "", "", type));
   }
 
-  public StatefulSet statefulSet() {
-    return client().apps().statefulSets().inNamespace(namespace).withName(name).require();
+  /** The reason why the recovery is blocked. Empty if it is not. */
+  public String blocked() {
+    Condition blocked = condition("RecoveryBlocked");
+    return blocked.getStatus().equals("True") ? blocked.getReason() : "";
   }
 
-  public String pod(int ordinal) {
-    return name + "-" + ordinal;
+  /** Whether the operator says that all members are healthy voters, and nothing is left to do. */
+  public boolean isHealthy() {
+    EtcdCluster stored = resource().require();
+    EtcdClusterStatus status = stored.getStatus();
+    return status != null
+        && status.recovery != null
+        && status.recovery.lastKnown != null
+        && Boolean.TRUE.equals(status.recovery.lastKnown.bootstrapped)
+        && Objects.equals(stored.getSpec().size, status.readyReplicas)
+        && Objects.equals(stored.getSpec().size, status.memberCount)
+        && condition(status, "Available").getStatus().equals("True")
+        && condition(status, "Progressing").getStatus().equals("False");
   }
 
-  public List<String> pods(List<Integer> ordinals) {
-    return ordinals.stream().map(this::pod).toList();
-  }
-
-  /** Deletes members' claims, and with them their data once their pods are gone. */
-  public void deleteClaims(List<Integer> ordinals) {
-    ordinals.forEach(
-        ordinal ->
-            client()
-                .persistentVolumeClaims()
-                .inNamespace(namespace)
-                .withName(claim(ordinal))
-                .delete());
-  }
-
-  /** See {@link Site#holdDown}. */
+  /** Ends the processes of members, and keeps them from running. Their volumes stay. */
   public void holdDown(List<Integer> ordinals) {
-    site.holdDown(namespace, pods(ordinals));
+    site.holdDown(namespace, members(ordinals).stream().map(TestMember::name).toList());
   }
 
-  /** Lets members that are held down run again. */
   public void release(List<Integer> ordinals) {
-    site.release(namespace, pods(ordinals));
+    site.release(namespace, members(ordinals).stream().map(TestMember::name).toList());
   }
 
-  public String claim(int ordinal) {
-    return "etcd-data-" + pod(ordinal);
+  /** Holds members down until the cluster is rebuilt without them. */
+  public void loseProcesses(List<Integer> ordinals) {
+    holdDown(ordinals);
+    awaitPhase("ScalingOut");
+    release(ordinals);
   }
 
-  public String claimUid(int ordinal) {
-    return client()
-        .persistentVolumeClaims()
-        .inNamespace(namespace)
-        .withName(claim(ordinal))
-        .require()
-        .getMetadata()
-        .getUid();
-  }
-
-  /** What a member's claim says under this name. */
-  public Optional<String> annotation(int ordinal, String annotation) {
-    return Optional.ofNullable(
-            client()
-                .persistentVolumeClaims()
-                .inNamespace(namespace)
-                .withName(claim(ordinal))
-                .require()
-                .getMetadata()
-                .getAnnotations())
-        .map(annotations -> annotations.get(annotation));
-  }
-
-  public void put(int ordinal, String key, String value) {
-    etcdctl(ordinal, "put", key, value);
-  }
-
-  /** A linearizable write that is given up after a second; whether it was accepted. */
-  public boolean tryPut(int ordinal, String key, String value) {
-    try {
-      etcdctl(ordinal, "--command-timeout=1s", "put", key, value);
-      return true;
-    } catch (RuntimeException refused) {
-      return false;
+  /** Deletes the pods and claims of members until a rebuild has begun. */
+  public void loseDisks(List<Integer> ordinals) {
+    try (HeldDown held = HeldDown.of(this, ordinals)) {
+      held.awaitRebuilding();
     }
   }
 
-  /** A node-local (serializable) read. */
-  public Optional<String> get(int ordinal, String key) {
-    String value = etcdctl(ordinal, "get", "--consistency=s", "--print-value-only", key).strip();
-    return value.isEmpty() ? Optional.empty() : Optional.of(value);
+  /** Deletes the claims and pods of all members, once. */
+  public void loseAllDisks() {
+    members().forEach(member -> member.claim().delete());
+    members().forEach(member -> member.pod().delete());
   }
 
-  /** How many keys of this prefix the member itself has. */
-  public int count(int ordinal, String prefix) {
-    return EtcdctlAnswer.of(
-            etcdctl(ordinal, "get", "--consistency=s", "--prefix", "-w", "json", prefix))
-        .count();
+  /** Waits for a condition. An exception means "not yet", as when a member restarts. */
+  public void await(String what, BooleanSupplier condition) {
+    AtomicReference<String> lastFailure = new AtomicReference<>("");
+    BooleanSupplier holds =
+        () -> {
+          try {
+            return condition.getAsBoolean();
+          } catch (RuntimeException notYet) {
+            lastFailure.set("\nlast failure: " + notYet);
+            return false;
+          }
+        };
+    Await.until(name + ": " + what, LIMIT, holds, () -> describe() + lastFailure);
   }
 
-  public MemberStatus memberStatus(int ordinal) {
-    return EtcdctlAnswer.of(etcdctl(ordinal, "endpoint", "status", "-w", "json")).memberStatus();
+  public void awaitHealthy() {
+    await("all members are healthy", this::isHealthy);
   }
 
-  /** The voters in the member list that this member confirms with a quorum. */
-  public List<String> voters(int ordinal) {
-    return EtcdctlAnswer.of(
-            etcdctl(ordinal, "--command-timeout=2s", "member", "list", "-w", "json"))
-        .voters();
+  public void awaitPhase(String... anyOf) {
+    await("phase " + List.of(anyOf), () -> List.of(anyOf).contains(phase()));
   }
 
-  public String etcdctl(int ordinal, String... arguments) {
-    return site.etcdctl(namespace, pod(ordinal), arguments);
+  public void awaitCompleted() {
+    awaitPhase("Completed");
+    awaitHealthy();
   }
 
-  /** Runs etcdutl in a member's container, whose paths it is given. */
-  public String etcdutl(int ordinal, String... arguments) {
-    return site.etcdutl(namespace, pod(ordinal), arguments);
+  public void awaitReason(String reason) {
+    await("reason " + reason, () -> reason.equals(recovery().reason));
   }
 
-  /** Waits until all members are voters, healthy, and nothing is left to do. */
-  public void awaitHealthy(int size, Duration limit) {
-    Await.until(
-        "%d healthy members of %s".formatted(size, name),
-        limit,
-        () -> isHealthy(size),
-        this::describe);
+  public Condition awaitCondition(String type, String status) {
+    await(type + " is " + status, () -> condition(type).getStatus().equals(status));
+    return condition(type);
   }
 
-  /** Whether all members are voters, healthy, and nothing is left to do, by the operator's word. */
-  public boolean isHealthy(int size) {
-    EtcdClusterStatus status = status();
-    boolean bootstrapped =
-        status.recovery != null
-            && status.recovery.lastKnown != null
-            && Boolean.TRUE.equals(status.recovery.lastKnown.bootstrapped);
-    return bootstrapped
-        && Integer.valueOf(size).equals(status.readyReplicas)
-        && Integer.valueOf(size).equals(status.memberCount)
-        && condition(status, "Available").equals("True")
-        && condition(status, "Progressing").equals("False");
+  public Condition awaitMessage(String type, String words) {
+    await(type + " says: " + words, () -> condition(type).getMessage().contains(words));
+    return condition(type);
   }
 
-  /** Waits until the recovery is in one of these phases. */
-  public void awaitPhase(Duration limit, String... phases) {
-    List<String> wanted = List.of(phases);
-    Await.until(
-        "phase %s of %s".formatted(wanted, name),
-        limit,
-        () -> wanted.contains(phase()),
-        this::describe);
+  public List<Event> awaitEvents(String reason) {
+    await("an Event " + reason, () -> !events(reason).isEmpty());
+    return events(reason);
   }
 
-  /** Everything that explains where it stands, for a failure's message; the first line in short. */
+  /** Its status and pods, for the message of a failure. The first line is a summary. */
   public String describe() {
-    EtcdClusterStatus status = status();
-    String pods =
-        client().pods().inNamespace(namespace).list().getItems().stream()
-            .map(
-                pod ->
-                    "%s on %s: %s %s"
-                        .formatted(
-                            pod.getMetadata().getName(),
-                            pod.getSpec().getNodeName(),
-                            pod.getStatus().getPhase(),
-                            pod.getStatus().getContainerStatuses().stream()
-                                .map(container -> container.getState().toString())
-                                .toList()))
-            .toList()
-            .toString();
-    String available =
-        conditionObject("Available").map(Condition::getMessage).orElse("nothing is known yet");
-    return "%s%nstatus %s%npods %s".formatted(available, Serialization.asYaml(status), pods);
-  }
-
-  /** The Events about it. */
-  public List<Event> events() {
-    return client().v1().events().inNamespace(namespace).list().getItems().stream()
-        .filter(event -> "EtcdCluster".equals(event.getInvolvedObject().getKind()))
-        .filter(event -> name.equals(event.getInvolvedObject().getName()))
-        .toList();
-  }
-
-  /** All ordinals of a cluster of this size. */
-  public static List<Integer> ordinals(int size) {
-    return IntStream.range(0, size).boxed().toList();
+    StringBuilder text = new StringBuilder(condition("Available").getMessage());
+    text.append('\n').append(Serialization.asYaml(status()));
+    for (Pod pod : client().pods().list().getItems()) {
+      text.append(
+          "\n%s on %s: ".formatted(pod.getMetadata().getName(), pod.getSpec().getNodeName()));
+      pod.getStatus()
+          .getContainerStatuses()
+          .forEach(container -> text.append(container.getState()));
+    }
+    return text.toString();
   }
 }

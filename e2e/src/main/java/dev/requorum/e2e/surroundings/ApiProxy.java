@@ -23,10 +23,10 @@ import io.vertx.core.net.PemTrustOptions;
 import io.vertx.core.streams.ReadStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
-import java.time.Duration;
 import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -36,7 +36,7 @@ import java.util.concurrent.TimeUnit;
  * this world's own network towards the operator, HTTPS towards the API server. Tokens are passed
  * on, so that the operator has its own rights and no others.
  */
-final class ApiProxy implements AutoCloseable {
+public final class ApiProxy implements AutoCloseable {
 
   /** Vert.x warns of threads that a busy machine does not run: an hour is never. */
   private static final long CHECK_MILLIS = 3_600_000;
@@ -48,18 +48,17 @@ final class ApiProxy implements AutoCloseable {
 
   private final Vertx vertx =
       Vertx.vertx(new VertxOptions().setBlockedThreadCheckInterval(CHECK_MILLIS));
-  private final ApiTrouble trouble;
+  private final Random random;
   private final HttpClient client;
   private final Context context = vertx.getOrCreateContext();
   private final String address;
   private final Set<ReadStream<Buffer>> watches = new HashSet<>();
   private boolean stalled;
-  private volatile SkewedClock clock = new SkewedClock(Duration.ZERO);
-  private volatile boolean leaseRead;
+  private volatile ApiTrouble trouble = ApiTrouble.NONE;
 
   /** Serves when this returns, with no trouble yet. */
-  ApiProxy(World world, ApiTrouble trouble) {
-    this.trouble = trouble;
+  ApiProxy(World world, long seed) {
+    this.random = new Random(seed);
     Config config = world.client().getConfiguration();
     URI upstream = URI.create(config.getMasterUrl());
     Buffer authority = Buffer.buffer(Base64.getDecoder().decode(config.getCaCertData()));
@@ -86,41 +85,29 @@ final class ApiProxy implements AutoCloseable {
     return address;
   }
 
-  /** From now on nothing more is heard on any watch, old or new; they stay open. */
-  void stallWatches() {
-    run(
-        () -> {
-          stalled = true;
-          watches.forEach(ReadStream::pause);
+  public void give(ApiTrouble wanted) {
+    trouble = wanted;
+  }
+
+  /** A stalled watch, old or new, stays open and silent. Afterwards it tells what it held back. */
+  public void stallWatches(boolean wanted) {
+    CompletableFuture<Void> done = new CompletableFuture<>();
+    context.runOnContext(
+        now -> {
+          stalled = wanted;
+          watches.forEach(wanted ? ReadStream::pause : ReadStream::resume);
+          done.complete(null);
         });
-  }
-
-  /** What the watches had to say meanwhile is heard, and all that follows. */
-  void resumeWatches() {
-    run(
-        () -> {
-          stalled = false;
-          watches.forEach(ReadStream::resume);
-        });
-  }
-
-  /** From now on the operator reads Leases as if its clock were ahead by this. */
-  void moveClock(Duration by) {
-    clock = new SkewedClock(by);
-  }
-
-  /** Whether the operator takes part in the leader election. */
-  boolean isLeaseRead() {
-    return leaseRead;
+    done.orTimeout(LIMIT_SECONDS, TimeUnit.SECONDS).join();
   }
 
   private void serve(HttpServerRequest request) {
-    boolean watch = ApiTrouble.isWatch(request.uri());
-    ApiTrouble.Fate fate = trouble.fateOf(request.method().name(), watch);
-    switch (fate.kind()) {
-      case PASSES -> forward(request, watch, 0);
-      case REFUSED -> answer(request.response(), fate.code());
-      case DONE_AND_DENIED -> forward(request, watch, fate.code());
+    boolean watch = request.uri().contains("watch=true");
+    var fate = watch ? ApiTrouble.PASSES : trouble.fateOf(request.method().name(), random);
+    if (fate.forwarded()) {
+      forward(request, watch, fate.error());
+    } else {
+      answer(request.response(), fate.error());
     }
   }
 
@@ -171,20 +158,7 @@ final class ApiProxy implements AutoCloseable {
     HOP_BY_HOP.forEach(name -> response.headers().remove(name));
     response.setChunked(!in.headers().contains(HttpHeaders.CONTENT_LENGTH));
     response.closeHandler(gone -> in.request().reset());
-    boolean lease = in.request().getURI().contains("/leases/");
-    leaseRead |= lease;
-    in.handler(
-        chunk -> {
-          if (!response.closed()) {
-            response.write(lease ? Buffer.buffer(clock.read(chunk.toString())) : chunk);
-          }
-        });
-    in.endHandler(
-        end -> {
-          if (!response.closed()) {
-            response.end();
-          }
-        });
+    in.pipeTo(response);
     if (watch) {
       follow(in);
     }
@@ -227,23 +201,9 @@ final class ApiProxy implements AutoCloseable {
         .end(ApiTrouble.status(code));
   }
 
-  private void run(Runnable change) {
-    CompletableFuture<Void> done = new CompletableFuture<>();
-    context.runOnContext(
-        now -> {
-          change.run();
-          done.complete(null);
-        });
-    done.orTimeout(LIMIT_SECONDS, TimeUnit.SECONDS).join();
-  }
-
   @Override
   public void close() {
-    vertx
-        .close()
-        .toCompletionStage()
-        .toCompletableFuture()
-        .orTimeout(LIMIT_SECONDS, TimeUnit.SECONDS)
-        .join();
+    var closed = vertx.close().toCompletionStage().toCompletableFuture();
+    closed.orTimeout(LIMIT_SECONDS, TimeUnit.SECONDS).join();
   }
 }

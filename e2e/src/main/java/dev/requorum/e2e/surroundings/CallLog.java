@@ -1,7 +1,6 @@
 package dev.requorum.e2e.surroundings;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -16,8 +15,6 @@ import java.util.List;
  * @param directory of both files
  */
 public record CallLog(Path directory) {
-
-  private static final ObjectMapper JSON = new ObjectMapper();
 
   /**
    * One side of a call.
@@ -38,24 +35,12 @@ public record CallLog(Path directory) {
   }
 
   void add(Entry entry) {
-    try {
-      write("calls", List.of(JSON.writeValueAsString(entry)));
-    } catch (JsonProcessingException e) {
-      throw new UncheckedIOException(e);
-    }
+    write("calls", List.of(Serialization.asJson(entry)));
   }
 
   /** All up to now. */
   public List<Entry> entries() {
-    return lines("calls").stream().map(CallLog::parse).toList();
-  }
-
-  private static Entry parse(String line) {
-    try {
-      return JSON.readValue(line, Entry.class);
-    } catch (JsonProcessingException e) {
-      throw new UncheckedIOException(e);
-    }
+    return lines("calls").stream().map(line -> Serialization.unmarshal(line, Entry.class)).toList();
   }
 
   private List<String> lines(String name) {

@@ -1,7 +1,5 @@
 package dev.requorum.e2e.surroundings;
 
-import java.util.Locale;
-import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -30,28 +28,12 @@ public record CrashPoint(When when, String place, String call, int number) {
     /** The call is not made yet. */
     BEFORE,
     /** What the call asks for is done. If it was refused or failed, there is no such moment. */
-    AFTER;
-
-    /** In lower case. */
-    public String word() {
-      return name().toLowerCase(Locale.ROOT);
-    }
-  }
-
-  public CrashPoint {
-    Objects.requireNonNull(when, "when");
-    Objects.requireNonNull(place, "place");
-    Objects.requireNonNull(call, "call");
+    AFTER
   }
 
   /** The same call on this side. */
   public CrashPoint at(When side) {
     return new CrashPoint(side, place, call, number);
-  }
-
-  /** The call, with its number unless it is the first. */
-  public String name() {
-    return call + (number > 1 ? "#" + number : "");
   }
 
   /** Whether the call only looks. */
@@ -72,6 +54,7 @@ public record CrashPoint(When when, String place, String call, int number) {
   /** As in {@code before Rebuilding/Fence workload.resize}. */
   @Override
   public String toString() {
-    return "%s %s %s".formatted(when.word(), place, name());
+    String side = when == When.BEFORE ? "before " : "after ";
+    return side + place + " " + call + (number > 1 ? "#" + number : "");
   }
 }

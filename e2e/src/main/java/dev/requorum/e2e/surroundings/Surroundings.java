@@ -1,95 +1,79 @@
 package dev.requorum.e2e.surroundings;
 
-import dev.requorum.e2e.scenario.LocalSite;
+import dev.requorum.core.engine.TurnListener;
+import dev.requorum.e2e.scenario.LocalOperator;
 import dev.requorum.e2e.scenario.OperatorHandle;
+import dev.requorum.e2e.scenario.Site;
+import dev.requorum.operator.OperatorMain;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.nio.file.StandardCopyOption;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Map;
 
-/** What an operator that serves one cluster has around it, and what can go wrong there. */
+/** An operator that serves one cluster, and what can go wrong around it. */
 public final class Surroundings implements AutoCloseable {
+  private static final String DIRECTORY = "SURROUNDINGS";
 
   private final Path directory;
-  private final ApiTrouble trouble;
   private final ApiProxy proxy;
   private final OperatorHandle operator;
 
-  private Surroundings(LocalSite site, String namespace, String name, long seed) {
+  /** Starts the operator, with nothing wrong yet. The seed chooses the calls that fail later. */
+  public Surroundings(Site site, String namespace, long seed) {
     try {
       directory = Files.createTempDirectory("surroundings");
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    trouble = new ApiTrouble(seed);
-    proxy = new ApiProxy(site.world(), trouble);
-    moveClock(Duration.ZERO);
-    operator =
-        site.operator(
-            namespace,
-            WatchedOperator.class.getName(),
-            Map.of(
-                "KUBERNETES_MASTER",
-                proxy.address(),
-                WatchedOperator.DIRECTORY,
-                directory.toString(),
-                "POD_NAME",
-                name));
+    moveClock(0);
+    proxy = new ApiProxy(site.world(), seed);
+    var settings = Map.of("KUBERNETES_MASTER", proxy.address(), DIRECTORY, directory.toString());
+    operator = new LocalOperator(site, namespace, Surroundings.class, settings);
   }
 
-  /**
-   * Starts an operator with nothing wrong around it.
-   *
-   * @param seed of the errors that the API server gives, when it is told to
-   */
-  public static Surroundings start(LocalSite site, String namespace, long seed) {
-    return new Surroundings(site, namespace, "operator-" + namespace, seed);
-  }
-
-  /** Starts one more operator of that namespace, of this name. */
-  public static Surroundings startAnother(LocalSite site, String namespace, String name) {
-    return new Surroundings(site, namespace, name, 0);
+  /** The operator as it is shipped, on {@link WatchedPorts} and with a clock that can be moved. */
+  public static void main(String[] arguments) throws InterruptedException {
+    Path directory = Path.of(System.getenv(DIRECTORY));
+    InstantSource clock = () -> Instant.now().plusSeconds(secondsAhead(directory));
+    var watched = new WatchedPorts(new CallLog(directory));
+    if (!OperatorMain.run(
+        System.getenv(), TurnListener.none(), real -> watched.around(real, clock))) {
+      System.exit(1);
+    }
   }
 
   public OperatorHandle operator() {
     return operator;
   }
 
-  /** Whether the operator has begun to take part in the leader election. */
-  public boolean isCandidate() {
-    return proxy.isLeaseRead();
+  public ApiProxy proxy() {
+    return proxy;
   }
 
-  /** What the operators called, and where they die. */
   public CallLog calls() {
     return new CallLog(directory);
   }
 
-  static MovableClock clock(Path directory) {
-    return new MovableClock(directory.resolve("clock"));
+  /** From now on the clock by which the operator decides and records is ahead by this. */
+  public void moveClock(int seconds) {
+    try {
+      Path next = Files.writeString(directory.resolve("next"), String.valueOf(seconds));
+      Files.move(next, directory.resolve("clock"), StandardCopyOption.ATOMIC_MOVE);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
-  /** From now on the operator's clock is ahead by this, also when it reads a Lease. */
-  public void moveClock(Duration by) {
-    clock(directory).move(by);
-    proxy.moveClock(by);
-  }
-
-  /** From now on the API server answers the operator like this. */
-  public void answer(ApiTrouble.Kind kind) {
-    trouble.set(kind);
-  }
-
-  /** From now on the operator hears nothing on its watches, old or new. They stay open. */
-  public void stallWatches() {
-    proxy.stallWatches();
-  }
-
-  /** The operator hears what it missed on its watches, and all that follows. */
-  public void resumeWatches() {
-    proxy.resumeWatches();
+  private static int secondsAhead(Path directory) {
+    try {
+      return Integer.parseInt(Files.readString(directory.resolve("clock")));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   @Override

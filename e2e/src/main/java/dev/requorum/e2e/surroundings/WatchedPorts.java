@@ -1,7 +1,6 @@
 package dev.requorum.e2e.surroundings;
 
 import com.google.common.collect.Iterables;
-import com.google.common.reflect.AbstractInvocationHandler;
 import com.google.common.reflect.Reflection;
 import dev.requorum.core.engine.Ports;
 import dev.requorum.e2e.surroundings.CallLog.Entry;
@@ -17,7 +16,6 @@ import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.RecoveryRecords;
 import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,46 +28,38 @@ import java.util.Optional;
 final class WatchedPorts {
 
   private final CallLog log;
-  private final Runnable death;
+
   private final List<Entry> entries;
   private Optional<Incident> incident = Optional.empty();
 
-  private WatchedPorts(CallLog log, Runnable death) {
+  WatchedPorts(CallLog log) {
     this.log = log;
-    this.death = death;
     this.entries = new ArrayList<>(log.entries());
   }
 
-  /**
-   * @param death ends the process
-   */
-  static Ports of(Ports real, InstantSource clock, CallLog log, Runnable death) {
-    WatchedPorts watched = new WatchedPorts(log, death);
+  Ports around(Ports real, InstantSource clock) {
     return new Ports(
-        watched.port(Workload.class, "workload", real.workload()),
-        watched.port(MemberProbe.class, "probe", real.probe()),
-        watched.port(Membership.class, "membership", real.membership()),
-        watched.port(Restoration.class, "restoration", real.restoration()),
-        watched.port(RecoveryRecords.class, "records", real.records()),
-        watched.port(Announcer.class, "announcer", real.announcer()),
+        port(Workload.class, "workload", real.workload()),
+        port(MemberProbe.class, "probe", real.probe()),
+        port(Membership.class, "membership", real.membership()),
+        port(Restoration.class, "restoration", real.restoration()),
+        port(RecoveryRecords.class, "records", real.records()),
+        port(Announcer.class, "announcer", real.announcer()),
         clock);
   }
 
   private <T> T port(Class<T> type, String name, T real) {
     return Reflection.newProxy(
         type,
-        new AbstractInvocationHandler() {
-          @Override
-          protected Object handleInvocation(Object proxy, Method method, Object[] arguments)
-              throws Throwable {
-            Optional<Entry> call = begin(name + "." + method.getName(), List.of(arguments));
-            try {
-              Object result = method.invoke(real, arguments);
-              end(call, List.of(arguments), result);
-              return result;
-            } catch (InvocationTargetException failure) {
-              throw failure.getCause();
-            }
+        (proxy, method, arguments) -> {
+          List<Object> given = arguments == null ? List.of() : List.of(arguments);
+          Optional<Entry> call = begin(name + "." + method.getName(), given);
+          try {
+            Object result = method.invoke(real, arguments);
+            end(call, given, result);
+            return result;
+          } catch (InvocationTargetException failure) {
+            throw failure.getCause();
           }
         });
   }
@@ -108,8 +98,8 @@ final class WatchedPorts {
     Object last = Iterables.getLast(arguments, "");
     if (last instanceof Announcement announcement) {
       String named = "%s(%s)".formatted(call, announcement.reason().word());
-      return Optional.of(entry(place, named, ""))
-          .filter(any -> announcement.key().startsWith(incident.id()));
+      boolean ofIncident = announcement.key().startsWith(incident.id());
+      return ofIncident ? Optional.of(entry(place, named, "")) : Optional.empty();
     }
     return Optional.of(entry(place, call, last));
   }
@@ -138,7 +128,7 @@ final class WatchedPorts {
       entries.add(entry);
       log.add(entry);
       if (isNew && log.isArmed(entry.point())) {
-        death.run();
+        Runtime.getRuntime().halt(137);
       }
     }
   }

@@ -1,90 +1,70 @@
 package dev.requorum.e2e.upgrade;
 
 import com.google.common.collect.Lists;
+import com.google.common.collect.Maps;
 import dev.requorum.e2e.scenario.LocalSite;
 import dev.requorum.e2e.world.World;
-import dev.requorum.e2e.world.WorldOptions;
-import dev.requorum.ports.Worded;
-import dev.requorum.ports.record.Strategy;
+import dev.requorum.operator.api.EtcdCluster;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.function.Consumer;
 
 /**
  * {@code make upgrades}: operators of an earlier release end in the middle of a recovery, each in
- * another step, those of this release continue, and after a downgrade the earlier ones do.
+ * another step. Those of this release continue, and after a downgrade the earlier ones do.
  */
 public final class Upgrades {
-
   private static final int AT_ONCE = 3;
+  private static final ExecutorService LANES = Executors.newFixedThreadPool(AT_ONCE);
 
-  private final LocalSite site;
-  private final EarlierRelease earlier;
-  private final ExecutorService lanes = Executors.newFixedThreadPool(AT_ONCE);
-  private final List<String> failures = new ArrayList<>();
-
-  private Upgrades(LocalSite site, EarlierRelease earlier) {
-    this.site = site;
-    this.earlier = earlier;
-  }
+  private Upgrades() {}
 
   /**
-   * @param args the directory in which the earlier release was built, and the steps and phases in
-   *     which its operators end, each with the strategy: {@code Restore/Fence}. {@code
-   *     Restore/Fence/tls} is a cluster that uses TLS
+   * Takes the directory of {@code scripts/earlier-release}, and the stops: a strategy and a step or
+   * phase, such as {@code Restore/Fence}, or {@code Restore/Fence/tls} for a cluster over TLS.
    */
-  public static void main(String[] args) {
+  public static void main(String[] args) throws IOException {
+    String definition = Files.readString(Path.of(args[0], "deploy/base/crd/crd.yaml"));
+    String classPath = Files.readString(Path.of(args[0], "classpath")).strip();
     List<String> stops = List.of(args).subList(1, args.length);
-    int failures;
-    try (LocalSite site = LocalSite.in(World.start(WorldOptions.defaults()))) {
-      Upgrades upgrades = new Upgrades(site, new EarlierRelease(Path.of(args[0])));
-      Lists.partition(stops, AT_ONCE).forEach(upgrades::play);
-      upgrades.failures.forEach(failure -> System.out.println("FAILED: " + failure));
-      failures = upgrades.failures.size();
+    int failures = 0;
+    try (LocalSite site = LocalSite.in(World.start())) {
+      for (List<String> some : Lists.partition(stops, AT_ONCE)) {
+        var going = some.stream().map(stop -> new StoppedRecovery(site, stop, classPath)).toList();
+        site.installDefinition(definition, EtcdCluster.class);
+        going = each(going, StoppedRecovery::stop, "stopped");
+        site.installDefinitions();
+        going = each(going, StoppedRecovery::goOn, "recovered");
+        site.installDefinition(definition, EtcdCluster.class);
+        going = each(going, StoppedRecovery::goBack, "changed by the earlier release");
+        failures += some.size() - going.size();
+      }
     }
     System.out.printf("%d upgrades, %d failures%n", stops.size(), failures);
     System.exit(failures == 0 ? 0 : 1);
   }
 
-  /** The definition is that of the release whose operators run. */
-  private void play(List<String> stops) {
-    earlier.installDefinition(site);
-    List<StoppedRecovery> stopped =
-        each(stops.stream().map(this::recovery).toList(), StoppedRecovery::stop);
-    site.installDefinition(LocalSite.definition());
-    List<StoppedRecovery> recovered = each(stopped, StoppedRecovery::goOn);
-    earlier.installDefinition(site);
-    each(recovered, StoppedRecovery::goBack);
-  }
-
-  private StoppedRecovery recovery(String stop) {
-    String[] parts = stop.split("/");
-    return new StoppedRecovery(
-        site, earlier, Worded.of(Strategy.class, parts[0]), parts[1], parts.length > 2);
-  }
-
-  /** Does this to all of them, some at once, and returns those to which it could be done. */
-  private List<StoppedRecovery> each(
-      List<StoppedRecovery> recoveries, Consumer<StoppedRecovery> what) {
-    List<Future<?>> begun = new ArrayList<>();
-    recoveries.forEach(one -> begun.add(lanes.submit(() -> what.accept(one))));
-    List<StoppedRecovery> done = new ArrayList<>();
-    for (int i = 0; i < begun.size(); i++) {
+  /** Takes a step with all at once, and returns those that got through it. */
+  private static List<StoppedRecovery> each(
+      List<StoppedRecovery> all, Consumer<StoppedRecovery> step, String done) {
+    var begun = Maps.toMap(all, one -> CompletableFuture.runAsync(() -> step.accept(one), LANES));
+    List<StoppedRecovery> through = new ArrayList<>();
+    for (StoppedRecovery one : all) {
       try {
-        begun.get(i).get();
-        done.add(recoveries.get(i));
-      } catch (ExecutionException e) {
-        failures.add(recoveries.get(i).name() + ": " + e.getCause());
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        throw new IllegalStateException(e);
+        begun.get(one).join();
+        through.add(one);
+        System.out.println(one.name + ": " + done);
+      } catch (CompletionException e) {
+        System.out.println("FAILED: " + one.name + ": " + e.getCause());
       }
     }
-    return done;
+    return through;
   }
 }

@@ -1,158 +1,127 @@
 package dev.requorum.e2e.clients;
 
+import static dev.requorum.e2e.clients.Request.get;
+import static dev.requorum.e2e.clients.Request.put;
+import static dev.requorum.e2e.clients.Request.swap;
+import static dev.requorum.e2e.clients.Story.begin;
+import static dev.requorum.e2e.clients.Story.whole;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.requorum.e2e.clients.Answer.Entry;
-import java.util.stream.Stream;
+import dev.requorum.fabric8.controlplane.Binaries;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("The judge of what clients were told")
 class JudgeTest {
-
-  private static final Entry LAST = new Entry("k", "e", 1005);
+  private static final Entry KEPT = new Entry("k", "b", 3);
   private static final Entry ONCE = new Entry("once", "c", 4);
-  private static final Request F = Request.put("f", "f");
+  private static final Entry LOST = new Entry("k", "d", 5);
+  private static final Entry LAST = new Entry("k", "e", 1005);
+  private static final Request PUT_F = put("f", "f");
 
-  static Stream<Arguments> accepted() {
-    return Stream.of(
-        Arguments.of("a loss that the account covers", Story.whole().end(LAST, ONCE)),
-        Arguments.of("no loss", Story.begin().end(new Entry("k", "d", 5), ONCE)),
-        Arguments.of(
-            "a write without an answer that nobody saw",
-            Story.whole().unanswered(F).end(LAST, ONCE)),
-        Arguments.of(
-            "a write without an answer that took effect later",
-            Story.whole()
-                .unanswered(F)
-                .fresh(Request.get("f"), 1005)
-                .fresh(Request.get("f"), 1006, new Entry("f", "f", 1006))
-                .end(LAST, ONCE, new Entry("f", "f", 1006))),
-        Arguments.of(
-            "a swap that found what it wanted, and one that did not",
-            Story.whole()
-                .fresh(Request.swap("k", 1005, "s"), 1006)
-                .fresh(Request.swap("k", 1005, "t"), 1006, new Entry("k", "s", 1006))
-                .end(new Entry("k", "s", 1006), ONCE)),
-        Arguments.of(
-            "a lower bound that counts a write without an answer before the loss",
-            Story.begin().unanswered(F).atLeast(2).lost().end(new Entry("k", "b", 3), ONCE)),
-        Arguments.of(
-            "a rebuild by force, which uses the revisions of what it lost again",
-            Story.begin()
-                .forced()
-                .lost()
-                .fresh(Request.get("k"), 4, new Entry("k", "b", 3))
-                .fresh(Request.put("k", "e"), 5)
-                .end(new Entry("k", "e", 5), ONCE)),
-        Arguments.of(
-            "more than was reported as kept, if the survivor could not be asked",
-            Story.begin().inexact().atLeast(0).lost().end(new Entry("k", "d", 5), ONCE)),
-        Arguments.of(
-            "a cluster without an account that is lost, too",
-            Story.begin().lost().told(F, "cc", "4", 2000).blocked()));
-  }
-
-  @ParameterizedTest(name = "accepts {0}")
-  @MethodSource("accepted")
-  void accepts(String what, Judge judge) {
-    assertThat(judge.violations()).as(what).isEmpty();
-  }
-
-  static Stream<Arguments> refused() {
-    return Stream.of(
-        Arguments.of(
-            "an acknowledged write that is gone without any loss",
-            Story.begin().end(new Entry("k", "d", 5)),
-            "put once = c, asked of member 0: acknowledged at revision 4 of cluster aa; no"
-                + " account"),
-        Arguments.of(
-            "an acknowledged write that is gone though its revision was reported as kept",
-            Story.whole().end(LAST),
-            "no account says that it is lost, but there is null"),
-        Arguments.of(
-            "the same if the survivor could not be asked, and a later write is there",
-            Story.begin().inexact().atLeast(0).lost().end(new Entry("k", "d", 5)),
-            "no account says that it is lost, but there is null"),
-        Arguments.of(
-            "an acknowledged write after the loss that is gone",
-            Story.whole().fresh(F, 1006).end(LAST, ONCE),
-            "no account says that it is lost, but there is null"),
-        Arguments.of(
-            "a write that is there though it was reported as lost",
-            Story.begin().lost().end(new Entry("k", "d", 5), ONCE),
-            "it is there, though it is lost by Loss[incident=i1"),
-        Arguments.of(
-            "more reported as lost than can be",
-            Story.begin().atLeast(2).lost().end(new Entry("k", "b", 3), ONCE),
-            "1 writes are lost and 0 may be, less than by"),
-        Arguments.of(
-            "the same, though a write got no answer when the quorum was lost",
-            Story.begin().atLeast(2).lost().unanswered(F).end(new Entry("k", "b", 3), ONCE),
-            "1 writes are lost and 0 may be, less than by"),
-        Arguments.of(
-            "a former cluster that answers when the new one has",
-            Story.whole().old(F, 6).end(LAST, ONCE),
-            "two clusters answer"),
-        Arguments.of(
-            "a lost member that answers after a rebuild by force",
-            Story.begin()
-                .forced()
-                .lost()
-                .fresh(Request.put("k", "e"), 5)
-                .old(Request.get("k"), 5, new Entry("k", "d", 5))
-                .end(new Entry("k", "e", 5), ONCE),
-            "two clusters answer"),
-        Arguments.of(
-            "two clusters of which neither came back",
-            Story.whole().old(F, 6).blocked(),
-            "two clusters answer"),
-        Arguments.of(
-            "a cluster that no account names",
-            Story.begin().told(F, "cc", "4", 6).end(new Entry("k", "d", 5), ONCE),
-            "cluster cc answered, and no account names it"),
-        Arguments.of(
-            "a revision after the loss that a client can have seen before",
-            Story.begin().lost().fresh(F, 6).end(new Entry("k", "b", 3), ONCE),
-            "this must be after 1004"),
-        Arguments.of(
-            "two writes of one revision",
-            Story.whole().fresh(F, 1005).end(LAST, ONCE, new Entry("f", "f", 1005)),
-            "one revision has two writes"),
-        Arguments.of(
-            "an answer from further back than an earlier one, of another key",
-            Story.whole().fresh(Request.get("never"), 1004).end(LAST, ONCE),
-            "revisions go back"),
-        Arguments.of(
-            "a write that was never sent and is there",
-            Story.whole().neverSent(F).end(LAST, ONCE, new Entry("f", "f", 1006)),
-            "nobody can have written Entry[key=f"),
-        Arguments.of(
-            "a write without an answer that took effect twice",
-            Story.whole()
-                .unanswered(F)
-                .fresh(Request.get("f"), 1006, new Entry("f", "f", 1006))
-                .end(LAST, ONCE, new Entry("f", "f", 1007)),
-            "two revisions have one write"),
-        Arguments.of(
-            "a value that nobody wrote",
-            Story.whole().end(LAST, ONCE, new Entry("x", "y", 1006)),
-            "nobody can have written Entry[key=x"));
-  }
-
-  @ParameterizedTest(name = "refuses {0}")
-  @MethodSource("refused")
-  void refuses(String what, Judge judge, String violation) {
-    assertThat(judge.violations()).as(what).anyMatch(said -> said.contains(violation));
+  @Test
+  @DisplayName("wants each acknowledged write, unless an account says that it is lost")
+  void acknowledgedWrites() {
+    accepts(begin().end(LOST, ONCE));
+    accepts(whole().end(LAST, ONCE));
+    refuses(begin().end(LOST), "put once = c, asked of member 0: acknowledged at revision 4");
+    refuses(whole().end(LAST), "no account says that it is lost");
+    refuses(whole().fresh(PUT_F, 1006).end(LAST, ONCE), "no account says that it is lost");
+    assertThat(whole().end(LAST, ONCE))
+        .hasToString("8 requests, 5 writes acknowledged, 1 of them lost, 2 clusters");
   }
 
   @Test
-  @DisplayName("counts what was acknowledged and lost")
-  void counts() {
-    assertThat(Story.whole().end(LAST, ONCE))
-        .hasToString("8 requests, 5 writes acknowledged, 1 of them lost, 2 clusters");
+  @DisplayName("allows more to be kept than reported only if the survivor could not be asked")
+  void retainedRevision() {
+    refuses(begin().lost().end(LOST, ONCE), "it is there, though it is lost");
+    accepts(begin().inexact().atLeast(0).lost().end(LOST, ONCE));
+    refuses(begin().inexact().atLeast(0).lost().end(LOST), "no account says that it is lost");
+  }
+
+  @Test
+  @DisplayName("wants as many lost as reported, counting unanswered writes before the loss")
+  void lowerBound() {
+    accepts(begin().unanswered(PUT_F).atLeast(2).lost().end(KEPT, ONCE));
+    refuses(begin().atLeast(2).lost().end(KEPT, ONCE), "1 writes are lost and 0 may be");
+    refuses(begin().atLeast(2).lost().unanswered(PUT_F).end(KEPT, ONCE), "and 0 may be");
+  }
+
+  @Test
+  @DisplayName("refuses a fork, and a cluster without an account unless that is lost too")
+  void forks() {
+    refuses(whole().old(PUT_F, 6).end(LAST, ONCE), "two clusters answer");
+    refuses(whole().old(PUT_F, 6).blocked(), "two clusters answer");
+    Story forced = begin().forced().lost().fresh(PUT_F, 5).old(get("k"), 5, LOST);
+    refuses(forced.end(KEPT, ONCE, f(5)), "two clusters answer");
+    refuses(begin().told(PUT_F, "cc", "4", 6).end(LOST, ONCE), "no account names it");
+    accepts(begin().lost().told(PUT_F, "cc", "4", 2000).blocked());
+  }
+
+  @Test
+  @DisplayName("allows revisions to be used again only after a rebuild by force")
+  void revisions() {
+    accepts(begin().forced().lost().fresh(get("k"), 4, KEPT).fresh(PUT_F, 5).end(KEPT, ONCE, f(5)));
+    refuses(begin().lost().fresh(PUT_F, 6).end(KEPT, ONCE), "this must be after 1004");
+    refuses(whole().fresh(PUT_F, 1005).end(LAST, ONCE, f(1005)), "one revision has two writes");
+    refuses(whole().fresh(get("never"), 1004).end(LAST, ONCE), "revisions go back");
+  }
+
+  @Test
+  @DisplayName("allows an unanswered write one effect at most, and one that was not sent none")
+  void effects() {
+    accepts(whole().unanswered(PUT_F).end(LAST, ONCE));
+    Story late = whole().unanswered(PUT_F).fresh(get("f"), 1005).fresh(get("f"), 1006, f(1006));
+    accepts(late.end(LAST, ONCE, f(1006)));
+    refuses(late.end(LAST, ONCE, f(1007)), "two revisions have one write");
+    refuses(whole().neverSent(PUT_F).end(LAST, ONCE, f(1006)), "nobody can have written");
+    refuses(whole().end(LAST, ONCE, f(1006)), "nobody can have written");
+    Story swaps = whole().fresh(swap("f", 0, "f"), 1006).fresh(swap("f", 0, "g"), 1006, f(1006));
+    accepts(swaps.end(LAST, ONCE, f(1006)));
+  }
+
+  @Test
+  @DisplayName("has Porcupine refuse and draw stale reads and swaps, on either side of the loss")
+  void linearizability(@TempDir Path directory) {
+    Optional<Path> program = Binaries.find("check-history");
+    assumeTrue(program.isPresent(), "e2e/binaries/ensure.sh check-history builds it, and needs Go");
+    var checker = new Linearizability(program.get());
+    Path file = directory.resolve("history.json");
+    Function<Story, String> verdict =
+        story -> String.join("", checker.violations(story.fresh(PUT_F, 1010).blocked(), file));
+    String illegal = " are not known to be linearizable (Illegal)";
+
+    Story sound = whole().unanswered(put("k", "u")).fresh(swap("k", 1005, "s"), 1007);
+    assertThat(verdict.apply(sound.fresh(get("k"), 1007, new Entry("k", "s", 1007)))).isEmpty();
+    assertThat(verdict.apply(begin().lost())).contains("nothing is proven");
+    Story staleBefore = begin().old(get("k"), 5, KEPT).lost().fresh(get("k"), 1004, KEPT);
+    assertThat(verdict.apply(staleBefore)).contains("cluster 1" + illegal);
+    for (Story staleAfter :
+        List.of(
+            whole().fresh(get("k"), 1005, KEPT),
+            begin().lost().fresh(get("k"), 1004, new Entry("k", "a", 2)),
+            whole().fresh(swap("k", 3, "s"), 1006))) {
+      assertThat(verdict.apply(staleAfter)).contains("cluster 2" + illegal);
+    }
+    assertThat(directory.resolve("history.json.2.html")).isNotEmptyFile();
+  }
+
+  private static Entry f(long revision) {
+    return new Entry("f", "f", revision);
+  }
+
+  private static void accepts(Judge judge) {
+    assertThat(judge.violations()).isEmpty();
+  }
+
+  private static void refuses(Judge judge, String violation) {
+    assertThat(judge.violations()).anyMatch(said -> said.contains(violation));
   }
 }

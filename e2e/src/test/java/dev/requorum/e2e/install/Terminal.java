@@ -1,14 +1,14 @@
 package dev.requorum.e2e.install;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.requorum.e2e.world.Binaries;
-import dev.requorum.e2e.world.WorldException;
+import dev.requorum.fabric8.controlplane.Binaries;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
@@ -22,14 +22,11 @@ public record Terminal(Path home) {
   public static Terminal with(Path home, String... programs) throws IOException {
     Files.createSymbolicLink(home.resolve("deploy"), REPOSITORY.resolve("deploy"));
     for (String name : programs) {
-      try {
-        Binaries binaries = Binaries.fromEnvironment();
-        Files.createSymbolicLink(
-            home.resolve(name), binaries.path(name, binaries.newestVersion(name)));
-      } catch (WorldException missing) {
-        abort(
-            "$REQUORUM_BIN lacks %1$s: e2e/binaries/ensure.sh --for cluster %1$s".formatted(name));
-      }
+      Optional<Path> program = Binaries.find(name);
+      assumeTrue(
+          program.isPresent(),
+          "$REQUORUM_BIN lacks it: e2e/binaries/ensure.sh --for cluster " + name);
+      Files.createSymbolicLink(home.resolve(name), program.get());
     }
     return new Terminal(home);
   }

@@ -32,7 +32,7 @@ final class EtcdAlone extends ForwardingWorkload implements MemberProbe {
 
   static Ports around(Ports real) {
     EtcdAlone alone = new EtcdAlone(real.workload(), real.probe());
-    return Deceived.by(real, alone, alone);
+    return with(with(real, "workload", alone), "probe", alone);
   }
 
   @Override
@@ -51,15 +51,10 @@ final class EtcdAlone extends ForwardingWorkload implements MemberProbe {
   public WorkloadView observe(ClusterRef cluster) {
     WorkloadView seen = super.observe(cluster);
     Set<String> gone = silent;
-    return new WorkloadView(
-        seen.statefulSet(),
-        seen.pods().map(pods -> pods.stream().map(pod -> asSilent(pod, gone)).toList()),
-        seen.volumes()
-            .map(
-                volumes ->
-                    volumes.stream().filter(volume -> !gone.contains(volume.member())).toList()),
-        seen.nodes(),
-        seen.initialCluster());
+    var pods = seen.pods().map(all -> all.stream().map(pod -> asSilent(pod, gone)).toList());
+    var volumes =
+        seen.volumes().map(all -> all.stream().filter(v -> !gone.contains(v.member())).toList());
+    return with(with(seen, "pods", pods), "volumes", volumes);
   }
 
   private static PodView asSilent(PodView pod, Set<String> silent) {

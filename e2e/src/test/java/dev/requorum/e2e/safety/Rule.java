@@ -17,11 +17,11 @@ public enum Rule {
   /** The freshest voter that answers is the survivor. */
   FRESHEST_SURVIVOR(Unranked::around),
   /** What is lost is counted, recorded and told. */
-  ACCOUNT(Untold::around),
+  ACCOUNT(RewrittenRecords::withoutAccount),
   /** So many rebuilds within a while, and no more. */
-  BOUNDS(Tireless::around),
+  BOUNDS(RewrittenRecords::withoutBounds),
   /** A rebuild that the owner wants to be asked about is not begun before the answer. */
-  CONSENT(Unasked::around);
+  CONSENT(RewrittenRecords::withoutConsent);
 
   /** The tag of scenarios that show the damage without a rule. */
   public static final String OFF = "rule-off";

@@ -1,54 +1,62 @@
 package dev.requorum.e2e.safety;
 
+import dev.requorum.core.Decision;
+import dev.requorum.core.Observation;
 import dev.requorum.core.engine.Ports;
 import dev.requorum.core.engine.TurnListener;
+import dev.requorum.e2e.scenario.TestCluster;
+import dev.requorum.fabric8.controlplane.Await;
 import dev.requorum.operator.OperatorMain;
+import dev.requorum.ports.record.RecoveryRecord;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
+import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
-import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * The operator as it is shipped, but for the safety rules that the environment names, and with a
- * stop after its commitments where the environment names a file to wait for.
- */
+/** The operator as it is shipped, unless its environment takes rules away or names a gate. */
 public final class SafetyOperator {
-
-  /** Names the {@link Rule}s that are taken away, with commas between them. */
-  public static final String RULES_OFF = "RULES_OFF";
-
-  /** Names the file without which a rebuild that was committed to does not go on. */
-  public static final String GATE = "GATE_AFTER_COMMITMENT";
+  private static final String GATE = "GATE_AFTER_COMMITMENT";
 
   private SafetyOperator() {}
 
-  private static List<Rule> rulesOff(Map<String, String> environment) {
-    return Stream.of(environment.getOrDefault(RULES_OFF, "").split(","))
-        .filter(name -> !name.isEmpty())
-        .map(Rule::valueOf)
-        .toList();
+  /** The settings of an operator that lacks these rules. */
+  public static Map<String, String> without(Rule... rules) {
+    return Stream.of(rules).collect(Collectors.toMap(rule -> "WITHOUT_" + rule, rule -> "1"));
   }
 
-  /** Runs the operator. */
+  /** The settings of an operator that waits for a file when it has recorded that it rebuilds. */
+  public static Map<String, String> waitingFor(Path gate, Rule... without) {
+    Map<String, String> settings = new HashMap<>(without(without));
+    settings.put(GATE, gate.toString());
+    return settings;
+  }
+
   public static void main(String[] arguments) throws InterruptedException {
-    Map<String, String> environment = System.getenv();
-    UnaryOperator<Ports> ports =
-        real -> {
-          Ports altered = real;
-          for (Rule rule : rulesOff(environment)) {
-            altered = rule.takenFrom(altered);
-          }
-          return altered;
-        };
-    TurnListener listener =
-        Optional.ofNullable(environment.get(GATE))
-            .map(Path::of)
-            .<TurnListener>map(CommitmentGate::new)
-            .orElseGet(TurnListener::none);
-    if (!OperatorMain.run(environment, listener, ports)) {
+    if (!OperatorMain.run(System.getenv(), new Gate(), SafetyOperator::deceive)) {
       System.exit(1);
+    }
+  }
+
+  private static Ports deceive(Ports real) {
+    Ports ports = real;
+    for (Rule rule : Rule.values()) {
+      if (System.getenv("WITHOUT_" + rule) != null) {
+        ports = rule.takenFrom(ports);
+      }
+    }
+    return ports;
+  }
+
+  private static final class Gate implements TurnListener {
+    @Override
+    public void recorded(Observation observation, RecoveryRecord before, Decision decision) {
+      String file = System.getenv(GATE);
+      if (file != null && decision.next().attempts() > before.attempts()) {
+        Await.until(
+            "the gate opens", TestCluster.LIMIT, () -> Files.exists(Path.of(file)), () -> file);
+      }
     }
   }
 }

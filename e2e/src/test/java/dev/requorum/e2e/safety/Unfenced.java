@@ -1,5 +1,7 @@
 package dev.requorum.e2e.safety;
 
+import static dev.requorum.ports.Copy.with;
+
 import dev.requorum.core.engine.Ports;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Fact;
@@ -31,9 +33,6 @@ import java.util.Optional;
  */
 final class Unfenced extends ForwardingWorkload implements Restoration {
 
-  private static final String ANNOTATION = "operator.etcd.io/force-new-cluster";
-  private static final String FLAG = "--force-new-cluster";
-
   private final KubernetesClient client = new KubernetesClientBuilder().build();
   private final Restoration restoration;
   private final RecoveryRecords records;
@@ -49,7 +48,7 @@ final class Unfenced extends ForwardingWorkload implements Restoration {
 
   static Ports around(Ports real) {
     Unfenced unfenced = new Unfenced(real.workload(), real.restoration(), real.records());
-    return Deceived.by(real, unfenced, unfenced);
+    return with(with(real, "workload", unfenced), "restoration", unfenced);
   }
 
   @Override
@@ -73,7 +72,7 @@ final class Unfenced extends ForwardingWorkload implements Restoration {
 
   private WorkloadView cutTo(OrdinalWindow cut, ClusterRef cluster, WorkloadView seen) {
     return new WorkloadView(
-        seen.statefulSet().map(found -> found.map(set -> cutTo(set, cut))),
+        seen.statefulSet().map(found -> found.map(set -> with(set, "window", cut))),
         seen.pods().map(pods -> pods.stream().filter(pod -> runs(cluster, cut, pod)).toList()),
         seen.volumes(),
         seen.nodes(),
@@ -82,20 +81,6 @@ final class Unfenced extends ForwardingWorkload implements Restoration {
 
   private static boolean runs(ClusterRef cluster, OrdinalWindow window, PodView pod) {
     return cluster.ordinalOf(pod.name()).stream().anyMatch(window::contains);
-  }
-
-  private static StatefulSetView cutTo(StatefulSetView set, OrdinalWindow window) {
-    return new StatefulSetView(
-        set.uid(),
-        set.generation(),
-        set.calledOff(),
-        window,
-        set.armedFor(),
-        set.forceFlag(),
-        set.storage(),
-        set.imageTag(),
-        set.serving(),
-        set.toRestart());
   }
 
   @Override
@@ -119,31 +104,22 @@ final class Unfenced extends ForwardingWorkload implements Restoration {
 
   @Override
   public Outcome arm(ClusterRef cluster, StatefulSetView seen, String survivor, String incident) {
-    client
-        .apps()
-        .statefulSets()
-        .inNamespace(cluster.namespace())
-        .withName(cluster.name())
-        .edit(set -> armed(set, incident));
+    var sets = client.apps().statefulSets().inNamespace(cluster.namespace());
+    sets.withName(cluster.name()).edit(set -> armed(set, incident));
     client.pods().inNamespace(cluster.namespace()).withName(survivor).delete();
     return resize(cluster, seen, OrdinalWindow.only(cluster.ordinalOf(survivor).orElseThrow()));
   }
 
   private static StatefulSet armed(StatefulSet set, String incident) {
-    return set.edit()
-        .editMetadata()
-        .addToAnnotations(ANNOTATION, incident)
-        .endMetadata()
-        .editSpec()
-        .editTemplate()
-        .editSpec()
-        .editFirstContainer()
-        .addToArgs(FLAG)
-        .endContainer()
-        .endSpec()
-        .endTemplate()
-        .endSpec()
-        .build();
+    set.getMetadata().getAnnotations().put("operator.etcd.io/force-new-cluster", incident);
+    set.getSpec()
+        .getTemplate()
+        .getSpec()
+        .getContainers()
+        .get(0)
+        .getArgs()
+        .add("--force-new-cluster");
+    return set;
   }
 
   @Override

@@ -1,0 +1,2 @@
+/** An operator that lacks a safety {@code Rule}, because its ports give it false answers. */
+package dev.requorum.e2e.safety;

@@ -1,0 +1,158 @@
+package dev.requorum.e2e.scenario.data;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.requorum.e2e.scenario.BackupOnDemand;
+import dev.requorum.e2e.scenario.TestCluster;
+import dev.requorum.e2e.stage.InOrder;
+import dev.requorum.e2e.stage.Scenario;
+import dev.requorum.e2e.world.BackupBucket;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@InOrder
+@Order(1)
+@DisplayName("With a bucket whose server has a private CA,")
+class BackupTest extends Scenario {
+  private static final String SECRET =
+      """
+      apiVersion: v1
+      kind: Secret
+      metadata: {name: old-etcd}
+      stringData: {ETCDCTL_USER: root, ETCDCTL_PASSWORD: not-a-secret}
+      """;
+
+  @AutoClose private BackupBucket bucket;
+  private String backedUp;
+  private Map<String, String> keys;
+  private String file;
+
+  @BeforeAll
+  void openBucket() {
+    bucket = new BackupBucket(site.world(), namespace, true);
+    backedUp = bucket.backup("30d");
+    operator();
+  }
+
+  @Test
+  @Order(1)
+  @DisplayName("a cluster is backed up on schedule, and another one says why it is not")
+  void onSchedule() {
+    TestCluster wrong = forThisTest("wrong");
+    wrong.create("size: 1", bucket.backup("1m").replace("etcd-backups", "others"));
+    start(PLAIN_TEXT, "size: 1, version: 3.5.36");
+    keys = member(0).writeSixKeys();
+
+    cluster.change(bucket.backup("1m"));
+
+    cluster.awaitCondition("BackedUp", "True");
+    var status = cluster.status().backup;
+    cluster.change("backup: null");
+    file = status.latest.file;
+    assertThat(status.latest.revision).isGreaterThan(keys.size());
+    assertThat(status.failures).isNull();
+    assertThat(bucket.directory().resolve(file)).hasSize(status.latest.bytes);
+    wrong.awaitMessage(
+        "BackedUp", "There is no backup yet. 1 try failed: there is no bucket others at https://");
+  }
+
+  @Test
+  @Order(2)
+  @DisplayName("clusters of a newer version start from that backup, its file, or the running etcd")
+  void bootstrap() {
+    var clusters = Stream.of("backup", "file", "live").map(this::forThisTest).toList();
+
+    clusters.get(0).create(backedUp, "size: 2, bootstrap: {backup: {cluster: demo}}");
+    clusters.get(1).create(backedUp, "size: 1, bootstrap: {snapshot: {file: " + file + "}}");
+    clusters.get(2).create("size: 1", fromRunningEtcd());
+
+    clusters.forEach(this::assertIsACopy);
+  }
+
+  @Test
+  @Order(3)
+  @DisplayName("a cluster starts from an etcd with passwords, and grows if the operator has a user")
+  void bootstrapWithPasswords() {
+    member(0).etcdctl("user", "add", "root:not-a-secret");
+    for (String user : List.of("requorum", "moved")) {
+      member(0).etcdctl("user", "add", user, "--no-password");
+      member(0).etcdctl("user", "grant-role", user, "root");
+    }
+    member(0).etcdctl("auth", "enable");
+    apply(SECRET);
+    TestCluster moved = forThisTest("moved");
+
+    moved.start(
+        TLS, fromRunningEtcd(), "size: 2, bootstrap: {etcd: {secretRef: {name: old-etcd}}}");
+
+    assertThat(moved.members()).allMatch(member -> member.has(keys));
+    cluster.delete();
+  }
+
+  private String fromRunningEtcd() {
+    return "bootstrap: {etcd: {endpoints: ['http://" + member(0).host() + ":2379']}}";
+  }
+
+  private void assertIsACopy(TestCluster copy) {
+    copy.awaitHealthy();
+    assertThat(copy.members()).allMatch(member -> member.has(keys));
+    assertThat(copy.member(0).status().clusterId()).isNotEqualTo(member(0).status().clusterId());
+  }
+
+  @Test
+  @Order(4)
+  @Tag("S27")
+  @DisplayName("a cluster that loses all disks comes back from its newest backup")
+  void allDisksLost() {
+    TestCluster lost = forThisTest("lost");
+    lost.start(TLS, backedUp);
+    Map<String, String> written = lost.member(0).writeSixKeys();
+    long kept = new BackupOnDemand(lost).make();
+    lost.member(0).put("six/after", "the backup");
+    lost.member(0).awaitSeen();
+
+    lost.loseAllDisks();
+
+    lost.awaitCompleted();
+    assertThat(lost.member(1).read("six/")).isEqualTo(written);
+    var loss = lost.recovery().dataLoss;
+    assertThat(loss.retainedRevision).isEqualTo(kept);
+    assertThat(loss.lostRevisionsAtLeast).isPositive();
+    assertThat(loss.message).contains("rebuilt from the backup of ");
+  }
+
+  @Test
+  @Order(5)
+  @Tag(ASSURANCE)
+  @DisplayName("twelve clusters of one that lose their disks come back, each with its own data")
+  void manyLost() {
+    var clusters = IntStream.range(0, 12).mapToObj(number -> another("many-" + number)).toList();
+    clusters.forEach(each -> each.create("size: 1", backedUp));
+    for (TestCluster each : clusters) {
+      each.awaitHealthy();
+      each.member(0).put("whose", each.name());
+      new BackupOnDemand(each).make();
+    }
+
+    clusters.forEach(TestCluster::loseAllDisks);
+
+    for (TestCluster each : clusters) {
+      each.awaitPhase("Completed");
+      assertThat(each.member(0).read("whose")).containsValue(each.name());
+      assertThat(each.recovery().dataLoss.retainedRevision).isEqualTo(2);
+    }
+  }
+
+  private TestCluster forThisTest(String name) {
+    afterTest(another(name)::delete);
+    return another(name);
+  }
+}

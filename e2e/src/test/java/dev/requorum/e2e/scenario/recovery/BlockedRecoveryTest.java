@@ -1,0 +1,118 @@
+package dev.requorum.e2e.scenario.recovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.requorum.e2e.scenario.Baseline;
+import dev.requorum.e2e.scenario.ShippedManifest;
+import dev.requorum.e2e.stage.AcknowledgedWrites;
+import dev.requorum.e2e.stage.EtcdHttpClient;
+import dev.requorum.e2e.stage.InOrder;
+import dev.requorum.e2e.stage.Scenario;
+import dev.requorum.e2e.world.Command;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@InOrder
+@Order(1)
+@DisplayName("A recovery waits, and says why,")
+class BlockedRecoveryTest extends Scenario {
+  private Baseline before;
+  private Path filler;
+  private String originalData;
+
+  @Test
+  @Order(1)
+  @Tag("S01")
+  @DisplayName("while the operator may not list nodes")
+  void nodesForbidden() {
+    operator();
+    client.rbac().clusterRoleBindings().withName("requorum-nodes-" + namespace).delete();
+    start(LOCAL_VOLUMES);
+    EtcdHttpClient.of(cluster).putMebibytes(member(0), 24);
+    before = Baseline.of(cluster, 0);
+    leaveEightMebibytes();
+
+    var deleting = keepDeleting(List.of(1, 2));
+
+    assertThat(cluster.awaitMessage("RecoveryBlocked", "forbidden").getStatus()).isEqualTo("True");
+    assertThat(cluster.phase()).isEmpty();
+    assertThat(cluster.attempts()).isZero();
+    assertThat(cluster.replicas()).isEqualTo(3);
+    ShippedManifest.grantRights(site, namespace);
+    deleting.awaitRebuilding();
+  }
+
+  private void leaveEightMebibytes() {
+    var disk = member(0).disk().toFile();
+    assertThat(disk.getTotalSpace()).isEqualTo(320L << 20);
+    filler = disk.toPath().resolve("filler");
+    Command.run("fallocate", "--length=" + (disk.getUsableSpace() - (8 << 20)), filler.toString());
+  }
+
+  @Test
+  @Order(2)
+  @Tag("S23")
+  @DisplayName("while the survivor's volume has no room for a copy of its database")
+  void noRoom() throws IOException {
+    cluster.await("all restores have failed", () -> cluster.blocked().equals("RestoreFailed"));
+
+    assertThat(cluster.condition("RecoveryBlocked").getMessage())
+        .contains("no space left on device", "Enlarge the claim", "demo-restore");
+    assertThat(cluster.recovery().plan.databaseBytes).isGreaterThan(24L << 20);
+    originalData = checksums();
+    Files.delete(filler);
+    cluster.restorePod().delete();
+  }
+
+  @Test
+  @Order(3)
+  @Tag("S19")
+  @Tag("O03")
+  @DisplayName("while there is no member list, and then ends with the original data unchanged")
+  void noMemberList() {
+    cluster.awaitPhase("ScalingOut");
+    int replicas = cluster.replicas();
+
+    member(0).local().pause();
+    cluster.awaitReason("MemberListUnusable");
+    assertThat(cluster.phase()).isEqualTo("ScalingOut");
+    assertThat(cluster.replicas()).isGreaterThanOrEqualTo(replicas);
+    member(0).local().resume();
+
+    before.assertRecoveredBy("Restore");
+    assertThat(cluster.attempts()).isEqualTo(1);
+    assertThat(cluster.condition("RecoveryBlocked").getStatus()).isEqualTo("False");
+    assertThat(checksums()).contains("snap/db").isEqualTo(originalData);
+  }
+
+  private String checksums() {
+    return Command.run(
+        "find", member(0).disk() + "/demo-0/member", "-type", "f", "-exec", "cksum", "{}", "+");
+  }
+
+  @Test
+  @Order(4)
+  @Tag(ASSURANCE)
+  @Tag("S01")
+  @Tag("S05")
+  @DisplayName("while the operator is cut off from all members, which may be alive")
+  void cutOff() {
+    String identity = cluster.identity();
+    var writes = new AcknowledgedWrites(member(2));
+
+    var cut = cutWithOperator(List.of(), List.of(0, 1, 2));
+    cluster.awaitCondition("Available", "Unknown");
+    writes.awaitMore(1);
+    assertNoRebuildFor(LONG_ENOUGH);
+    assertThat(cluster.identity()).isEqualTo(identity);
+    cut.heal();
+
+    writes.assertKept();
+  }
+}

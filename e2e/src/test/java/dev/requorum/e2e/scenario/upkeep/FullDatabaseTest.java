@@ -1,0 +1,40 @@
+package dev.requorum.e2e.scenario.upkeep;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.requorum.e2e.stage.EtcdHttpClient;
+import dev.requorum.e2e.stage.Scenario;
+import java.io.UncheckedIOException;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("A full database")
+class FullDatabaseTest extends Scenario {
+  @Test
+  @DisplayName("accepts writes again after a compaction, as soon as spec.upkeep allows it")
+  void heals() {
+    start("etcdOptions: [--quota-backend-bytes=16000000], upkeep: {enabled: false}");
+    var keys = member(0).writeSixKeys();
+    cluster.await("etcd refuses writes", this::fill);
+    cluster.awaitCondition("Available", "False");
+    cluster.awaitEvents("DatabaseFilling");
+
+    member(0).etcdctl("compact", "--physical", String.valueOf(member(0).status().revision()));
+    cluster.change("upkeep: null");
+
+    cluster.awaitHealthy();
+    assertThat(cluster.condition("SpaceLeft").getStatus()).isEqualTo("True");
+    member(0).put("after", "the alarm");
+    assertThat(member(2).has(keys)).isTrue();
+  }
+
+  /** Overwrites one key, and says whether the database is full. */
+  private boolean fill() {
+    try {
+      EtcdHttpClient.of(cluster).putMebibytes(member(0), 1);
+      return false;
+    } catch (UncheckedIOException e) {
+      return e.getMessage().contains("database space exceeded");
+    }
+  }
+}
