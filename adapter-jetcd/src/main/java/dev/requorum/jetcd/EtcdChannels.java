@@ -5,10 +5,12 @@ import com.google.common.cache.CacheBuilder;
 import com.google.common.cache.RemovalCause;
 import com.google.common.cache.RemovalNotification;
 import com.google.common.net.InetAddresses;
+import dev.requorum.ports.Fact;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.etcd.MemberEndpoint;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
+import io.grpc.MethodDescriptor;
 import io.grpc.netty.NettyChannelBuilder;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -28,7 +30,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Where every connection to an etcd member comes from, and the threads that serve them all.
+ * Holds all connections to etcd members, and the threads that serve them.
  *
  * <p>A channel leads to one member and serves one look or one act at a time. It is kept for the
  * next one only if the member answered every call, or is about to greet us. A channel that once
@@ -59,14 +61,13 @@ public final class EtcdChannels implements AutoCloseable {
           TimeUnit.SECONDS,
           new LinkedBlockingQueue<>(),
           new DefaultThreadFactory("etcd-names", true));
-  private final PeerPort peers = new PeerPort(io);
   private final Set<MemberChannel> open = ConcurrentHashMap.newKeySet();
   private final Cache<URI, ManagedChannel> kept =
       CacheBuilder.newBuilder()
           .expireAfterWrite(KEPT_MAX)
           .removalListener(EtcdChannels::endUnlessTaken)
           .build();
-  private final TlsContexts tls;
+  private final TlsIdentities identities;
   private volatile boolean closed;
 
   /** For members in plain text. */
@@ -74,11 +75,9 @@ public final class EtcdChannels implements AutoCloseable {
     this(TlsIdentities.none());
   }
 
-  /**
-   * @param identities for members whose URL is https
-   */
+  /** For members whose URL is https, too. */
   public EtcdChannels(TlsIdentities identities) {
-    this.tls = new TlsContexts(identities);
+    this.identities = identities;
     names.allowCoreThreadTimeOut(true);
   }
 
@@ -91,42 +90,50 @@ public final class EtcdChannels implements AutoCloseable {
     if (closed) {
       throw new PortFailure("reach " + endpoint.name(), "the etcd channels are closed");
     }
-    ManagedChannel before = kept.asMap().remove(endpoint.clientUrl());
+    URI url = endpoint.clientUrl();
+    ManagedChannel before = kept.asMap().remove(url);
     if (before != null && !USABLE.contains(before.getState(false))) {
       before.shutdownNow();
       before = null;
     }
-    MemberChannel channel =
-        before == null
-            ? new MemberChannel(endpoint, build(endpoint), false, this::release)
-            : new MemberChannel(endpoint, before, true, this::release);
+    ManagedChannel grpc = before == null ? build(endpoint) : before;
+    var channel = new MemberChannel(endpoint, grpc, before != null, used -> release(url, used));
     open.add(channel);
     return channel;
   }
 
-  private void release(MemberChannel channel) {
+  /** Asks one question, and waits for the answer. */
+  <Q, R> Fact<R> ask(
+      MemberEndpoint member, MethodDescriptor<Q, R> method, Q request, Duration bound) {
+    Limit limit = Limit.of(bound);
+    try (MemberChannel channel = open(member)) {
+      return limit.answer(channel.ask(method, request, limit, answer -> answer));
+    }
+  }
+
+  private void release(URI url, MemberChannel channel) {
     if (!open.remove(channel)) {
       return;
     }
     if (channel.isSound() && !closed) {
-      kept.put(channel.endpoint().clientUrl(), channel.channel());
+      kept.put(url, channel.channel());
     } else {
       channel.channel().shutdownNow();
     }
   }
 
   private static void endUnlessTaken(RemovalNotification<URI, ManagedChannel> removed) {
-    if (removed.getCause() != RemovalCause.EXPLICIT) {
+    if (removed.getCause() != RemovalCause.EXPLICIT && removed.getValue() != null) {
       removed.getValue().shutdownNow();
     }
   }
 
   /** The cluster that a member names at its peer port; empty where it does not in time. */
-  CompletableFuture<PeerAnswer> askPeerPort(MemberEndpoint endpoint, Limit limit) {
+  CompletableFuture<PeerPort.Answer> askPeerPort(MemberEndpoint endpoint, Limit limit) {
     return endpoint
         .peerUrl()
-        .map(url -> peers.cluster(url, limit.total(), tls.of(endpoint, url)))
-        .orElseGet(() -> CompletableFuture.completedFuture(PeerAnswer.none()));
+        .map(url -> new PeerPort(url, MemberTls.of(identities, endpoint, url)).ask(io, limit))
+        .orElseGet(() -> CompletableFuture.completedFuture(PeerPort.Answer.NONE));
   }
 
   /** How many channels are in use now. */
@@ -141,7 +148,7 @@ public final class EtcdChannels implements AutoCloseable {
           "reach " + endpoint.name(),
           url + " is not a client URL such as http://10.0.0.1:2379, with a host and a port");
     }
-    Optional<MemberTls> secure = tls.of(endpoint, url);
+    Optional<MemberTls> secure = MemberTls.of(identities, endpoint, url);
     NettyChannelBuilder builder = builder(url);
     secure.ifPresentOrElse(
         member -> builder.overrideAuthority(member.host()).sslContext(member.contexts().grpc()),

@@ -3,12 +3,13 @@ package dev.requorum.jetcd;
 import com.google.common.base.Strings;
 import com.google.common.base.Throwables;
 import dev.requorum.ports.Fact;
+import dev.requorum.ports.PortFailure;
 import io.grpc.Status;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateExpiredException;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletionException;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 
 /** Reads a failed call: what to say of it, and whether it was etcd's own refusal. */
@@ -26,40 +27,38 @@ final class EtcdErrors {
   private static final Set<String> DENIALS =
       Set.of("permission denied", "user name is empty", "user name not found");
 
+  private static final Set<Status.Code> REFUSALS =
+      Set.of(
+          Status.Code.FAILED_PRECONDITION,
+          Status.Code.INVALID_ARGUMENT,
+          Status.Code.NOT_FOUND,
+          Status.Code.PERMISSION_DENIED,
+          Status.Code.UNAUTHENTICATED);
+
   private EtcdErrors() {}
 
-  /**
-   * A sentence that is the same each time for the same trouble, so that it can stand in a status.
-   */
+  /** Says the same each time for the same trouble, so that it can stand in a status. */
   static String describe(Throwable error, Limit limit) {
-    Throwable cause = error instanceof CompletionException ? error.getCause() : error;
-    Status status = Status.fromThrowable(cause);
+    Status status = Status.fromThrowable(error);
     if (status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
       return limit.passed();
     }
-    Optional<String> tls = tlsFailure(cause);
-    if (tls.isPresent()) {
-      return tls.get();
-    }
     // gRPC adds the handlers of the connection in a second line
-    String said =
-        status.getDescription() == null
-            ? null
-            : status.getDescription().lines().findFirst().orElse("");
-    if (status.getCause() != null) {
-      said = (said == null ? "" : said + ": ") + rootOf(status.getCause());
-    }
-    return said == null ? status.getCode().toString() : said;
+    Stream<String> said = Strings.nullToEmpty(status.getDescription()).lines().limit(1);
+    Stream<String> root = Stream.ofNullable(status.getCause()).map(EtcdErrors::rootOf);
+    return tlsFailure(error)
+        .or(() -> Stream.concat(said, root).reduce((first, next) -> first + ": " + next))
+        .orElse(status.getCode().toString());
+  }
+
+  static <T> T orFail(String what, Fact<T> answer) {
+    return answer.value().orElseThrow(() -> new PortFailure(what, answer.why().orElseThrow()));
   }
 
   /** Why no connection over TLS could be made; empty if the call failed in another way. */
   static Optional<String> tlsFailure(Throwable error) {
-    boolean handshake =
-        Throwables.getCausalChain(error).stream()
-            .anyMatch(
-                cause ->
-                    cause instanceof SSLException || cause instanceof GeneralSecurityException);
-    if (!handshake) {
+    if (Throwables.getCausalChain(error).stream()
+        .noneMatch(one -> one instanceof SSLException || one instanceof GeneralSecurityException)) {
       return Optional.empty();
     }
     return Throwables.getRootCause(error) instanceof CertificateExpiredException
@@ -72,23 +71,9 @@ final class EtcdErrors {
    * leader", "request timed out" and the like: those say nothing of what became of the act.
    */
   static boolean isRefusal(Status status) {
-    return switch (status.getCode()) {
-      case FAILED_PRECONDITION, INVALID_ARGUMENT, NOT_FOUND, PERMISSION_DENIED, UNAUTHENTICATED ->
-          true;
-      case UNAVAILABLE -> UNHEALTHY.equals(status.getDescription());
-      case OK,
-          CANCELLED,
-          UNKNOWN,
-          DEADLINE_EXCEEDED,
-          ALREADY_EXISTS,
-          RESOURCE_EXHAUSTED,
-          ABORTED,
-          OUT_OF_RANGE,
-          UNIMPLEMENTED,
-          INTERNAL,
-          DATA_LOSS ->
-          false;
-    };
+    return REFUSALS.contains(status.getCode())
+        || (status.getCode() == Status.Code.UNAVAILABLE
+            && UNHEALTHY.equals(status.getDescription()));
   }
 
   /**
@@ -100,16 +85,15 @@ final class EtcdErrors {
     return said.equals(UNHEALTHY) || said.startsWith(NOT_IN_SYNC);
   }
 
-  /**
-   * Reads the answer to a question that only the role {@code root} may ask, and that has no answer
-   * for it either.
-   */
-  static Fact<Optional<String>> denial(Fact<Optional<String>> answer) {
+  /** Reads the answer to a question for a future revision, which needs the role {@code root}. */
+  static Fact<Optional<String>> denial(Fact<?> answer) {
     String why = answer.why().orElse(FUTURE);
     if (why.endsWith(FUTURE)) {
       return Fact.known(Optional.empty());
     }
-    return DENIALS.stream().anyMatch(why::endsWith) ? Fact.known(Optional.of(why)) : answer;
+    return DENIALS.stream().anyMatch(why::endsWith)
+        ? Fact.known(Optional.of(why))
+        : Fact.unknown(why);
   }
 
   private static String rootOf(Throwable error) {

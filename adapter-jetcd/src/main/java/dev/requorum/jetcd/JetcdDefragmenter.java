@@ -20,13 +20,10 @@ public record JetcdDefragmenter(EtcdChannels channels) {
    * @throws dev.requorum.ports.PortFailure if the endpoint cannot be used
    */
   public CompletableFuture<Optional<String>> start(MemberEndpoint member) {
+    DefragmentRequest request = DefragmentRequest.getDefaultInstance();
     MemberChannel channel = channels.open(member);
     return channel
-        .ask(
-            MaintenanceGrpc.getDefragmentMethod(),
-            DefragmentRequest.getDefaultInstance(),
-            Limit.of(BOUND),
-            answer -> answer)
+        .ask(MaintenanceGrpc.getDefragmentMethod(), request, Limit.of(BOUND), answer -> answer)
         .thenApply(Fact::why)
         .whenComplete((why, failure) -> channel.close());
   }

@@ -1,38 +1,36 @@
 package dev.requorum.jetcd;
 
+import static dev.requorum.jetcd.MemberLook.all;
+import static java.util.concurrent.CompletableFuture.anyOf;
+
+import com.google.common.collect.Maps;
 import dev.requorum.ports.Fact;
 import dev.requorum.ports.etcd.EtcdView;
 import dev.requorum.ports.etcd.Member;
+import dev.requorum.ports.etcd.MemberAnswer;
 import dev.requorum.ports.etcd.MemberEndpoint;
 import dev.requorum.ports.etcd.MemberProbe;
 import dev.requorum.ports.etcd.ProbeLimits;
 import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * {@link MemberProbe} over one fresh connection for each member.
+ * {@link MemberProbe} over one connection for each member.
  *
- * <p>The linearizable list is asked of every member and awaited of every member that answers, for
- * as long as a member may take; after that the first that a quorum confirms will do, up to the
- * list's own limit. Of a member that did not answer it is not awaited, so that the dead cost no
- * more than their own limit. Where several lists came and they differ (the membership is just
- * changing, or there are two clusters under these names) the list is unknown.
+ * <p>It asks every member for the linearizable list, and waits for all that answer, as long as a
+ * member may take. After that the first confirmed list is enough, up to the list's own limit. So a
+ * dead member costs no more than its own limit. If confirmed lists differ, the list is unknown: the
+ * membership is changing, or there are two clusters under these names.
  *
- * <p>A learner refuses to list members, so that its {@code membersAsKnown} is always unknown.
+ * <p>A learner refuses to list members, so its {@code membersAsKnown} is always unknown.
  */
 public final class JetcdMemberProbe implements MemberProbe {
 
   private final EtcdChannels channels;
 
-  /**
-   * @param channels which stay open
-   */
+  /** Uses the channels, and leaves them open. */
   public JetcdMemberProbe(EtcdChannels channels) {
-    this.channels = Objects.requireNonNull(channels, "channels");
+    this.channels = channels;
   }
 
   @Override
@@ -42,94 +40,45 @@ public final class JetcdMemberProbe implements MemberProbe {
     }
     Limit perMember = Limit.of(limits.perMember());
     Limit list = Limit.of(limits.memberList());
-    return view(
-        endpoints.stream()
-            .map(endpoint -> MemberLook.at(endpoint, channels, perMember, list))
-            .toList(),
-        perMember,
-        list);
-  }
-
-  private static EtcdView view(List<MemberLook> looks, Limit perMember, Limit list) {
-    try {
-      perMember.await(
-          CompletableFuture.anyOf(all(looks, MemberLook::answered), answeredBesideQuorum(looks)));
-      List<MemberLook> alive = looks.stream().filter(MemberLook::isAlive).toList();
-      perMember.await(all(alive, MemberLook::membersConfirmed));
-      list.await(firstConfirmed(alive));
-      return new EtcdView(
-          looks.stream()
-              .map(MemberLook::answer)
-              .collect(Collectors.toMap(a -> a.endpoint().name(), Function.identity())),
-          confirmed(looks));
-    } finally {
-      looks.forEach(MemberLook::close);
-    }
+    Stream<MemberLook> looks =
+        endpoints.stream().map(one -> new MemberLook(one, perMember, list).askAll(channels));
+    return view(looks.toList(), perMember, list);
   }
 
   /** Asks each member for its status, and only the leader for a list. */
   @Override
   public EtcdView probeAgain(EtcdView healthy, ProbeLimits limits) {
-    Limit perMember = Limit.of(limits.perMember());
-    return view(
+    Limit limit = Limit.of(limits.perMember());
+    Stream<MemberLook> looks =
         healthy.answers().values().stream()
-            .map(before -> MemberLook.again(before, channels, perMember))
-            .toList(),
-        perMember,
-        perMember);
+            .map(one -> new MemberLook(one.endpoint(), limit, limit).askAgain(channels, one));
+    return view(looks.toList(), limit, limit);
   }
 
-  /**
-   * Done when a quorum has confirmed the members, and each has answered or serves its peers alone:
-   * a new member does so for seconds, and none of them is waited for to its limit.
-   */
-  private static CompletableFuture<Void> answeredBesideQuorum(List<MemberLook> looks) {
-    CompletableFuture<Void> quorum = new CompletableFuture<>();
-    looks.forEach(
-        look ->
-            look.membersConfirmed()
-                .thenAccept(list -> list.value().ifPresent(any -> quorum.complete(null))));
-    return quorum.thenCompose(
-        any ->
-            all(looks, look -> CompletableFuture.anyOf(look.answered(), look.servesPeersOnly())));
-  }
-
-  /** Done at the first list that a quorum confirmed, or when no more can come. */
-  private static CompletableFuture<Void> firstConfirmed(List<MemberLook> looks) {
-    CompletableFuture<Void> first = new CompletableFuture<>();
-    for (MemberLook look : looks) {
-      look.membersConfirmed()
-          .thenAccept(
-              members -> {
-                if (members.isKnown()) {
-                  first.complete(null);
-                }
-              });
+  private static EtcdView view(List<MemberLook> looks, Limit perMember, Limit list) {
+    try {
+      var answered = all(looks, MemberLook::answered);
+      // a new member serves only its peers for seconds. Beside a quorum, it is not waited for
+      var seen = all(looks, look -> anyOf(look.answered(), look.servesPeersOnly()));
+      var quorum = MemberLook.firstConfirmed(looks);
+      perMember.await(anyOf(answered, quorum.thenCompose(by -> by.isPresent() ? seen : answered)));
+      var alive = looks.stream().filter(look -> look.answer().status().isKnown()).toList();
+      perMember.await(all(alive, MemberLook::confirmed));
+      list.await(MemberLook.firstConfirmed(alive));
+      List<MemberAnswer> answers = looks.stream().map(MemberLook::answer).toList();
+      return new EtcdView(Maps.uniqueIndex(answers, one -> one.endpoint().name()), agreed(looks));
+    } finally {
+      looks.forEach(MemberLook::close);
     }
-    all(looks, MemberLook::membersConfirmed).thenRun(() -> first.complete(null));
-    return first;
   }
 
-  private static Fact<List<Member>> confirmed(List<MemberLook> looks) {
-    List<Fact<List<Member>>> answers =
-        looks.stream().map(MemberLook::membersConfirmedByNow).toList();
-    List<List<Member>> distinct =
-        answers.stream().map(Fact::value).flatMap(Optional::stream).distinct().toList();
-    if (distinct.size() == 1) {
-      return Fact.known(distinct.get(0));
-    }
-    if (distinct.isEmpty()) {
-      return Fact.unknown(
-          answers.stream()
-              .map(Fact::why)
-              .flatMap(Optional::stream)
-              .collect(Collectors.joining("; ")));
-    }
-    return Fact.unknown("the members confirm different member lists: " + distinct);
-  }
-
-  private static CompletableFuture<Void> all(
-      List<MemberLook> looks, Function<MemberLook, CompletableFuture<?>> part) {
-    return CompletableFuture.allOf(looks.stream().map(part).toArray(CompletableFuture[]::new));
+  private static Fact<List<Member>> agreed(List<MemberLook> looks) {
+    List<List<Member>> lists =
+        looks.stream().flatMap(look -> look.confirmedByNow().value().stream()).distinct().toList();
+    return switch (lists.size()) {
+      case 0 -> Fact.unknown(MemberLook.whyUnconfirmed(looks));
+      case 1 -> Fact.known(lists.get(0));
+      default -> Fact.unknown("the members confirm different member lists: " + lists);
+    };
   }
 }

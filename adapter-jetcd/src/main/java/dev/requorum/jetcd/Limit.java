@@ -1,5 +1,6 @@
 package dev.requorum.jetcd;
 
+import dev.requorum.ports.Fact;
 import io.grpc.Deadline;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -7,7 +8,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** One bound in time over one or more calls, counted from its making. */
+/** One bound in time over one or more calls, counted from its creation. */
 record Limit(Duration total, Deadline deadline) {
 
   /** gRPC ends each call at its deadline; this much later nobody waits for gRPC any more. */
@@ -17,10 +18,17 @@ record Limit(Duration total, Deadline deadline) {
     return new Limit(total, Deadline.after(total.toNanos(), TimeUnit.NANOSECONDS));
   }
 
-  /**
-   * Waits until the future is done in whatever way, or the limit has passed, or the thread is
-   * interrupted (which it stays). What came of it, the future tells.
-   */
+  static CompletableFuture<Void> timer(Duration time) {
+    return new CompletableFuture<Void>()
+        .completeOnTimeout(null, time.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  <T> Fact<T> answer(CompletableFuture<Fact<T>> question) {
+    await(question);
+    return question.getNow(Fact.unknown(passed()));
+  }
+
+  /** Waits until the future is done, the limit has passed, or the thread is interrupted. */
   void await(CompletableFuture<?> future) {
     try {
       long millis = deadline.timeRemaining(TimeUnit.MILLISECONDS) + SLACK_MILLIS;
@@ -28,7 +36,7 @@ record Limit(Duration total, Deadline deadline) {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException e) {
-      return;
+      // the caller reads the future
     }
   }
 
@@ -37,7 +45,6 @@ record Limit(Duration total, Deadline deadline) {
     return deadline.timeRemaining(TimeUnit.NANOSECONDS) >= time.toNanos();
   }
 
-  /** The sentence for its having passed. */
   String passed() {
     return "no answer within " + total.toMillis() + " ms";
   }

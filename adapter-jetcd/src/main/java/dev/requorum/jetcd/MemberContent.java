@@ -1,7 +1,5 @@
 package dev.requorum.jetcd;
 
-import com.google.protobuf.Message;
-import dev.requorum.ports.Fact;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.etcd.MemberEndpoint;
 import io.etcd.jetcd.api.CompactionRequest;
@@ -9,30 +7,20 @@ import io.etcd.jetcd.api.HashKVRequest;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.api.StatusRequest;
+import io.etcd.jetcd.api.StatusResponse;
 import io.grpc.MethodDescriptor;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 
 /**
  * Tells members apart by what they store, without reading it. Each method asks one member, and
  * throws {@link PortFailure} if it does not answer or refuses.
  */
-public final class MemberContent {
+public record MemberContent(EtcdChannels channels) {
 
   /** etcd reads its whole database for a hash, about a gigabyte a second. */
   private static final Duration BOUND = Duration.ofMinutes(2);
 
   private static final Duration STATUS_BOUND = Duration.ofSeconds(3);
-
-  private final EtcdChannels channels;
-
-  /**
-   * @param channels which stay open
-   */
-  public MemberContent(EtcdChannels channels) {
-    this.channels = channels;
-  }
 
   /**
    * All keys of a member at one revision.
@@ -44,58 +32,37 @@ public final class MemberContent {
 
   /** The last revision that the member has. */
   public long revision(MemberEndpoint member) {
-    return ask(
-        member,
-        MaintenanceGrpc.getStatusMethod(),
-        StatusRequest.getDefaultInstance(),
-        STATUS_BOUND,
-        answer -> answer.getHeader().getRevision());
+    return status(member).getHeader().getRevision();
   }
 
   /** Whether the member follows a leader, so that there is a quorum. */
   public boolean hasLeader(MemberEndpoint member) {
-    return ask(
-        member,
-        MaintenanceGrpc.getStatusMethod(),
-        StatusRequest.getDefaultInstance(),
-        STATUS_BOUND,
-        answer -> answer.getLeader() != 0);
+    return status(member).getLeader() != 0;
   }
 
   /** What it stores at that revision. */
   public Content at(MemberEndpoint member, long revision) {
-    return ask(
-        member,
-        MaintenanceGrpc.getHashKVMethod(),
-        HashKVRequest.newBuilder().setRevision(revision).build(),
-        BOUND,
-        answer ->
-            new Content(answer.getCompactRevision(), Integer.toUnsignedLong(answer.getHash())));
+    HashKVRequest request = HashKVRequest.newBuilder().setRevision(revision).build();
+    var answer = ask(member, MaintenanceGrpc.getHashKVMethod(), request, BOUND);
+    return new Content(answer.getCompactRevision(), Integer.toUnsignedLong(answer.getHash()));
   }
 
   /** Forgets former values up to that revision, in the whole cluster of the member. */
   public void compact(MemberEndpoint member, long revision) {
-    ask(
-        member,
-        KVGrpc.getCompactMethod(),
-        CompactionRequest.newBuilder().setRevision(revision).build(),
-        BOUND,
-        answer -> answer);
+    CompactionRequest request = CompactionRequest.newBuilder().setRevision(revision).build();
+    ask(member, KVGrpc.getCompactMethod(), request, BOUND);
   }
 
-  private <Q extends Message, R extends Message, T> T ask(
-      MemberEndpoint member,
-      MethodDescriptor<Q, R> method,
-      Q request,
-      Duration bound,
-      Function<R, T> reading) {
-    Limit limit = Limit.of(bound);
-    try (MemberChannel channel = channels.open(member)) {
-      CompletableFuture<Fact<T>> answer = channel.ask(method, request, limit, reading);
-      limit.await(answer);
-      Fact<T> said = answer.getNow(Fact.unknown(limit.passed()));
-      return said.value()
-          .orElseThrow(() -> new PortFailure("ask " + member.name(), said.why().orElseThrow()));
-    }
+  private StatusResponse status(MemberEndpoint member) {
+    return ask(
+        member,
+        MaintenanceGrpc.getStatusMethod(),
+        StatusRequest.getDefaultInstance(),
+        STATUS_BOUND);
+  }
+
+  private <Q, R> R ask(
+      MemberEndpoint member, MethodDescriptor<Q, R> method, Q request, Duration bound) {
+    return EtcdErrors.orFail("ask " + member.name(), channels.ask(member, method, request, bound));
   }
 }

@@ -1,49 +1,69 @@
 package dev.requorum.jetcd;
 
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
+import dev.requorum.ports.PortFailure;
+import dev.requorum.ports.etcd.MemberEndpoint;
 import io.grpc.netty.GrpcSslContexts;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import java.io.ByteArrayInputStream;
-import java.io.IOException;
 import java.io.InputStream;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import javax.net.ssl.SSLException;
 
-/**
- * TLS to one member: dials its address, and accepts only a certificate for its name.
- *
- * @param host the name
- */
+/** TLS to one member: dials its address, and accepts only a certificate for {@code host}. */
 record MemberTls(String host, Contexts contexts) {
 
-  /** What costs milliseconds to make, and serves all members of a cluster. */
-  record Contexts(SslContext grpc, SslContext http) {
+  /** They cost milliseconds to make, and serve all members of a cluster. */
+  record Contexts(SslContext grpc, SslContext http) {}
 
-    /**
-     * @throws IOException if the certificates cannot be used
-     */
-    static Contexts of(TlsIdentity identity) throws IOException {
-      try {
-        return new Contexts(
-            GrpcSslContexts.configure(builder(identity), SslProvider.JDK).build(),
-            builder(identity).build());
-      } catch (IllegalArgumentException e) {
-        throw new IOException(e.getMessage(), e);
-      }
-    }
+  private static final Cache<TlsIdentity, Contexts> IN_USE =
+      CacheBuilder.newBuilder().weakKeys().build();
 
-    private static SslContextBuilder builder(TlsIdentity identity) {
-      return SslContextBuilder.forClient()
-          .sslProvider(SslProvider.JDK)
-          // the default type encrypts the key in memory, which takes a hundred times longer
-          .keyStoreType("JKS")
-          .keyManager(stream(identity.certificate()), stream(identity.key()))
-          .trustManager(stream(identity.trusted()))
-          .endpointIdentificationAlgorithm("HTTPS");
+  /**
+   * Empty for plain text. Only the URL decides that.
+   *
+   * @throws PortFailure if there are no certificates for the member's cluster, or useless ones
+   */
+  static Optional<MemberTls> of(TlsIdentities identities, MemberEndpoint endpoint, URI url) {
+    if ("http".equals(url.getScheme())) {
+      return Optional.empty();
     }
+    Optional<TlsIdentity> identity = endpoint.cluster().flatMap(identities::find);
+    if (identity.isEmpty()) {
+      throw failure(endpoint, "no certificates are known for its cluster");
+    }
+    Contexts contexts = IN_USE.asMap().computeIfAbsent(identity.get(), one -> load(one, endpoint));
+    return endpoint.cluster().map(ref -> new MemberTls(ref.hostOf(endpoint.name()), contexts));
+  }
 
-    private static InputStream stream(String pem) {
-      return new ByteArrayInputStream(pem.getBytes(StandardCharsets.US_ASCII));
+  private static Contexts load(TlsIdentity identity, MemberEndpoint endpoint) {
+    try {
+      SslContextBuilder builder =
+          SslContextBuilder.forClient()
+              .sslProvider(SslProvider.JDK)
+              // the default type encrypts the key in memory, which takes a hundred times longer
+              .keyStoreType("JKS")
+              .keyManager(stream(identity.certificate()), stream(identity.key()))
+              .trustManager(stream(identity.trusted()))
+              .endpointIdentificationAlgorithm("HTTPS");
+      SslContext http = builder.build();
+      return new Contexts(GrpcSslContexts.configure(builder, SslProvider.JDK).build(), http);
+    } catch (SSLException | IllegalArgumentException e) {
+      throw failure(endpoint, "the certificates are useless: " + e.getMessage());
     }
+  }
+
+  private static InputStream stream(String pem) {
+    return new ByteArrayInputStream(pem.getBytes(StandardCharsets.US_ASCII));
+  }
+
+  private static PortFailure failure(MemberEndpoint endpoint, String why) {
+    return new PortFailure(
+        "reach " + endpoint.name(), "%s needs TLS, and %s".formatted(endpoint.clientUrl(), why));
   }
 }

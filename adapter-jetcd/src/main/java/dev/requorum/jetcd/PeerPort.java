@@ -5,158 +5,97 @@ import dev.requorum.ports.etcd.ClusterId;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What etcd tells other members over HTTP at its peer port, from the moment it runs: {@code
- * /members}, which names its cluster in a header. Only literal addresses are asked.
+ * Asks a member at its peer port to which cluster it belongs. etcd answers there from the moment it
+ * runs, with a header of {@code /members}. Only literal addresses are asked.
  */
-final class PeerPort {
+@SuppressWarnings("FutureReturnValueIgnored") // each failure ends in the answer, or in its timeout
+final class PeerPort extends SimpleChannelInboundHandler<ByteBuf> {
+
+  /** The cluster that was named in time, or why the TLS handshake failed, or neither. */
+  record Answer(Optional<ClusterId> cluster, Optional<String> tlsFailure) {
+    static final Answer NONE = new Answer(Optional.empty(), Optional.empty());
+  }
 
   private static final String REQUEST = "GET /members HTTP/1.0\r\n\r\n";
-  private static final Pattern ANSWER =
-      Pattern.compile(
-          "HTTP/1\\.[01] 200 .*?\r\nX-Etcd-Cluster-ID: ([0-9a-f]{1,16})\r\n.*?",
-          Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
+  private static final Pattern HEAD =
+      Pattern.compile("(?is)^HTTP/1\\.[01] 200 .*?\r\nX-Etcd-Cluster-ID: ([0-9a-f]{1,16})\r\n");
   private static final String END_OF_HEAD = "\r\n\r\n";
   private static final int HEAD_CHARACTERS_MAX = 4096;
 
-  private final EventLoopGroup io;
+  private final URI url;
+  private final Optional<MemberTls> tls;
+  private final CompletableFuture<Answer> answer = new CompletableFuture<>();
+  private final StringBuilder head = new StringBuilder();
 
-  PeerPort(EventLoopGroup io) {
-    this.io = io;
+  PeerPort(URI url, Optional<MemberTls> tls) {
+    this.url = url;
+    this.tls = tls;
   }
 
-  /**
-   * Asks which cluster runs there. The future never fails, and is done within this time. To stop
-   * asking, complete it.
-   *
-   * @param tls empty for plain text
-   */
-  CompletableFuture<PeerAnswer> cluster(URI peerUrl, Duration limit, Optional<MemberTls> tls) {
-    CompletableFuture<PeerAnswer> named = new CompletableFuture<>();
-    String host = String.valueOf(peerUrl.getHost());
-    if (!InetAddresses.isUriInetAddress(host) || peerUrl.getPort() < 1) {
-      named.complete(PeerAnswer.none());
-      return named;
+  /** The future never fails, and is done within the limit. To stop asking, complete it. */
+  CompletableFuture<Answer> ask(EventLoopGroup io, Limit limit) {
+    String host = String.valueOf(url.getHost());
+    if (!InetAddresses.isUriInetAddress(host) || url.getPort() < 1) {
+      return CompletableFuture.completedFuture(Answer.NONE);
     }
-    Future<?> timer =
-        io.schedule(
-            () -> named.complete(PeerAnswer.none()), limit.toMillis(), TimeUnit.MILLISECONDS);
-    ChannelFuture connected =
-        new Bootstrap()
-            .group(io)
-            .channel(NioSocketChannel.class)
-            .handler(new Asking(peerUrl, tls, named))
-            .connect(new InetSocketAddress(InetAddresses.forUriString(host), peerUrl.getPort()));
-    connected.addListener(
-        done -> {
-          if (!done.isSuccess()) {
-            named.complete(PeerAnswer.none());
-          }
-        });
-    named.whenComplete(
-        (cluster, never) -> {
-          timer.cancel(false);
-          connected.channel().close();
-        });
-    return named;
+    Bootstrap client = new Bootstrap().group(io).channel(NioSocketChannel.class).handler(this);
+    ChannelFuture connected = client.connect(InetAddresses.forUriString(host), url.getPort());
+    answer.thenRun(connected.channel()::close);
+    return answer.completeOnTimeout(Answer.NONE, limit.total().toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  /** Puts TLS, where it is used, before the question. */
-  private static final class Asking extends ChannelInitializer<Channel> {
+  @Override
+  public void handlerAdded(ChannelHandlerContext context) {
+    tls.map(one -> one.contexts().http().newHandler(context.alloc(), one.host(), url.getPort()))
+        .ifPresent(context.pipeline()::addFirst);
+  }
 
-    private final URI url;
-    private final Optional<MemberTls> tls;
-    private final CompletableFuture<PeerAnswer> named;
+  @Override
+  public void channelActive(ChannelHandlerContext context) {
+    context.writeAndFlush(Unpooled.copiedBuffer(REQUEST, StandardCharsets.US_ASCII));
+  }
 
-    Asking(URI url, Optional<MemberTls> tls, CompletableFuture<PeerAnswer> named) {
-      this.url = url;
-      this.tls = tls;
-      this.named = named;
-    }
-
-    @Override
-    protected void initChannel(Channel channel) {
-      if (tls.isPresent()) {
-        channel
-            .pipeline()
-            .addLast(
-                tls.get()
-                    .contexts()
-                    .http()
-                    .newHandler(channel.alloc(), tls.get().host(), url.getPort()));
-      }
-      channel.pipeline().addLast(new Question(named));
+  @Override
+  protected void channelRead0(ChannelHandlerContext context, ByteBuf part) {
+    int end = head.append(part.toString(StandardCharsets.US_ASCII)).indexOf(END_OF_HEAD);
+    if (end >= 0) {
+      var named = HEAD.matcher(head.substring(0, end + END_OF_HEAD.length())).results().findFirst();
+      answer.complete(new Answer(named.map(id -> ClusterId.parse(id.group(1))), Optional.empty()));
+    } else if (head.length() > HEAD_CHARACTERS_MAX) {
+      answer.complete(Answer.NONE);
     }
   }
 
-  /** One request and its answer's head, on one connection. */
-  private static final class Question extends SimpleChannelInboundHandler<ByteBuf> {
-
-    private final CompletableFuture<PeerAnswer> named;
-    private final StringBuilder head = new StringBuilder();
-
-    Question(CompletableFuture<PeerAnswer> named) {
-      this.named = named;
+  /** Netty reports a failed handshake here before it closes the connection. */
+  @Override
+  public void userEventTriggered(ChannelHandlerContext context, Object event) {
+    if (event instanceof SslHandshakeCompletionEvent handshake && !handshake.isSuccess()) {
+      exceptionCaught(context, handshake.cause());
     }
+  }
 
-    @Override
-    public void channelActive(ChannelHandlerContext context) {
-      context.writeAndFlush(Unpooled.copiedBuffer(REQUEST, StandardCharsets.US_ASCII));
-    }
+  /** The connection has ended, or could not be made. */
+  @Override
+  public void channelUnregistered(ChannelHandlerContext context) {
+    answer.complete(Answer.NONE);
+  }
 
-    @Override
-    protected void channelRead0(ChannelHandlerContext context, ByteBuf part) {
-      head.append(part.toString(StandardCharsets.US_ASCII));
-      int end = head.indexOf(END_OF_HEAD);
-      if (end >= 0) {
-        named.complete(
-            new PeerAnswer(
-                clusterIn(head.substring(0, end + END_OF_HEAD.length())), Optional.empty()));
-      } else if (head.length() > HEAD_CHARACTERS_MAX) {
-        named.complete(PeerAnswer.none());
-      }
-    }
-
-    /** Comes before the connection is closed because of it. */
-    @Override
-    public void userEventTriggered(ChannelHandlerContext context, Object event) {
-      if (event instanceof SslHandshakeCompletionEvent handshake && !handshake.isSuccess()) {
-        exceptionCaught(context, handshake.cause());
-      }
-    }
-
-    @Override
-    public void channelInactive(ChannelHandlerContext context) {
-      named.complete(PeerAnswer.none());
-    }
-
-    @Override
-    public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
-      named.complete(new PeerAnswer(Optional.empty(), EtcdErrors.tlsFailure(failure)));
-    }
-
-    private static Optional<ClusterId> clusterIn(String head) {
-      Matcher answer = ANSWER.matcher(head);
-      return answer.matches() ? Optional.of(ClusterId.parse(answer.group(1))) : Optional.empty();
-    }
+  @Override
+  public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
+    answer.complete(new Answer(Optional.empty(), EtcdErrors.tlsFailure(failure)));
   }
 }

@@ -1,7 +1,5 @@
 package dev.requorum.jetcd;
 
-import java.util.Objects;
-
 /**
  * Who a client is, and whom it trusts. All of it is PEM.
  *
@@ -10,12 +8,6 @@ import java.util.Objects;
  * @param trusted the certificates of the CAs that sign those of the members
  */
 public record TlsIdentity(String certificate, String key, String trusted) {
-
-  public TlsIdentity {
-    Objects.requireNonNull(certificate, "certificate");
-    Objects.requireNonNull(key, "key");
-    Objects.requireNonNull(trusted, "trusted");
-  }
 
   /** Without the key, so that no log has it. */
   @Override

@@ -1,133 +1,64 @@
 package dev.requorum.jetcd;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.URI;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
-/** One etcd member as a process of ours, on loopback, with a data directory that outlives it. */
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+
+/** One member on loopback: {@code $REQUORUM_BIN/etcd-$REQUORUM_ETCD_VERSION}. */
 final class EtcdProcess {
 
-  /** Our end of its input closes with us, however we end, and etcd is killed then. */
-  private static final String UNTIL_INPUT_ENDS = "\"$@\" & cat; kill -9 $!; wait";
-
-  private static final int KILL_SECONDS_MAX = 10;
+  /** The input closes with this JVM, however that ends, and etcd is killed then. */
+  private static final String UNTIL_INPUT_ENDS = "\"$@\" >>\"$0\" 2>&1 & cat; kill -9 $!; wait";
 
   private static final AtomicInteger ADDRESSES_USED = new AtomicInteger();
 
-  private final String name;
-  private final Path directory;
   private final String address = unusedAddress();
-  private final URI clientUrl = URI.create("http://" + address + ":2379");
-  private final URI peerUrl = URI.create("http://" + address + ":2380");
-  private Optional<Process> process = Optional.empty();
+  final URI clientUrl = URI.create("http://" + address + ":2379");
+  final URI peerUrl = URI.create("http://" + address + ":2380");
+  private Process shell;
 
-  EtcdProcess(String name, Path clusterDirectory) {
-    this.name = name;
-    this.directory = clusterDirectory.resolve(name);
-  }
-
-  String name() {
-    return name;
-  }
-
-  URI clientUrl() {
-    return clientUrl;
-  }
-
-  URI peerUrl() {
-    return peerUrl;
-  }
-
-  boolean hasData() {
-    return Files.exists(directory.resolve("data"));
-  }
-
-  void start(String initialCluster, String state, List<String> options) {
-    try {
-      Files.createDirectories(directory);
-      ProcessBuilder command =
-          new ProcessBuilder(
-              "sh",
-              "-c",
-              UNTIL_INPUT_ENDS,
-              "etcd",
-              EtcdBinary.find().toString(),
-              "--name=" + name,
-              "--data-dir=" + directory.resolve("data"),
-              "--listen-client-urls=" + clientUrl,
-              "--advertise-client-urls=" + clientUrl,
-              "--listen-peer-urls=" + peerUrl,
-              "--initial-advertise-peer-urls=" + peerUrl,
-              "--initial-cluster=" + initialCluster,
-              "--initial-cluster-state=" + state,
-              "--unsafe-no-fsync",
-              "--log-level=warn");
-      command.command().addAll(options);
-      command.redirectErrorStream(true);
-      command.redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()));
-      process = Optional.of(command.start());
-    } catch (IOException e) {
-      throw new UncheckedIOException("start etcd " + name, e);
-    }
+  void start(String name, Path directory, List<String> options) {
+    String version = System.getenv().getOrDefault("REQUORUM_ETCD_VERSION", "3.6.16");
+    Path etcd = Path.of(System.getenv().getOrDefault("REQUORUM_BIN", ""), "etcd-" + version);
+    assertThat(etcd).as("etcd in $REQUORUM_BIN").isExecutable();
+    Stream<String> command =
+        Stream.of(
+            "sh",
+            "-c",
+            UNTIL_INPUT_ENDS,
+            directory.resolve("log").toString(),
+            etcd.toString(),
+            "--name=" + name,
+            "--data-dir=" + directory.resolve(name),
+            "--listen-client-urls=" + clientUrl,
+            "--advertise-client-urls=" + clientUrl,
+            "--listen-peer-urls=" + peerUrl,
+            "--initial-advertise-peer-urls=" + peerUrl,
+            "--unsafe-no-fsync",
+            "--log-level=warn");
+    var launch = new ProcessBuilder(Stream.concat(command, options.stream()).toList());
+    shell = assertDoesNotThrow(launch::start);
   }
 
   /** Ends it with SIGKILL, and returns when it has ended. */
   void kill() {
-    process.ifPresent(
-        running -> {
-          try {
-            running.getOutputStream().close();
-            if (!running.waitFor(KILL_SECONDS_MAX, TimeUnit.SECONDS)) {
-              throw new IllegalStateException("etcd " + name + " outlives SIGKILL");
-            }
-          } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-          } catch (IOException e) {
-            throw new UncheckedIOException("kill etcd " + name, e);
-          }
-        });
+    if (shell != null) {
+      assertDoesNotThrow(shell.getOutputStream()::close);
+      assertThat(shell.onExit()).succeedsWithin(Duration.ofSeconds(10));
+    }
   }
 
   /** Stops it with SIGSTOP, until it is killed. */
   void hang() {
-    process
-        .orElseThrow()
-        .children()
-        .filter(child -> child.info().command().filter(c -> c.contains("/etcd-")).isPresent())
-        .forEach(etcd -> signal("STOP", etcd.pid()));
-  }
-
-  private static void signal(String signal, long pid) {
-    try {
-      int code = new ProcessBuilder("kill", "-" + signal, Long.toString(pid)).start().waitFor();
-      if (code != 0) {
-        throw new IllegalStateException("kill -" + signal + " " + pid + " ends with " + code);
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    } catch (IOException e) {
-      throw new UncheckedIOException("send SIG" + signal, e);
-    }
-  }
-
-  String describe() {
-    try {
-      List<String> lines = Files.exists(log()) ? Files.readAllLines(log()) : List.of();
-      List<String> tail = lines.subList(Math.max(0, lines.size() - 5), lines.size());
-      return name + " " + tail;
-    } catch (IOException e) {
-      throw new UncheckedIOException("read the log of etcd " + name, e);
-    }
-  }
-
-  private Path log() {
-    return directory.resolve("log");
+    var etcd = shell.children().filter(one -> one.info().command().orElse("").contains("/etcd-"));
+    var stop = new ProcessBuilder("kill", "-STOP", "" + etcd.findFirst().orElseThrow().pid());
+    assertThat(assertDoesNotThrow(() -> stop.start().waitFor())).isZero();
   }
 
   /**
