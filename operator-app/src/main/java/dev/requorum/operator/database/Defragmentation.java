@@ -35,8 +35,8 @@ record Defragmentation(Turn turn, UpkeepSpec asked, Quota quota, Map<String, Ins
   boolean isAllowed() {
     return !Boolean.FALSE.equals(asked.enabled)
         && Rollout.obstacle(turn.observation(), turn.assessment()).isEmpty()
-        && alarms().stream().allMatch(alarm -> alarm.kind() == Alarm.Kind.NOSPACE)
-        && (isFull() || voters().size() >= 3 && isInWindow());
+        && turn.assessment().alarms().stream().allMatch(alarm -> alarm.kind() == Alarm.Kind.NOSPACE)
+        && (isFull() || (voters().size() >= 3 && isInWindow()));
   }
 
   private boolean isInWindow() {
@@ -54,7 +54,7 @@ record Defragmentation(Turn turn, UpkeepSpec asked, Quota quota, Map<String, Ins
   /** An alarm that can end, since all members have room. */
   Optional<Alarm> needlessAlarm() {
     boolean room = statuses().allMatch(one -> quota.leavesRoom(one.dbSize()));
-    return room ? alarms().stream().findFirst() : Optional.empty();
+    return room ? turn.assessment().alarms().stream().findFirst() : Optional.empty();
   }
 
   /**
@@ -65,7 +65,7 @@ record Defragmentation(Turn turn, UpkeepSpec asked, Quota quota, Map<String, Ins
     Comparator<Voter> followersFirst = Comparator.comparing(this::leads).thenComparing(Voter::name);
     boolean mayTry = isFull() && voters().stream().allMatch(one -> rested(one, BETWEEN_TRIES));
     return voters().stream()
-        .filter(voter -> freesEnough(voter) || mayTry && !quota.leavesRoom(status(voter).dbSize()))
+        .filter(one -> freesEnough(one) || (mayTry && !quota.leavesRoom(status(one).dbSize())))
         .min(followersFirst);
   }
 
@@ -101,18 +101,12 @@ record Defragmentation(Turn turn, UpkeepSpec asked, Quota quota, Map<String, Ins
   }
 
   private boolean rested(Voter voter, Duration time) {
-    return ended
-        .getOrDefault(voter.name(), Instant.MIN)
-        .plus(time)
-        .isBefore(turn.observation().at());
+    Instant last = ended.getOrDefault(voter.name(), Instant.MIN);
+    return last.plus(time).isBefore(turn.observation().at());
   }
 
   private boolean isFull() {
-    return !alarms().isEmpty();
-  }
-
-  private List<Alarm> alarms() {
-    return statuses().flatMap(status -> status.alarms().stream()).toList();
+    return !turn.assessment().alarms().isEmpty();
   }
 
   private boolean leads(Voter voter) {

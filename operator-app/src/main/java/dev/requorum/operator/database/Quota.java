@@ -1,24 +1,24 @@
 package dev.requorum.operator.database;
 
-import com.google.common.collect.Streams;
+import com.google.common.primitives.Longs;
+import dev.requorum.fabric8.internal.EtcdContainer;
 import dev.requorum.operator.api.EtcdCluster;
+import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /** The size of its database at which a member raises the alarm NOSPACE. */
 public record Quota(long bytes) {
 
   private static final Quota DEFAULT = new Quota(2L << 30);
-  private static final Pattern OPTION =
-      Pattern.compile("(?:^| )--?quota-backend-bytes[= ](-?[0-9]{1,18})");
 
   /** As the options in the manifest set it. etcd has no limit if it is negative. */
   public static Quota of(EtcdCluster cluster) {
     List<String> options =
         Optional.ofNullable(cluster.getSpec()).map(spec -> spec.etcdOptions).orElse(List.of());
-    return Streams.findLast(OPTION.matcher(String.join(" ", options)).results())
-        .map(found -> Long.parseLong(found.group(1)))
+    EtcdContainer etcd =
+        EtcdContainer.of(List.of(new ContainerBuilder().withArgs(options).build()));
+    return Optional.ofNullable(Longs.tryParse(etcd.option("quota-backend-bytes")))
         .filter(given -> given != 0)
         .map(given -> new Quota(given < 0 ? Long.MAX_VALUE : given))
         .orElse(DEFAULT);
