@@ -1,33 +1,35 @@
 package dev.requorum.operator.certificates;
 
+import com.google.common.collect.Comparators;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
+import java.security.PrivateKey;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.security.spec.ECGenParameterSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
-import org.bouncycastle.asn1.x500.X500Name;
-import org.bouncycastle.asn1.x500.X500NameBuilder;
-import org.bouncycastle.asn1.x500.style.BCStyle;
+import java.util.Set;
 import org.bouncycastle.asn1.x509.BasicConstraints;
+import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
 import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
 import org.bouncycastle.cert.CertIOException;
 import org.bouncycastle.cert.X509v3CertificateBuilder;
+import org.bouncycastle.cert.jcajce.JcaX500NameUtil;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+import org.jspecify.annotations.Nullable;
 
-/** The CA of one cluster. All keys are ECDSA with P-256. */
+/** A CA with its key. All keys are ECDSA with P-256. */
 record Authority(KeyedCertificate own) {
-
-  static final Duration VALIDITY = Duration.ofDays(3650);
 
   /** The clocks of nodes differ. */
   private static final Duration SKEW = Duration.ofMinutes(1);
@@ -35,109 +37,85 @@ record Authority(KeyedCertificate own) {
   private static final int SERIAL_BITS = 127;
   private static final SecureRandom RANDOM = new SecureRandom();
 
-  /** A new one, whose subject no other CA has. */
+  /** Creates a CA whose subject no other CA has. */
   static Authority create(String cluster, Instant now) {
-    BigInteger serial = new BigInteger(SERIAL_BITS, RANDOM);
-    X500Name name =
-        new X500NameBuilder(BCStyle.INSTANCE)
-            .addRDN(BCStyle.CN, "%s CA %08x".formatted(cluster, serial.intValue()))
-            .build();
-    KeyPair keys = newKeys();
-    try {
-      X509v3CertificateBuilder certificate =
-          new JcaX509v3CertificateBuilder(
-                  name,
-                  serial,
-                  Date.from(now.minus(SKEW)),
-                  Date.from(now.plus(VALIDITY)),
-                  name,
-                  keys.getPublic())
-              .addExtension(Extension.basicConstraints, true, new BasicConstraints(0))
-              .addExtension(
-                  Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign))
-              .addExtension(
-                  Extension.subjectKeyIdentifier,
-                  false,
-                  new JcaX509ExtensionUtils().createSubjectKeyIdentifier(keys.getPublic()));
-      return new Authority(new KeyedCertificate(sign(certificate, keys), keys.getPrivate()));
-    } catch (CertIOException | GeneralSecurityException e) {
-      throw new IllegalStateException("no CA can be made", e);
-    }
+    Profile profile = Profile.ofCa("%s CA %08x".formatted(cluster, RANDOM.nextInt()));
+    return new Authority(sign(profile, now, now.plus(profile.validity()), null));
   }
 
-  /** A new certificate with a new key. It does not outlive the CA. */
+  /** Issues a certificate with a new key. It does not outlive the CA. */
   KeyedCertificate issue(Profile profile, Instant now) {
-    KeyPair keys = newKeys();
-    Instant end = now.plus(profile.validity());
-    Instant ownEnd = own.certificate().getNotAfter().toInstant();
-    try {
-      X509v3CertificateBuilder certificate =
-          new JcaX509v3CertificateBuilder(
-              own.certificate(),
-              new BigInteger(SERIAL_BITS, RANDOM),
-              Date.from(now.minus(SKEW)),
-              Date.from(end.isBefore(ownEnd) ? end : ownEnd),
-              profile.subject(),
-              keys.getPublic());
-      certificate.addExtension(
-          Extension.authorityKeyIdentifier,
-          false,
-          new JcaX509ExtensionUtils().createAuthorityKeyIdentifier(own.certificate()));
-      profile.addTo(certificate);
-      return new KeyedCertificate(
-          sign(certificate, new KeyPair(own.certificate().getPublicKey(), own.key())),
-          keys.getPrivate());
-    } catch (CertIOException | GeneralSecurityException e) {
-      throw new IllegalStateException("no certificate can be made", e);
+    Instant end = certificate().getNotAfter().toInstant();
+    return sign(profile, now, Comparators.min(now.plus(profile.validity()), end), own);
+  }
+
+  X509Certificate certificate() {
+    return own.certificate();
+  }
+
+  /** Whether one of these CAs signed the certificate. */
+  static boolean signed(Set<X509Certificate> cas, X509Certificate certificate) {
+    for (X509Certificate ca : cas) {
+      try {
+        certificate.verify(ca.getPublicKey());
+        return true;
+      } catch (GeneralSecurityException e) {
+        // another CA may have signed it
+      }
     }
+    return false;
   }
 
-  boolean signed(X509Certificate certificate) {
-    return signed(own.certificate(), certificate);
-  }
-
-  static boolean signed(X509Certificate ca, X509Certificate certificate) {
-    try {
-      certificate.verify(ca.getPublicKey());
-      return true;
-    } catch (GeneralSecurityException e) {
-      return false;
-    }
-  }
-
-  Instant created() {
-    return created(own.certificate());
-  }
-
-  /** When a certificate of this class was made. */
+  /** When this class made a certificate. */
   static Instant created(X509Certificate certificate) {
     return certificate.getNotBefore().toInstant().plus(SKEW);
   }
 
-  /** When it is to be replaced. */
-  Instant renewal() {
-    return Profile.renewal(own.certificate());
-  }
-
-  private static KeyPair newKeys() {
+  /** Without a CA, the certificate is that of a new CA, and signs itself. */
+  private static KeyedCertificate sign(
+      Profile profile, Instant now, Instant end, @Nullable KeyedCertificate ca) {
     try {
       KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
       generator.initialize(new ECGenParameterSpec("secp256r1"));
-      return generator.generateKeyPair();
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("this Java has no P-256", e);
+      KeyPair keys = generator.generateKeyPair();
+      X509v3CertificateBuilder draft =
+          new JcaX509v3CertificateBuilder(
+              ca == null ? profile.subject() : JcaX500NameUtil.getSubject(ca.certificate()),
+              new BigInteger(SERIAL_BITS, RANDOM),
+              Date.from(now.minus(SKEW)),
+              Date.from(end),
+              profile.subject(),
+              keys.getPublic());
+      JcaX509ExtensionUtils ids = new JcaX509ExtensionUtils();
+      if (ca == null) {
+        draft.addExtension(Extension.basicConstraints, true, new BasicConstraints(0));
+        draft.addExtension(
+            Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
+        draft.addExtension(
+            Extension.subjectKeyIdentifier,
+            false,
+            ids.createSubjectKeyIdentifier(keys.getPublic()));
+      } else {
+        var id = ids.createAuthorityKeyIdentifier(ca.certificate());
+        addUsages(profile, draft.addExtension(Extension.authorityKeyIdentifier, false, id));
+      }
+      PrivateKey signer = ca == null ? keys.getPrivate() : ca.key();
+      var signed = draft.build(new JcaContentSignerBuilder("SHA256withECDSA").build(signer));
+      return new KeyedCertificate(
+          new JcaX509CertificateConverter().getCertificate(signed), keys.getPrivate());
+    } catch (CertIOException | GeneralSecurityException | OperatorCreationException e) {
+      throw new IllegalStateException("no certificate can be made", e);
     }
   }
 
-  private static X509Certificate sign(X509v3CertificateBuilder certificate, KeyPair signer)
-      throws GeneralSecurityException {
-    try {
-      return new JcaX509CertificateConverter()
-          .getCertificate(
-              certificate.build(
-                  new JcaContentSignerBuilder("SHA256withECDSA").build(signer.getPrivate())));
-    } catch (OperatorCreationException e) {
-      throw new GeneralSecurityException(e);
+  private static void addUsages(Profile profile, X509v3CertificateBuilder draft)
+      throws CertIOException {
+    KeyPurposeId[] purposes = {KeyPurposeId.id_kp_clientAuth};
+    if (!profile.dnsNames().isEmpty()) {
+      purposes = new KeyPurposeId[] {KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth};
+      draft.addExtension(Extension.subjectAlternativeName, false, profile.altNames());
     }
+    draft.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature));
+    draft.addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes));
   }
 }

@@ -2,6 +2,7 @@ package dev.requorum.operator.certificates;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
+import com.google.common.collect.Comparators;
 import dev.requorum.fabric8.Fabric8Workload;
 import dev.requorum.fabric8.internal.ApiFailure;
 import dev.requorum.fabric8.internal.ApiServer;
@@ -9,12 +10,13 @@ import dev.requorum.jetcd.PresentedCertificates;
 import dev.requorum.jetcd.TlsIdentities;
 import dev.requorum.jetcd.TlsIdentity;
 import dev.requorum.operator.api.EtcdCluster;
-import dev.requorum.operator.objects.ClusterObjects;
+import dev.requorum.operator.objects.ClusterApi;
 import dev.requorum.operator.objects.Ensured;
 import dev.requorum.operator.spec.TlsAsked;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.Reason;
+import dev.requorum.ports.kubernetes.Workload;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
@@ -25,36 +27,28 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Makes a CA for each cluster with {@code spec.tls}, and the certificates of its members and
- * clients, and renews them. They are in Secrets, and members take new ones without a restart. The
- * operator's own client certificate is only in memory.
- *
- * <p>It never changes a Secret of another owner, nor a certificate of an unknown CA. Those that
- * etcd-operator made are replaced when they are due.
+ * Gives each cluster with {@code spec.tls} the certificates of its members and clients, and renews
+ * them. {@link OwnIssuer} or {@link CertManagerIssuer} makes them, and both follow {@link
+ * CaReplacement}. Secrets of another owner are never changed.
  */
 public final class ClusterCertificates implements TlsIdentities {
 
   /** How often to look for Secrets that were changed or deleted. There is no watch. */
   private static final Duration LOOK_AGAIN = Duration.ofHours(1);
 
-  private static final Duration FORGOTTEN_AFTER = Duration.ofDays(1);
-
-  /**
-   * @param identity what the operator uses
-   * @param next when to look at the Secrets again
-   * @param end of the certificate that ends first
-   */
+  /** The certificate of the operator, the next look, and the earliest end of a certificate. */
   private record Known(TlsIdentity identity, Instant next, Optional<Instant> end) {}
 
   private final ApiServer api;
   private final InstantSource clock;
   private final Duration overlap;
   private final Function<EtcdCluster, String> domains;
-  private final LiveMembers members;
+  private final Workload workload;
+  private final PresentedCertificates presented = new PresentedCertificates(this);
   private final Cache<ClusterRef, Known> clusters =
-      CacheBuilder.newBuilder().expireAfterAccess(FORGOTTEN_AFTER).build();
+      CacheBuilder.newBuilder().expireAfterAccess(Duration.ofDays(1)).build();
 
-  /** For clusters in the domain {@value ClusterRef#DEFAULT_DOMAIN}. */
+  /** For clusters in the default domain. */
   public ClusterCertificates(KubernetesClient client, InstantSource clock, Duration overlap) {
     this(client, clock, overlap, cluster -> ClusterRef.DEFAULT_DOMAIN);
   }
@@ -73,11 +67,7 @@ public final class ClusterCertificates implements TlsIdentities {
     this.clock = clock;
     this.overlap = overlap;
     this.domains = domains;
-    this.members =
-        new LiveMembers(
-            new ClusterObjects(client, clock, overlap),
-            new Fabric8Workload(client),
-            new PresentedCertificates(this));
+    this.workload = new Fabric8Workload(client);
   }
 
   /** The operator's own; empty before the first {@link #ensure} of the cluster. */
@@ -109,42 +99,36 @@ public final class ClusterCertificates implements TlsIdentities {
    * @throws PortFailure if the API server could not be asked
    */
   public Secured ensure(EtcdCluster cluster, boolean accepted) {
-    Optional<TlsAsked> asked = TlsAsked.by(cluster).map(tls -> tls.in(domains.apply(cluster)));
+    Optional<TlsAsked> asked = TlsAsked.by(cluster);
     if (asked.isEmpty()) {
       return Secured.only(new Ensured.Done());
     }
-    ClusterRef ref =
-        new ClusterRef(cluster.getMetadata().getNamespace(), cluster.getMetadata().getName());
+    Members members = new LiveMembers(new ClusterApi(api, cluster), workload, presented);
+    String domain = domains.apply(cluster);
     Instant now = clock.instant();
     try {
-      ClusterSecrets secrets = new ClusterSecrets(api, cluster);
-      Issuance.Issued issued =
-          asked.get().issuer().isPresent()
-              ? new CertManagerIssuance(
-                      new CertManagerRequests(
-                          new CertManagerObjects(api, cluster), secrets, ref, asked.get(), now),
-                      secrets,
-                      cluster,
-                      asked.get(),
-                      now)
-                  .issue(accepted, overlap, members.of(cluster), find(ref))
-              : new Issuance(secrets, cluster, asked.get(), now)
-                  .issue(accepted, overlap, members.of(cluster), find(ref));
-      Instant latest = now.plus(LOOK_AGAIN);
-      Instant next = issued.next().filter(latest::isAfter).orElse(latest);
-      issued
-          .operator()
-          .ifPresent(
-              own ->
-                  clusters.put(
-                      ref,
-                      new Known(own, next, issued.secured().validity().flatMap(Validity::end))));
-      return issued.secured();
+      return issue(
+          new Round(api.client(), cluster, asked.get(), domain, accepted, now, overlap, members));
     } catch (NameTakenException e) {
-      return Secured.only(new Ensured.LeftAlone(Reason.NAME_TAKEN, e.getMessage()));
+      return Secured.only(new Ensured.LeftAlone(Reason.NAME_TAKEN, String.valueOf(e.getMessage())));
     } catch (KubernetesClientException e) {
-      return new Secured(answer(ref, e), Optional.empty(), Optional.of(Validity.unknown()));
+      return new Secured(answer(cluster.ref(), e), Optional.empty(), Optional.of(Validity.UNKNOWN));
     }
+  }
+
+  private Secured issue(Round round) {
+    ClusterRef cluster = round.cluster().ref();
+    Optional<TlsIdentity> before = find(cluster);
+    Round.Result result =
+        round.asked().issuer().isPresent()
+            ? new CertManagerIssuer(round).issue(round.asked().issuer().get())
+            : new OwnIssuer(round).issue(before);
+    Instant next = result.due().stream().reduce(round.now().plus(LOOK_AGAIN), Comparators::min);
+    Optional<Instant> end = result.secured().validity().flatMap(Validity::end);
+    // the adapter keeps its TLS contexts as long as it gets the same object
+    Optional<TlsIdentity> operator = result.operator().equals(before) ? before : result.operator();
+    operator.ifPresent(identity -> clusters.put(cluster, new Known(identity, next, end)));
+    return result.secured();
   }
 
   private static Ensured answer(ClusterRef cluster, KubernetesClientException e) {

@@ -1,161 +1,223 @@
 package dev.requorum.operator.certificates;
 
-import dev.requorum.fabric8.internal.ApiServer;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.hash.Hashing;
 import dev.requorum.fabric8.internal.JsonPatch;
 import dev.requorum.jetcd.TlsIdentity;
 import dev.requorum.operator.api.EtcdCluster;
+import dev.requorum.operator.objects.Ensured;
 import dev.requorum.operator.objects.Ownership;
 import dev.requorum.operator.spec.TlsAsked;
-import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
+import dev.requorum.ports.Reason;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.nio.charset.StandardCharsets;
+import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
- * The Secrets of one cluster. A write fails with 409 if another client was faster.
+ * The Secrets of one cluster during one round. A write fails with 409 if another client was faster.
  *
  * <p>RBAC: {@code secrets} get, create, patch.
  */
 final class ClusterSecrets {
 
-  static final String CERTIFICATE = "tls.crt";
-  static final String KEY = "tls.key";
-  static final String TRUSTED = "ca.crt";
+  /** Names the pair of {@code tls.crt} and {@code tls.key}. */
+  static final String TLS = "tls";
 
-  private final ApiServer api;
+  private static final String TRUSTED = "ca.crt";
+
+  private final Round round;
   private final EtcdCluster cluster;
+  private final Map<Use, Secret> live = new EnumMap<>(Use.class);
 
-  ClusterSecrets(ApiServer api, EtcdCluster cluster) {
-    this.api = api;
-    this.cluster = cluster;
+  /** More CAs whose clients are accepted; empty if the manifest names a Secret that has none. */
+  private final Optional<String> bundle;
+
+  /** Reads the Secrets. Throws {@link NameTakenException} if one has another owner. */
+  ClusterSecrets(Round round, List<Use> uses) {
+    this.round = round;
+    this.cluster = round.cluster();
+    for (Use use : uses) {
+      find(use.secret(cluster))
+          .ifPresent(found -> live.put(use, NameTakenException.unlessOwned(cluster, found)));
+    }
+    this.bundle = round.asked().caBundleSecret().map(this::bundle).orElse(Optional.of(""));
   }
 
-  /** One of etcd-operator's names: {@code <name>-server-tls}, or -peer or -client. */
-  String name(String use) {
-    return "%s-%s-tls".formatted(cluster.getMetadata().getName(), use);
+  private Optional<String> bundle(String name) {
+    return find(name)
+        .map(found -> Pem.of(Pem.certificates(text(found, TRUSTED))))
+        .filter(cas -> !cas.isEmpty());
   }
 
-  Optional<Secret> find(String name) {
-    return Optional.ofNullable(
-        api.client()
-            .secrets()
-            .inNamespace(cluster.getMetadata().getNamespace())
-            .withName(name)
-            .get());
+  boolean isEmpty() {
+    return live.isEmpty();
   }
 
-  /**
-   * The Secret for this use.
-   *
-   * @throws NameTakenException if the cluster does not own it
-   */
-  Optional<Secret> own(String use) {
-    return NameTakenException.unlessForeign(cluster, find(name(use)));
+  boolean has(Use use) {
+    return live.containsKey(use);
   }
 
-  /** The CA certificates that the manifest names for clients; empty if their Secret has none. */
-  Optional<String> bundle(TlsAsked asked) {
-    return asked.caBundleSecret().isEmpty()
-        ? Optional.of("")
-        : find(asked.caBundleSecret().get())
-            .map(ClusterSecrets::trusted)
-            .map(KeyedCertificate::certificates)
-            .filter(found -> !found.isEmpty())
-            .map(found -> found.stream().map(KeyedCertificate::pem).collect(Collectors.joining()));
+  /** Whether the Secret has the same certificate. */
+  boolean has(Use use, TlsIdentity wanted) {
+    return identity(use).filter(has -> has.certificate().equals(wanted.certificate())).isPresent();
   }
 
-  /**
-   * Whom members trust as clients: these CAs, and those of the bundle. While the bundle is missing,
-   * they trust what they did before.
-   *
-   * @param server the Secret with which they serve now
-   */
-  static String withBundle(String trusted, Optional<String> bundle, Optional<Secret> server) {
-    return bundle
-        .map(trusted::concat)
-        .or(() -> server.map(ClusterSecrets::trusted))
-        .orElse(trusted);
+  /** What the Secret says, even if that is no certificate. */
+  Optional<TlsIdentity> identity(Use use) {
+    return Optional.ofNullable(live.get(use)).map(secret -> read(secret, TLS));
   }
 
-  /** What a Secret says under this key; empty text if it says nothing. */
-  static String text(Secret secret, String key) {
-    String encoded = secret.getData() == null ? null : secret.getData().get(key);
-    return encoded == null
-        ? ""
-        : new String(Base64.getDecoder().decode(encoded), StandardCharsets.UTF_8);
+  Optional<KeyedCertificate> keyed(Use use, String pair) {
+    return Optional.ofNullable(live.get(use))
+        .flatMap(secret -> KeyedCertificate.parse(read(secret, pair)));
   }
 
-  /** The CA certificates that it has for those who use it, as PEM. */
-  static String trusted(Secret secret) {
-    return text(secret, TRUSTED);
+  /** The usable certificates, except for that of the CA. */
+  Map<Use, X509Certificate> certificates() {
+    Map<Use, X509Certificate> all = new EnumMap<>(Use.class);
+    live.keySet().forEach(use -> keyed(use, TLS).ifPresent(one -> all.put(use, one.certificate())));
+    all.remove(Use.CA);
+    return all;
   }
 
-  /** When it was last written, by the clock of the API server. */
-  static Instant changed(Secret secret) {
-    return Stream.concat(
-            Stream.of(secret.getMetadata().getCreationTimestamp()),
-            secret.getMetadata().getManagedFields().stream().map(ManagedFieldsEntry::getTime))
+  Set<X509Certificate> trusted(List<Use> by) {
+    return Pem.certificates(by.stream().flatMap(use -> trusted(use).stream()));
+  }
+
+  private Optional<String> trusted(Use by) {
+    return identity(by).map(TlsIdentity::trusted);
+  }
+
+  /** When a Secret was last written, by the clock of the API server. */
+  Instant lastChange() {
+    List<String> times = new ArrayList<>();
+    for (Secret secret : live.values()) {
+      times.add(secret.getMetadata().getCreationTimestamp());
+      secret.getMetadata().getManagedFields().forEach(fields -> times.add(fields.getTime()));
+    }
+    return times.stream()
         .filter(Objects::nonNull)
         .map(Instant::parse)
         .max(Instant::compareTo)
-        .orElseThrow();
+        .orElse(round.now());
   }
 
-  static Optional<KeyedCertificate> keyed(Secret secret) {
-    return KeyedCertificate.parse(text(secret, CERTIFICATE), text(secret, KEY));
-  }
-
-  /** All that it says, whether or not that is of any use. */
-  static TlsIdentity identity(Secret secret) {
-    return new TlsIdentity(text(secret, CERTIFICATE), text(secret, KEY), trusted(secret));
-  }
-
-  /** Creates the Secret of a member or of clients, or replaces what the live one says. */
-  Secret write(String name, Optional<Secret> live, TlsIdentity content) {
-    return write(
-        name,
-        live,
-        Map.of(CERTIFICATE, content.certificate(), KEY, content.key(), TRUSTED, content.trusted()));
-  }
-
-  /** Creates it, or replaces what the live one says. */
-  Secret write(String name, Optional<Secret> live, Map<String, String> content) {
-    Map<String, String> data = new TreeMap<>();
-    content.forEach(
-        (key, text) ->
-            data.put(
-                key, Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8))));
-    if (live.isPresent()) {
-      String patch = new JsonPatch().set("/data", data).lockedTo(live.get());
-      return api.client().resource(live.get()).patch(JsonPatch.CONTEXT, patch);
+  /**
+   * Reads what cert-manager issued, and makes Kubernetes delete it together with the cluster.
+   *
+   * @throws NameTakenException if it is another Secret, which cert-manager would overwrite
+   */
+  Optional<TlsIdentity> issued(Use use) {
+    Secret secret = find(use.issuedSecret(cluster)).orElse(null);
+    if (secret == null) {
+      return Optional.empty();
     }
-    return api.client()
-        .resource(
-            new SecretBuilder()
-                .withMetadata(Ownership.metadata(cluster, name))
-                .withType("kubernetes.io/tls")
-                .withData(data)
-                .build())
-        .create();
-  }
-
-  /** Makes Kubernetes delete a Secret without an owner together with the cluster. */
-  void adopt(Secret secret) {
+    Map<String, String> annotations = secret.getMetadata().getAnnotations();
+    if (!use.secret(cluster).equals(annotations.get("cert-manager.io/certificate-name"))) {
+      throw new NameTakenException(secret);
+    }
     if (secret.getMetadata().getOwnerReferences().isEmpty()) {
-      String patch =
-          new JsonPatch()
-              .set("/metadata/ownerReferences", List.of(Ownership.dependence(cluster)))
-              .lockedTo(secret);
-      api.client().resource(secret).patch(JsonPatch.CONTEXT, patch);
+      patch(secret, "/metadata/ownerReferences", List.of(Ownership.dependence(cluster)));
     }
+    return Optional.of(read(secret, TLS));
+  }
+
+  /** Writes a certificate with its key and these CAs, unless the Secret has them. */
+  void handOut(Use use, TlsIdentity pair, Set<X509Certificate> cas) {
+    String trusted = use == Use.SERVER ? withBundle(cas) : Pem.of(cas);
+    TlsIdentity wanted = new TlsIdentity(pair.certificate(), pair.key(), trusted);
+    if (!identity(use).equals(Optional.of(wanted))) {
+      write(use, Map.of(TLS, pair), trusted);
+    }
+  }
+
+  /** Creates the Secret, or replaces all its data. */
+  void write(Use use, Map<String, TlsIdentity> pairs, String trusted) {
+    Map<String, String> data = new TreeMap<>(Map.of(TRUSTED, trusted));
+    pairs.forEach((name, pair) -> data.put(name + ".crt", pair.certificate()));
+    pairs.forEach((name, pair) -> data.put(name + ".key", pair.key()));
+    data.replaceAll((key, text) -> Base64.getEncoder().encodeToString(text.getBytes(UTF_8)));
+    Secret wanted =
+        new SecretBuilder()
+            .withMetadata(Ownership.metadata(cluster, use.secret(cluster)))
+            .withType("kubernetes.io/tls")
+            .withData(data)
+            .build();
+    Secret before = live.get(use);
+    live.put(
+        use,
+        before == null ? round.client().resource(wanted).create() : patch(before, "/data", data));
+  }
+
+  /** Reports that all Secrets have these CAs. {@code progress} says how far a CA is replaced. */
+  Secured handedOut(Set<X509Certificate> cas, String progress) {
+    Ensured result = bundle.isPresent() ? new Ensured.Done() : missingBundle(round.asked());
+    return new Secured(result, Optional.of(trustId(cas)), validity(progress));
+  }
+
+  private Ensured missingBundle(TlsAsked asked) {
+    String section = asked.issuer().isPresent() ? "certManagerCfg" : "autoCfg";
+    return new Ensured.LeftAlone(
+        Reason.INVALID_SPEC,
+        "spec.tls.providerCfg.%s.caBundleSecret must name a Secret with CA certificates in ca.crt, and %s/%s has none"
+            .formatted(section, cluster.namespace(), asked.caBundleSecret().orElseThrow()));
+  }
+
+  /** The validity of the certificate that ends first. */
+  Optional<Validity> validity(String progress) {
+    return certificates().entrySet().stream()
+        .min(Comparator.comparing(one -> one.getValue().getNotAfter()))
+        .map(first -> Validity.of(first.getKey().secret(cluster), first.getValue(), round.now()))
+        .map(validity -> progress.isEmpty() ? validity : validity.saying(progress));
+  }
+
+  /** Identifies what members trust at their two ports. They restart when it changes. */
+  String trustId(Set<X509Certificate> cas) {
+    return digest(withBundle(cas) + Pem.of(cas));
+  }
+
+  Optional<String> storedTrustId() {
+    return trusted(Use.SERVER).flatMap(cas -> trusted(Use.PEER).map(peers -> digest(cas + peers)));
+  }
+
+  private static String digest(String cas) {
+    return Hashing.sha256().hashString(cas, StandardCharsets.US_ASCII).toString().substring(0, 16);
+  }
+
+  /** While the bundle is missing, members accept the same clients as before. */
+  private String withBundle(Set<X509Certificate> cas) {
+    return bundle.map(Pem.of(cas)::concat).or(() -> trusted(Use.SERVER)).orElse(Pem.of(cas));
+  }
+
+  private Optional<Secret> find(String name) {
+    return Optional.ofNullable(
+        round.client().secrets().inNamespace(cluster.namespace()).withName(name).get());
+  }
+
+  private Secret patch(Secret secret, String path, Object value) {
+    String patch = new JsonPatch().set(path, value).lockedTo(secret);
+    return round.client().resource(secret).patch(JsonPatch.CONTEXT, patch);
+  }
+
+  static TlsIdentity read(Secret secret, String pair) {
+    return new TlsIdentity(
+        text(secret, pair + ".crt"), text(secret, pair + ".key"), text(secret, TRUSTED));
+  }
+
+  private static String text(Secret secret, String key) {
+    return new String(Base64.getDecoder().decode(secret.getData().getOrDefault(key, "")), UTF_8);
   }
 }

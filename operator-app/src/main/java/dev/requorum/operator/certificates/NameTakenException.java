@@ -3,7 +3,6 @@ package dev.requorum.operator.certificates;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.objects.Ownership;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import java.util.Optional;
 
 /** An object with a name that the cluster needs belongs to another owner. */
 final class NameTakenException extends RuntimeException {
@@ -14,17 +13,11 @@ final class NameTakenException extends RuntimeException {
     super(Ownership.nameTaken(foreign));
   }
 
-  /**
-   * The same object, if there is one.
-   *
-   * @throws NameTakenException if the cluster does not own it
-   */
-  static <T extends HasMetadata> Optional<T> unlessForeign(EtcdCluster cluster, Optional<T> live) {
-    live.filter(found -> !Ownership.isOwned(cluster, found))
-        .ifPresent(
-            foreign -> {
-              throw new NameTakenException(foreign);
-            });
+  /** Returns the object if the cluster owns it, and throws otherwise. */
+  static <T extends HasMetadata> T unlessOwned(EtcdCluster cluster, T live) {
+    if (!Ownership.isOwned(cluster, live)) {
+      throw new NameTakenException(live);
+    }
     return live;
   }
 }

@@ -1,7 +1,6 @@
 package dev.requorum.operator.certificates;
 
 import dev.requorum.operator.objects.Ensured;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -9,16 +8,10 @@ import java.util.Optional;
  *
  * @param result {@link Ensured.Done} if the members have what they need to start
  * @param trust identifies the CAs that the members trust; empty if they serve in plain text, or
- *     somebody else made their certificates
- * @param validity empty if there are no certificates, or they could not be read
+ *     another operator made their certificates
+ * @param validity empty if there are no certificates
  */
 public record Secured(Ensured result, Optional<String> trust, Optional<Validity> validity) {
-
-  public Secured {
-    Objects.requireNonNull(result, "result");
-    Objects.requireNonNull(trust, "trust");
-    Objects.requireNonNull(validity, "validity");
-  }
 
   static Secured only(Ensured result) {
     return new Secured(result, Optional.empty(), Optional.empty());

@@ -17,7 +17,6 @@ import java.util.Optional;
  * @param caBundleSecret the Secret with more CAs whose clients are accepted
  * @param issuer who signs the certificates; empty for a CA of the cluster's own
  * @param refusal the first field that is refused, and what is valid; empty if there is none
- * @param domain the DNS domain in the members' own names
  */
 public record TlsAsked(
     String commonName,
@@ -28,28 +27,12 @@ public record TlsAsked(
     Optional<Instant> newCaSince,
     Optional<String> caBundleSecret,
     Optional<IssuerAsked> issuer,
-    Optional<String> refusal,
-    String domain) {
-
-  /** The same for members in another DNS domain. */
-  public TlsAsked in(String other) {
-    return new TlsAsked(
-        commonName,
-        organizations,
-        dnsNames,
-        ipAddresses,
-        validity,
-        newCaSince,
-        caBundleSecret,
-        issuer,
-        refusal,
-        other);
-  }
+    Optional<String> refusal) {
 
   /** Reads it from a manifest; empty if the cluster is to serve in plain text. */
   public static Optional<TlsAsked> by(EtcdCluster cluster) {
     return Optional.ofNullable(cluster.getSpec())
-        .flatMap(spec -> Optional.ofNullable(spec.tls))
-        .map(tls -> TlsSpecReader.read(tls, cluster));
+        .map(spec -> spec.tls)
+        .map(tls -> new TlsSpecReader(tls).read(cluster));
   }
 }

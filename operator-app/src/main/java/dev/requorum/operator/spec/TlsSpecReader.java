@@ -1,10 +1,10 @@
 package dev.requorum.operator.spec;
 
 import com.google.common.base.Strings;
+import com.google.common.collect.Range;
 import com.google.common.net.InetAddresses;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.api.TlsSpec;
-import dev.requorum.ports.ClusterRef;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Reads {@code spec.tls}. */
 final class TlsSpecReader {
@@ -22,30 +23,27 @@ final class TlsSpecReader {
   private static final String AUTO = "auto";
   private static final Duration DEFAULT_VALIDITY = Duration.ofDays(365);
 
-  /** In a third of this, new certificates surely reach all members. */
-  private static final Duration SHORTEST_VALIDITY = Duration.ofHours(1);
+  /** In a third of an hour, new certificates surely reach all members. */
+  private static final Range<Duration> VALIDITY =
+      Range.closed(Duration.ofHours(1), Duration.ofDays(3650));
 
-  private static final Duration LONGEST_VALIDITY = Duration.ofDays(3650);
   private static final int LONGEST_COMMON_NAME = 64;
-  private static final Pattern DNS_NAME =
-      Pattern.compile("(\\*\\.)?[a-zA-Z0-9]([-a-zA-Z0-9.]{0,251}[a-zA-Z0-9])?");
+  private static final Predicate<String> DNS_NAME =
+      Pattern.compile("(\\*\\.)?[a-zA-Z0-9]([-a-zA-Z0-9.]{0,251}[a-zA-Z0-9])?").asMatchPredicate();
+  private static final Predicate<String> IP_ADDRESS = InetAddresses::isInetAddress;
 
   private final List<String> refusals = new ArrayList<>();
   private final String provider;
   private final boolean byCertManager;
   private final TlsSpec.ProviderConfig config;
 
-  private TlsSpecReader(TlsSpec tls) {
+  TlsSpecReader(TlsSpec tls) {
     this.provider = tls.provider == null || tls.provider.isEmpty() ? AUTO : tls.provider;
     this.byCertManager = provider.equals(TlsSpec.CERT_MANAGER);
     this.config = Objects.requireNonNullElseGet(tls.providerCfg, TlsSpec.ProviderConfig::new);
   }
 
-  static TlsAsked read(TlsSpec tls, EtcdCluster cluster) {
-    return new TlsSpecReader(tls).readAll(cluster);
-  }
-
-  private TlsAsked readAll(EtcdCluster cluster) {
+  TlsAsked read(EtcdCluster cluster) {
     checkProvider();
     Optional<IssuerAsked> issuer = issuer();
     TlsSpec.CertificateConfig given =
@@ -53,24 +51,15 @@ final class TlsSpecReader {
             byCertManager ? config.certManagerCfg : config.autoCfg, TlsSpec.CertificateConfig::new);
     TlsSpec.AltNames names = Objects.requireNonNullElseGet(given.altNames, TlsSpec.AltNames::new);
     return new TlsAsked(
-        commonName(given.commonName).orElse(cluster.getMetadata().getName()),
+        commonName(given.commonName).orElse(cluster.name()),
         given.organizations == null ? List.of() : List.copyOf(given.organizations),
-        all(
-            "altNames.dnsNames",
-            names.dnsNames,
-            name -> DNS_NAME.matcher(name).matches(),
-            "DNS names such as etcd.example.com"),
-        all(
-            "altNames.ipAddresses",
-            names.ipAddresses,
-            InetAddresses::isInetAddress,
-            "IP addresses such as 192.0.2.1"),
+        all("dnsNames", names.dnsNames, DNS_NAME, "DNS names such as etcd.example.com"),
+        all("ipAddresses", names.ipAddresses, IP_ADDRESS, "IP addresses such as 192.0.2.1"),
         validity(given.validityDuration),
         newCaSince(cluster),
         Optional.ofNullable(given.caBundleSecret).filter(name -> !name.isBlank()),
         issuer,
-        refusals.stream().findFirst(),
-        ClusterRef.DEFAULT_DOMAIN);
+        refusals.stream().findFirst());
   }
 
   private void checkProvider() {
@@ -119,7 +108,7 @@ final class TlsSpecReader {
       if (valid.test(one)) {
         accepted.add(one);
       } else {
-        refuse(field, "be " + what, one);
+        refuse("altNames." + field, "be " + what, one);
       }
     }
     return List.copyOf(accepted);
@@ -129,23 +118,17 @@ final class TlsSpecReader {
     if (given == null || given.isEmpty()) {
       return DEFAULT_VALIDITY;
     }
-    Optional<Duration> parsed = GoDuration.parseWithDays(given);
-    if (parsed.isEmpty()) {
-      refuse("validityDuration", "be a duration such as 365d or 2160h", given);
-      return DEFAULT_VALIDITY;
+    Duration asked = GoDuration.parseWithDays(given).orElse(null);
+    if (asked != null && VALIDITY.contains(asked)) {
+      return asked;
     }
-    Duration asked = parsed.get();
-    if (asked.compareTo(SHORTEST_VALIDITY) < 0 || asked.compareTo(LONGEST_VALIDITY) > 0) {
-      refuse("validityDuration", "be from 1h to 3650d", given);
-      return DEFAULT_VALIDITY;
-    }
-    return asked;
+    String valid = asked == null ? "be a duration such as 365d or 2160h" : "be from 1h to 3650d";
+    refuse("validityDuration", valid, given);
+    return DEFAULT_VALIDITY;
   }
 
   private Optional<Instant> newCaSince(EtcdCluster cluster) {
-    Optional<String> given =
-        Optional.ofNullable(cluster.getMetadata().getAnnotations())
-            .map(annotations -> annotations.get(EtcdCluster.ROTATE_CA));
+    Optional<String> given = cluster.annotation(EtcdCluster.ROTATE_CA);
     try {
       // a certificate knows no smaller unit: the CA that is made now must not be older
       return given.map(Instant::parse).map(since -> since.truncatedTo(ChronoUnit.SECONDS));
@@ -157,7 +140,7 @@ final class TlsSpecReader {
     }
   }
 
-  private void refuse(String field, String valid, String given) {
+  private void refuse(String field, String valid, @Nullable String given) {
     refusals.add(
         "spec.tls.providerCfg.%s.%s must %s%s"
             .formatted(

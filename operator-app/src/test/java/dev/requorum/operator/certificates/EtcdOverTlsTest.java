@@ -1,20 +1,22 @@
 package dev.requorum.operator.certificates;
 
+import static dev.requorum.ports.etcd.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.requorum.fabric8.controlplane.Await;
 import dev.requorum.fabric8.controlplane.Binaries;
 import dev.requorum.fabric8.controlplane.Daemon;
 import dev.requorum.jetcd.EtcdChannels;
 import dev.requorum.jetcd.JetcdMemberProbe;
 import dev.requorum.jetcd.TlsIdentity;
+import dev.requorum.operator.api.EtcdCluster;
+import dev.requorum.operator.spec.SampleClusters;
 import dev.requorum.operator.spec.TlsAsked;
 import dev.requorum.ports.ClusterRef;
-import dev.requorum.ports.etcd.EtcdView;
+import dev.requorum.ports.Fact;
+import dev.requorum.ports.etcd.MemberAnswer;
 import dev.requorum.ports.etcd.MemberEndpoint;
 import dev.requorum.ports.etcd.ProbeLimits;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
@@ -24,175 +26,107 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("A real etcd with the certificates that the operator makes")
 class EtcdOverTlsTest {
 
-  private static final ClusterRef CLUSTER = new ClusterRef("test", "demo");
-  private static final ProbeLimits LIMITS =
-      new ProbeLimits(Duration.ofSeconds(2), Duration.ofSeconds(2));
-  private static final TlsAsked ASKED =
-      new TlsAsked(
-          "demo",
-          List.of("ours"),
-          List.of(),
-          List.of(),
-          Duration.ofDays(1),
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty(),
-          "cluster.local");
+  private static final ClusterRef DEMO = new ClusterRef("test", "demo");
   private static final Instant NOW = Instant.now();
-  private static final Authority AUTHORITY = Authority.create("demo", NOW);
+  private static final Authority CA = Authority.create("demo", NOW);
+  private static final Authority OTHER_CA = Authority.create("other", NOW);
 
-  @TempDir static Path directory;
-  private static Daemon etcd;
+  @AutoClose private static Daemon etcd;
+  private static Path directory;
   private static URI clientUrl;
   private static URI peerUrl;
 
   @BeforeAll
   static void start() throws IOException {
-    clientUrl = URI.create("https://127.0.0.1:" + freePort());
-    peerUrl = URI.create("https://127.0.0.1:" + freePort());
-    write("server", AUTHORITY.issue(Profile.ofServer(CLUSTER, ASKED), NOW));
-    write("peer", AUTHORITY.issue(Profile.ofPeer(CLUSTER, ASKED), NOW));
-    etcd =
-        new Daemon(
-            Binaries.path("etcd-3.6.16"),
-            Files.createTempDirectory("requorum-tls"),
-            List.of(
-                "--name=demo-0",
-                "--data-dir=" + directory.resolve("data"),
-                "--unsafe-no-fsync",
-                "--listen-client-urls=" + clientUrl,
-                "--advertise-client-urls=" + clientUrl,
-                "--listen-peer-urls=" + peerUrl,
-                "--initial-advertise-peer-urls=" + peerUrl,
-                "--initial-cluster=demo-0=" + peerUrl,
-                "--client-cert-auth",
-                "--cert-file=" + directory.resolve("server.crt"),
-                "--key-file=" + directory.resolve("server.key"),
-                "--trusted-ca-file=" + directory.resolve("server.ca"),
-                "--peer-client-cert-auth",
-                "--peer-cert-file=" + directory.resolve("peer.crt"),
-                "--peer-key-file=" + directory.resolve("peer.key"),
-                "--peer-trusted-ca-file=" + directory.resolve("peer.ca")));
-    Await.until(
+    try (ServerSocket client = listen();
+        ServerSocket peer = listen()) {
+      clientUrl = url(client);
+      peerUrl = url(peer);
+    }
+    directory = Files.createTempDirectory("requorum-tls");
+    write(Use.SERVER, NOW);
+    write(Use.PEER, NOW);
+    String options =
+        """
+        --data-dir=%1$s/data --unsafe-no-fsync --initial-cluster=default=%3$s
+        --listen-client-urls=%2$s --advertise-client-urls=%2$s --client-cert-auth
+        --listen-peer-urls=%3$s --initial-advertise-peer-urls=%3$s --peer-client-cert-auth
+        --cert-file=%1$s/SERVER --key-file=%1$s/SERVER --trusted-ca-file=%1$s/CA
+        --peer-cert-file=%1$s/PEER --peer-key-file=%1$s/PEER --peer-trusted-ca-file=%1$s/CA
+        """
+            .formatted(directory, clientUrl, peerUrl);
+    etcd = new Daemon(Binaries.path("etcd-3.6.16"), directory, List.of(options.split("\\s")));
+    eventually(
         "etcd answers",
-        () ->
-            probe(identity(AUTHORITY), endpoint(clientUrl))
-                .answers()
-                .get("demo-0")
-                .status()
-                .why()
-                .map(why -> why + "; " + etcd.lastWords()));
-  }
-
-  @AfterAll
-  static void stop() {
-    etcd.close();
+        Duration.ofMinutes(1),
+        () -> ask(CA, DEMO, clientUrl).status(),
+        Fact::isKnown);
   }
 
   @Test
-  @DisplayName("answers the operator, which dials an address and verifies a name")
-  void answers() {
-    EtcdView view = probe(identity(AUTHORITY), endpoint(clientUrl));
-
-    assertThat(view.linearizableMembers().why()).isEmpty();
-    MemberEndpoint another =
-        new MemberEndpoint(
-            "other", clientUrl, Optional.empty(), Optional.of(new ClusterRef("test", "other")));
-    assertThat(probe(identity(AUTHORITY), another).status("other"))
-        .as("the certificate is not one of that cluster's")
-        .isEmpty();
+  @DisplayName("is unknown to a client of another CA, and under the name of another cluster")
+  void strangers() {
+    assertThat(ask(OTHER_CA, DEMO, clientUrl).status().value()).isEmpty();
+    assertThat(ask(CA, new ClusterRef("test", "other"), clientUrl).tlsFailure()).isPresent();
   }
 
   @Test
   @DisplayName("names its cluster at its peer port while it serves no clients")
   void peerPort() throws IOException {
-    try (ServerSocket mute = new ServerSocket(0, 8, InetAddress.getLoopbackAddress())) {
-      URI silent = URI.create("https://127.0.0.1:" + mute.getLocalPort());
-      EtcdView view = probe(identity(AUTHORITY), endpoint(silent));
-
-      assertThat(view.status("demo-0")).isEmpty();
-      assertThat(view.peersOnly("demo-0")).isPresent();
-      assertThat(
-              probe(identity(Authority.create("other", NOW)), endpoint(silent)).peersOnly("demo-0"))
-          .isEmpty();
+    try (ServerSocket mute = listen()) {
+      assertThat(ask(CA, DEMO, url(mute)).peersOnly()).isPresent();
+      assertThat(ask(OTHER_CA, DEMO, url(mute)).peersOnly()).isEmpty();
+      assertThat(ask(CA, new ClusterRef("test", "other"), url(mute)).tlsFailure()).isPresent();
     }
-  }
-
-  @Test
-  @DisplayName("does not answer a client of another CA, and what it would say is unknown")
-  void otherAuthority() {
-    KeyedCertificate stranger = Authority.create("other", NOW).issue(Profile.ofClient(ASKED), NOW);
-
-    assertThat(
-            probe(
-                    new TlsIdentity(
-                        stranger.certificatePem(),
-                        stranger.keyPem(),
-                        AUTHORITY.own().certificatePem()),
-                    endpoint(clientUrl))
-                .answers()
-                .get("demo-0")
-                .status()
-                .why())
-        .isPresent();
   }
 
   @Test
   @DisplayName("cannot be asked once its certificate has expired, and takes a new one at once")
   void expired() throws IOException {
-    Instant longAgo = NOW.minus(Duration.ofDays(2));
-    write("server", AUTHORITY.issue(Profile.ofServer(CLUSTER, ASKED), longAgo));
-    assertThat(
-            probe(identity(AUTHORITY), endpoint(clientUrl))
-                .answers()
-                .get("demo-0")
-                .status()
-                .why()
-                .orElseThrow())
+    write(Use.SERVER, NOW.minus(Duration.ofDays(366)));
+    assertThat(ask(CA, DEMO, clientUrl).status().why().orElseThrow())
         .endsWith("its certificate has expired");
 
-    write("server", AUTHORITY.issue(Profile.ofServer(CLUSTER, ASKED), NOW));
-    assertThat(
-            probe(identity(AUTHORITY), endpoint(clientUrl)).answers().get("demo-0").status().why())
-        .isEmpty();
+    write(Use.SERVER, NOW);
+    assertThat(ask(CA, DEMO, clientUrl).status().why()).isEmpty();
   }
 
-  private static MemberEndpoint endpoint(URI client) {
-    return new MemberEndpoint("demo-0", client, Optional.of(peerUrl), Optional.of(CLUSTER));
-  }
-
-  private static EtcdView probe(TlsIdentity identity, MemberEndpoint endpoint) {
-    try (EtcdChannels channels = new EtcdChannels(cluster -> Optional.of(identity))) {
-      return new JetcdMemberProbe(channels).probe(List.of(endpoint), LIMITS);
+  private static MemberAnswer ask(Authority signer, ClusterRef cluster, URI client) {
+    var member = new MemberEndpoint("demo-0", client, Optional.of(peerUrl), Optional.of(cluster));
+    ProbeLimits limits = new ProbeLimits(Duration.ofSeconds(2), Duration.ofSeconds(2));
+    Optional<TlsIdentity> identity = Optional.of(issue(signer, Use.OPERATOR, NOW));
+    try (EtcdChannels channels = new EtcdChannels(any -> identity)) {
+      return new JetcdMemberProbe(channels).probe(List.of(member), limits).answers().get("demo-0");
     }
   }
 
-  private static TlsIdentity identity(Authority authority) {
-    KeyedCertificate own = authority.issue(Profile.ofClient(ASKED), NOW);
-    return new TlsIdentity(own.certificatePem(), own.keyPem(), authority.own().certificatePem());
+  private static TlsIdentity issue(Authority signer, Use use, Instant at) {
+    EtcdCluster cluster = SampleClusters.cluster("tls: {}");
+    TlsAsked asked = TlsAsked.by(cluster).orElseThrow();
+    Round round = new Round(null, cluster, asked, "cluster.local", true, at, Duration.ZERO, null);
+    TlsIdentity pem = signer.issue(Profile.of(use, round), at).pem();
+    return new TlsIdentity(pem.certificate(), pem.key(), CA.own().pem().certificate());
   }
 
-  private static void write(String use, KeyedCertificate certificate) throws IOException {
-    Files.writeString(directory.resolve(use + ".crt"), certificate.certificatePem());
-    Files.writeString(directory.resolve(use + ".key"), certificate.keyPem());
-    Files.writeString(directory.resolve(use + ".ca"), AUTHORITY.own().certificatePem());
+  private static void write(Use use, Instant at) throws IOException {
+    TlsIdentity pem = issue(CA, use, at);
+    Files.writeString(directory.resolve(use.name()), pem.certificate() + pem.key());
+    Files.writeString(directory.resolve("CA"), pem.trusted());
   }
 
-  private static int freePort() {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+  private static ServerSocket listen() throws IOException {
+    return new ServerSocket(0, 8, InetAddress.getLoopbackAddress());
+  }
+
+  private static URI url(ServerSocket socket) {
+    return URI.create("https://127.0.0.1:" + socket.getLocalPort());
   }
 }

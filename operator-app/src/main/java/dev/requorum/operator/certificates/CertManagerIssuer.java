@@ -1,0 +1,158 @@
+package dev.requorum.operator.certificates;
+
+import dev.requorum.fabric8.internal.ApiFailure;
+import dev.requorum.jetcd.TlsIdentity;
+import dev.requorum.operator.objects.Ensured;
+import dev.requorum.operator.spec.IssuerAsked;
+import dev.requorum.ports.Reason;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.net.HttpURLConnection;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Has cert-manager issue the certificates of a cluster. cert-manager writes to Secrets of its own,
+ * and this class copies them, because etcd cannot take a new certificate and a new CA at once.
+ */
+final class CertManagerIssuer {
+
+  private static final List<Use> USES = List.of(Use.SERVER, Use.PEER, Use.CLIENT, Use.OPERATOR);
+
+  /** cert-manager issues a certificate within this time. */
+  private static final Duration SOON = Duration.ofSeconds(10);
+
+  private final Round round;
+  private final ClusterSecrets secrets;
+  private final CertManagerObjects objects;
+  private final List<Instant> due = new ArrayList<>();
+
+  CertManagerIssuer(Round round) {
+    this.round = round;
+    this.secrets = new ClusterSecrets(round, USES);
+    this.objects = new CertManagerObjects(round.client(), round.cluster());
+  }
+
+  /** Asks cert-manager for what is missing, and hands out what it issued. */
+  Round.Result issue(IssuerAsked named) {
+    if (secrets.isEmpty() && !round.accepted()) {
+      return Round.Result.NO_CERTIFICATES;
+    }
+    Map<Use, TlsIdentity> issued = new EnumMap<>(Use.class);
+    List<GenericKubernetesResource> pending = new ArrayList<>();
+    try {
+      Optional<GenericKubernetesResource> live = objects.find(named.kind(), named.name());
+      if (live.isEmpty()) {
+        return keep(notIssued(missing(named)));
+      }
+      IssuerAsked issuer = live.get().get("spec", "selfSigned") == null ? named : ownIssuer(named);
+      for (Use use : USES) {
+        secrets.issued(use).ifPresent(found -> issued.put(use, found));
+        GenericKubernetesResource certificate =
+            objects.write(use, CertificateSpec.of(use, issuer, round));
+        if (!issued.containsKey(use) || !CertManagerObjects.isSettled(certificate)) {
+          pending.add(certificate);
+          due.add(round.now().plus(SOON));
+        }
+      }
+    } catch (KubernetesClientException e) {
+      if (e.getCode() / 100 != 4
+          || e.getCode() == HttpURLConnection.HTTP_CONFLICT
+          || ApiFailure.isTooBusy(e)) {
+        throw e;
+      }
+      return keep(
+          notIssued(
+              "cert-manager cannot be asked for certificates: %s. If a right is missing, grant it as docs/install.md says"
+                  .formatted(ApiFailure.inWords(e))));
+    }
+    return issued.size() < USES.size() ? keep(waitingFor(pending.get(0))) : handOut(issued);
+  }
+
+  /** Members cannot trust certificates that sign themselves, so such an issuer signs only a CA. */
+  private IssuerAsked ownIssuer(IssuerAsked selfSigned) {
+    secrets.issued(Use.CA); // checks and sets its owner
+    objects.write(Use.CA, CertificateSpec.of(Use.CA, selfSigned, round));
+    return objects.ownIssuer();
+  }
+
+  /**
+   * Copies what the replacement of the CA allows by now.
+   *
+   * @param issued the newest certificates, each with its CA
+   */
+  Round.Result handOut(Map<Use, TlsIdentity> issued) {
+    Set<X509Certificate> certificates =
+        Pem.certificates(issued.values().stream().map(TlsIdentity::certificate));
+    CaReplacement state = replacement(issued).advance(round, secrets, certificates::contains);
+    issued.forEach(
+        (use, newest) -> {
+          TlsIdentity allowed = state.newestInUse() ? newest : secrets.identity(use).orElse(newest);
+          secrets.handOut(use, allowed, state.trusted());
+        });
+    secrets.certificates().values().stream()
+        .map(one -> Profile.renewal(one).plus(SOON))
+        .filter(round.now()::isBefore)
+        .forEach(due::add);
+    String progress = "";
+    if (state.isUnderWay()) {
+      due.add(state.nextStep(round));
+      progress =
+          "The issuer has another CA. Members restart to trust it, and again without the former.";
+    }
+    return result(secrets.handedOut(state.trusted(), progress));
+  }
+
+  private CaReplacement replacement(Map<Use, TlsIdentity> issued) {
+    Set<X509Certificate> newest =
+        Pem.certificates(issued.values().stream().map(TlsIdentity::trusted));
+    Set<X509Certificate> stored = secrets.trusted(List.of(Use.PEER, Use.CLIENT));
+    Set<X509Certificate> trusted = stored.isEmpty() ? newest : stored;
+    // cert-manager issues one certificate after the other, so they can come from different CAs
+    boolean sameCa =
+        issued.values().stream()
+            .allMatch(one -> Set.copyOf(Pem.certificates(one.trusted())).equals(trusted));
+    boolean copied =
+        issued.entrySet().stream().allMatch(one -> secrets.has(one.getKey(), one.getValue()));
+    return new CaReplacement(trusted, newest, sameCa || copied, secrets.lastChange());
+  }
+
+  /** A cluster that has its certificates keeps them while cert-manager issues none. */
+  private Round.Result keep(Ensured otherwise) {
+    due.add(round.now().plus(SOON));
+    Ensured ensured = Use.MOUNTED.stream().allMatch(secrets::has) ? new Ensured.Done() : otherwise;
+    return result(new Secured(ensured, secrets.storedTrustId(), secrets.validity("")));
+  }
+
+  private Round.Result result(Secured secured) {
+    return new Round.Result(
+        secured, secrets.identity(Use.OPERATOR).or(() -> secrets.identity(Use.CLIENT)), due);
+  }
+
+  private String missing(IssuerAsked issuer) {
+    return round.client().hasApiGroup(CertManagerObjects.GROUP, true)
+        ? "spec.tls.providerCfg.certManagerCfg names %s %s, which does not exist. Create it, or name another one"
+            .formatted(issuer.kind(), issuer.name())
+        : "spec.tls.provider is cert-manager, which is not installed. Install it as https://cert-manager.io says";
+  }
+
+  private Ensured waitingFor(GenericKubernetesResource certificate) {
+    Instant created = Instant.parse(certificate.getMetadata().getCreationTimestamp());
+    return Duration.between(created, round.now()).abs().compareTo(SOON) < 0
+        ? new Ensured.Overtaken()
+        : notIssued(
+            "cert-manager has not issued Certificate %s yet. kubectl describe certificaterequests -n %s says why"
+                .formatted(certificate.getMetadata().getName(), round.cluster().namespace()));
+  }
+
+  private static Ensured notIssued(String why) {
+    return new Ensured.LeftAlone(Reason.CERTIFICATE_NOT_ISSUED, why);
+  }
+}

@@ -1,0 +1,153 @@
+package dev.requorum.operator.certificates;
+
+import dev.requorum.jetcd.TlsIdentity;
+import dev.requorum.operator.objects.Ensured;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Signs the certificates of a cluster with a CA of its own, for {@code provider: auto}.
+ * Certificates that etcd-operator made count as those of a CA whose key is lost.
+ */
+final class OwnIssuer {
+
+  /** In the Secret of the CA, during the first step of a replacement. */
+  private static final String NEXT = "next";
+
+  private final Round round;
+  private final ClusterSecrets secrets;
+  private final List<X509Certificate> inUse;
+  private final List<Instant> due = new ArrayList<>();
+  private Optional<Authority> signer;
+
+  OwnIssuer(Round round) {
+    this.round = round;
+    this.secrets = new ClusterSecrets(round, List.of(Use.CA, Use.SERVER, Use.PEER, Use.CLIENT));
+    this.inUse = List.copyOf(secrets.certificates().values());
+    this.signer = secrets.keyed(Use.CA, ClusterSecrets.TLS).map(Authority::new);
+  }
+
+  /**
+   * Writes the Secrets that are missing or due.
+   *
+   * @param operator the operator's certificate until now, which is only in memory
+   */
+  Round.Result issue(Optional<TlsIdentity> operator) {
+    Set<X509Certificate> stored = secrets.trusted(List.of(Use.CA));
+    boolean unused =
+        !inUse.stream().allMatch(one -> Authority.signed(stored, one))
+            && round.members().servePlainText();
+    boolean first = !secrets.has(Use.CA) && (secrets.isEmpty() || unused);
+    if (first && !round.accepted()) {
+      return Round.Result.NO_CERTIFICATES;
+    }
+    if (first) {
+      signer = Optional.of(Authority.create(round.cluster().name(), round.now()));
+    }
+    Set<X509Certificate> trusted =
+        first || secrets.has(Use.CA) ? stored : secrets.trusted(Use.MOUNTED);
+    Optional<Authority> next = nextCa(trusted);
+    if (signer.isEmpty() && next.isEmpty()) {
+      Secured asTheyAre = new Secured(new Ensured.Done(), Optional.empty(), secrets.validity(""));
+      return new Round.Result(asTheyAre, operator(operator, trusted), List.of());
+    }
+    CaReplacement state = advance(trusted, next);
+    for (Use use : Use.MOUNTED) {
+      // members that use a certificate of an unknown CA would not accept a new one
+      X509Certificate has = secrets.certificates().get(use);
+      if (unused || has == null || Authority.signed(state.trusted(), has)) {
+        renewed(use, secrets.identity(use))
+            .ifPresent(one -> secrets.handOut(use, one, state.trusted()));
+      }
+    }
+    Secured secured = secrets.handedOut(state.trusted(), progress(state));
+    return new Round.Result(secured, operator(operator, state.trusted()), due);
+  }
+
+  /** The CA that waits to be trusted. One replacement ends before another begins. */
+  private Optional<Authority> nextCa(Set<X509Certificate> trusted) {
+    Optional<Authority> stored = secrets.keyed(Use.CA, NEXT).map(Authority::new);
+    boolean underWay = stored.isPresent() || (signer.isPresent() && trusted.size() > 1);
+    return !underWay && round.accepted() && isCaDue()
+        ? Optional.of(Authority.create(round.cluster().name(), round.now()))
+        : stored;
+  }
+
+  private boolean isCaDue() {
+    Instant created = signer.map(ca -> Authority.created(ca.certificate())).orElse(Instant.MIN);
+    Instant asked = round.asked().newCaSince().orElse(Instant.MIN);
+    List<X509Certificate> aging = signer.map(ca -> List.of(ca.certificate())).orElse(inUse);
+    return (created.isBefore(asked) && !round.now().isBefore(asked))
+        || aging.stream().anyMatch(one -> !round.now().isBefore(Profile.renewal(one)));
+  }
+
+  /** Stores each step in the Secret of the CA, before any other Secret shows it. */
+  private CaReplacement advance(Set<X509Certificate> trusted, Optional<Authority> next) {
+    Set<X509Certificate> newest = Set.of(next.or(() -> signer).orElseThrow().certificate());
+    Instant since =
+        (next.isPresent() ? newest : inUse)
+            .stream().map(Authority::created).max(Instant::compareTo).orElse(Instant.EPOCH);
+    CaReplacement before = new CaReplacement(trusted, newest, next.isEmpty(), since);
+    CaReplacement state = before.advance(round, secrets, one -> Authority.signed(newest, one));
+    if (!state.equals(before)) {
+      Map<String, TlsIdentity> cas = new TreeMap<>();
+      if (!state.newestInUse()) {
+        cas.put(NEXT, next.orElseThrow().own().pem());
+      } else if (next.isPresent()) {
+        signer = next;
+      }
+      cas.put(
+          ClusterSecrets.TLS, signer.map(ca -> ca.own().pem()).orElse(new TlsIdentity("", "", "")));
+      secrets.write(Use.CA, cas, Pem.of(state.trusted()));
+    }
+    signer.ifPresent(ca -> due.add(Profile.renewal(ca.certificate())));
+    if (state.isUnderWay()) {
+      due.add(state.nextStep(round));
+    }
+    return state;
+  }
+
+  /** The same certificate if it is still good, or if no CA can sign another. */
+  private Optional<TlsIdentity> renewed(Use use, Optional<TlsIdentity> has) {
+    Optional<X509Certificate> readable =
+        has.flatMap(KeyedCertificate::parse).map(KeyedCertificate::certificate);
+    if (signer.isEmpty()) {
+      return readable.isPresent() ? has : Optional.empty();
+    }
+    Profile profile = Profile.of(use, round);
+    if (readable.isPresent()
+        && Authority.signed(Set.of(signer.get().certificate()), readable.get())
+        && profile.isMetBy(readable.get(), round.now())) {
+      due.add(profile.due(readable.get()));
+      return has;
+    }
+    KeyedCertificate made = signer.get().issue(profile, round.now());
+    due.add(profile.due(made.certificate()));
+    return Optional.of(made.pem());
+  }
+
+  /**
+   * Without a CA, the operator uses the certificate of the members, which accept it from a client
+   * too.
+   */
+  private Optional<TlsIdentity> operator(Optional<TlsIdentity> has, Set<X509Certificate> trusted) {
+    return (signer.isPresent() ? renewed(Use.OPERATOR, has) : secrets.identity(Use.SERVER))
+        .map(one -> new TlsIdentity(one.certificate(), one.key(), Pem.of(trusted)));
+  }
+
+  private String progress(CaReplacement state) {
+    String step =
+        state.newestInUse()
+            ? "step 2 of 3: all certificates are new. The former CA is trusted until %s or longer."
+            : "step 1 of 3: members restart to trust the new one, and will use its certificates after %s.";
+    return state.isUnderWay()
+        ? "The CA is being replaced, " + step.formatted(state.nextStep(round))
+        : "";
+  }
+}

@@ -1,0 +1,40 @@
+package dev.requorum.operator.certificates;
+
+import dev.requorum.jetcd.TlsIdentity;
+import dev.requorum.operator.api.EtcdCluster;
+import dev.requorum.operator.objects.Ensured;
+import dev.requorum.operator.spec.TlsAsked;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What an issuer knows during one look at the certificates of a cluster.
+ *
+ * @param domain the DNS domain in the names of the members
+ * @param accepted whether the manifest is accepted
+ * @param overlap how long clients have to read their files again, after each step of a replacement
+ */
+record Round(
+    KubernetesClient client,
+    EtcdCluster cluster,
+    TlsAsked asked,
+    String domain,
+    boolean accepted,
+    Instant now,
+    Duration overlap,
+    Members members) {
+
+  /**
+   * What an issuer returns.
+   *
+   * @param operator the operator's own certificate
+   * @param due times at which the issuer has something to do
+   */
+  record Result(Secured secured, Optional<TlsIdentity> operator, List<Instant> due) {
+    static final Result NO_CERTIFICATES =
+        new Result(Secured.only(new Ensured.Done()), Optional.empty(), List.of());
+  }
+}

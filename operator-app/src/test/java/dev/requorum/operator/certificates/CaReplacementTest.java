@@ -1,0 +1,171 @@
+package dev.requorum.operator.certificates;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.requorum.jetcd.TlsIdentity;
+import dev.requorum.operator.api.EtcdCluster;
+import dev.requorum.operator.objects.Ownership;
+import dev.requorum.operator.spec.TlsAsked;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Each test starts from the Secrets that an earlier release stored. */
+@DisplayName("The replacement of a CA")
+class CaReplacementTest extends CertificatesFixture implements Members {
+
+  record Released(String trust, Map<Use, Map<String, String>> secrets) {}
+
+  private static final Instant START = Instant.parse("2026-01-31T12:00:00Z");
+  private static final Released[] AFTER_STEP =
+      Serialization.unmarshal(
+          CaReplacementTest.class.getResourceAsStream("released-secrets.yaml"), Released[].class);
+
+  /** What cert-manager issued; empty for a CA of the cluster's own. */
+  private final Map<Use, TlsIdentity> issued = new EnumMap<>(Use.class);
+
+  /** The step whose Secrets the members use. */
+  private int membersAt;
+
+  @BeforeEach
+  void createCluster() {
+    namespace = "released";
+    world.admin().secrets().inNamespace(namespace).delete();
+    cluster = world.find(namespace, "demo");
+    if (cluster == null) {
+      apply("v1", "Namespace", namespace, "");
+      create(
+          "tls: {providerCfg: {autoCfg: {organizations: [ours], altNames: {dnsNames: [etcd.example.com], ipAddresses: [192.0.2.1]}}}}");
+    }
+    cluster.getMetadata().setAnnotations(Map.of(EtcdCluster.ROTATE_CA, "2026-01-31T13:00:00Z"));
+  }
+
+  @ParameterizedTest(name = "after step {0}, cert-manager: {1}")
+  @CsvSource({"1, false", "2, false", "1, true", "2, true"})
+  @DisplayName("goes on when clients had time, the members are ready, and the manifest is accepted")
+  void goesOn(int step, boolean certManager) {
+    restore(step, certManager);
+    assertStays(step, true);
+    now = now.plus(HOUR);
+    assertStays(step, false);
+    membersAt = step - 1;
+    assertStays(step, true);
+
+    membersAt = step;
+    assertThat(look(true).trust()).contains(AFTER_STEP[step + 1].trust());
+    Set<X509Certificate> newCa = Set.copyOf(Pem.certificates(released(3, Use.CA).certificate()));
+    for (Use use : Use.MOUNTED) {
+      assertThat(stored(use).trusted()).isEqualTo(released(step + 1, use).trusted());
+      assertThat(Authority.signed(newCa, certificate(use))).isTrue();
+    }
+    if (!certManager) {
+      assertThat(secret("demo-ca-tls").getData())
+          .isEqualTo(AFTER_STEP[step + 1].secrets().get(Use.CA));
+    }
+  }
+
+  @Test
+  @DisplayName("begins at the time in the annotation, if the manifest is accepted")
+  void asked() {
+    restore(0, false);
+    assertStays(0, true);
+    now = now.plus(HOUR);
+    assertStays(0, false);
+    assertBegins();
+  }
+
+  @Test
+  @DisplayName("does not begin again until a third of the new CA's time is left")
+  void due() {
+    restore(3, false);
+    assertStays(3, true);
+    now = now.plus(Duration.ofHours(3650 * 16));
+    assertThat(look(true).validity().orElseThrow().message()).contains("step 1 of 3");
+  }
+
+  @Test
+  @DisplayName("begins with trust alone, also if cert-manager has issued only one new certificate")
+  void oneIssued() {
+    restore(0, true);
+    Use.MOUNTED.forEach(use -> issued.put(use, released(0, use)));
+    assertStays(0, true);
+    issued.put(Use.PEER, released(3, Use.PEER));
+    assertBegins();
+    assertStays(1, true);
+  }
+
+  private void assertBegins() {
+    look(true);
+    TlsIdentity before = released(0, Use.PEER);
+    assertThat(stored(Use.PEER).certificate()).isEqualTo(before.certificate());
+    assertThat(stored(Use.PEER).trusted())
+        .startsWith(before.trusted())
+        .isNotEqualTo(before.trusted());
+  }
+
+  /** No member restarts, and no Secret changes. */
+  private void assertStays(int step, boolean accepted) {
+    assertThat(look(accepted).trust()).contains(AFTER_STEP[step].trust());
+    Use.MOUNTED.forEach(use -> assertThat(stored(use)).isEqualTo(released(step, use)));
+  }
+
+  private Secured look(boolean accepted) {
+    TlsAsked asked = TlsAsked.by(cluster).orElseThrow();
+    Round round = new Round(client, cluster, asked, "cluster.local", accepted, now, HOUR, this);
+    return issued.isEmpty()
+        ? new OwnIssuer(round).issue(Optional.empty()).secured()
+        : new CertManagerIssuer(round).handOut(issued).secured();
+  }
+
+  private void restore(int step, boolean certManager) {
+    AFTER_STEP[step]
+        .secrets()
+        .keySet()
+        .forEach(use -> client.resource(secretAfter(step, use)).create());
+    membersAt = step;
+    now = START.plus(HOUR.multipliedBy(step));
+    if (certManager) {
+      Use.MOUNTED.forEach(use -> issued.put(use, released(3, use)));
+      now = Instant.now(); // these steps are timed by the API server
+    }
+  }
+
+  private TlsIdentity released(int step, Use use) {
+    return ClusterSecrets.read(secretAfter(step, use), "tls");
+  }
+
+  private Secret secretAfter(int step, Use use) {
+    return new SecretBuilder()
+        .withMetadata(Ownership.metadata(cluster, use.secret(cluster)))
+        .withData(AFTER_STEP[step].secrets().get(use))
+        .build();
+  }
+
+  @Override
+  public boolean servePlainText() {
+    return false;
+  }
+
+  @Override
+  public boolean trust(String id) {
+    return AFTER_STEP[membersAt].trust().equals(id);
+  }
+
+  @Override
+  public boolean present(Predicate<X509Certificate> wanted) {
+    return wanted.test(Pem.certificates(released(membersAt, Use.PEER).certificate()).get(0));
+  }
+}

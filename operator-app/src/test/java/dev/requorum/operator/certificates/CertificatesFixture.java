@@ -1,0 +1,116 @@
+package dev.requorum.operator.certificates;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.requorum.jetcd.TlsIdentity;
+import dev.requorum.operator.api.EtcdCluster;
+import dev.requorum.operator.objects.Ownership;
+import dev.requorum.operator.spec.SampleClusters;
+import dev.requorum.operator.world.OperatorWorld;
+import dev.requorum.ports.Reason;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
+
+/** The cluster {@code demo} and its Secrets, in a namespace of its own on a real API server. */
+abstract class CertificatesFixture {
+
+  static final Duration HOUR = Duration.ofHours(1);
+  static final String OPTIONS =
+      "commonName: etcd, organizations: [ours], validityDuration: 30d, altNames: {dnsNames: [etcd.example.com], ipAddresses: [192.0.2.1]}";
+
+  final OperatorWorld world = OperatorWorld.shared();
+  @AutoClose final KubernetesClient client = world.operator();
+  String namespace = world.newNamespace();
+  Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+  ClusterCertificates certificates = certificatesOf(client);
+  EtcdCluster cluster;
+
+  ClusterCertificates certificatesOf(KubernetesClient user) {
+    return new ClusterCertificates(user, () -> now, HOUR, any -> "k8s.example");
+  }
+
+  void create(String fields) {
+    cluster = world.create(namespace, SampleClusters.manifest(fields));
+  }
+
+  Secured ensure() {
+    return certificates.ensure(cluster, true);
+  }
+
+  String refusal(Reason reason) {
+    var refusal = ensure().result().refusal().orElseThrow();
+    assertThat(refusal.reason()).isEqualTo(reason);
+    return refusal.why();
+  }
+
+  /** Creates an object from the YAML after its name. */
+  HasMetadata apply(String apiVersion, String kind, String name, String rest) {
+    String yaml = "apiVersion: %s\nkind: %s\nmetadata: {name: %s}\n%s";
+    return world
+        .admin()
+        .resource(yaml.formatted(apiVersion, kind, name, rest))
+        .inNamespace(namespace)
+        .create();
+  }
+
+  /** Creates a Secret with a certificate that signs itself, as etcd-operator does. */
+  TlsIdentity selfSigned(String name, boolean owned) {
+    TlsIdentity pem = Authority.create(name, now).own().pem();
+    Secret secret = new SecretBuilder().withMetadata(Ownership.metadata(cluster, name)).build();
+    if (!owned) {
+      secret.getMetadata().setOwnerReferences(List.of());
+    }
+    secret.setStringData(
+        Map.of("tls.crt", pem.certificate(), "tls.key", pem.key(), "ca.crt", pem.certificate()));
+    return ClusterSecrets.read(client.resource(secret).create(), "tls");
+  }
+
+  Secret secret(String name) {
+    return client.secrets().inNamespace(namespace).withName(name).get();
+  }
+
+  TlsIdentity stored(Use use) {
+    return ClusterSecrets.read(secret(use.secret(cluster)), "tls");
+  }
+
+  X509Certificate certificate(Use use) {
+    return KeyedCertificate.parse(stored(use)).orElseThrow().certificate();
+  }
+
+  List<String> names(Use use) throws GeneralSecurityException {
+    return certificate(use).getSubjectAlternativeNames().stream().map(n -> "" + n.get(1)).toList();
+  }
+
+  /** Both issuers make the same certificates of {@link #OPTIONS}. */
+  void assertOptions() throws GeneralSecurityException {
+    String local = "demo.%s.svc.cluster.local".formatted(namespace);
+    String own = "demo.%s.svc.k8s.example".formatted(namespace);
+    assertThat(names(Use.PEER)).containsExactly("*." + local, local, "*." + own, own);
+    assertThat(names(Use.SERVER))
+        .containsAll(names(Use.PEER))
+        .contains("etcd.example.com", "localhost", "192.0.2.1");
+    assertThat(certificate(Use.CLIENT).getSubjectAlternativeNames()).isNull();
+    List<X509Certificate> cas = Pem.certificates(stored(Use.PEER).trusted());
+    assertThat(cas).hasSize(1);
+    for (Use use : Use.MOUNTED) {
+      certificate(use).verify(cas.get(0).getPublicKey());
+      assertThat(stored(use).trusted()).isEqualTo(Pem.of(cas));
+      assertThat(certificate(use).getSubjectX500Principal()).hasToString("CN=etcd, O=ours");
+      assertThat(certificate(use).getExtendedKeyUsage()).hasSize(use == Use.CLIENT ? 1 : 2);
+    }
+    TlsIdentity operator = certificates.find(cluster.ref()).orElseThrow();
+    assertThat(KeyedCertificate.parse(operator).orElseThrow()).hasToString("CN=requorum, O=ours");
+    ensure();
+    assertThat(certificates.find(cluster.ref())).containsSame(operator);
+  }
+}
