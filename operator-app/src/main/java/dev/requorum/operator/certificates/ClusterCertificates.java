@@ -48,11 +48,6 @@ public final class ClusterCertificates implements TlsIdentities {
   private final Cache<ClusterRef, Known> clusters =
       CacheBuilder.newBuilder().expireAfterAccess(Duration.ofDays(1)).build();
 
-  /** For clusters in the default domain. */
-  public ClusterCertificates(KubernetesClient client, InstantSource clock, Duration overlap) {
-    this(client, clock, overlap, cluster -> ClusterRef.DEFAULT_DOMAIN);
-  }
-
   /**
    * @param overlap for how long a CA that is replaced is still trusted, so that clients can read
    *     their files again
@@ -112,7 +107,8 @@ public final class ClusterCertificates implements TlsIdentities {
     } catch (NameTakenException e) {
       return Secured.only(new Ensured.LeftAlone(Reason.NAME_TAKEN, String.valueOf(e.getMessage())));
     } catch (KubernetesClientException e) {
-      return new Secured(answer(cluster.ref(), e), Optional.empty(), Optional.of(Validity.UNKNOWN));
+      return new Secured(
+          answer(cluster.ref(), e), Optional.empty(), Optional.of(Validity.unknown()));
     }
   }
 

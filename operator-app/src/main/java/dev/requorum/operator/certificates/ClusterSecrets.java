@@ -180,8 +180,7 @@ final class ClusterSecrets {
   Optional<Validity> validity(String progress) {
     return certificates().entrySet().stream()
         .min(Comparator.comparing(one -> one.getValue().getNotAfter()))
-        .map(first -> Validity.of(first.getKey().secret(cluster), first.getValue(), round.now()))
-        .map(validity -> progress.isEmpty() ? validity : validity.saying(progress));
+        .map(e -> Validity.of(e.getKey().secret(cluster), e.getValue(), round.now(), progress));
   }
 
   /** Identifies what members trust at their two ports. They restart when it changes. */
@@ -208,8 +207,7 @@ final class ClusterSecrets {
   }
 
   private Secret patch(Secret secret, String path, Object value) {
-    String patch = new JsonPatch().set(path, value).lockedTo(secret);
-    return round.client().resource(secret).patch(JsonPatch.CONTEXT, patch);
+    return new JsonPatch().set(path, value).applyTo(round.client(), secret);
   }
 
   static TlsIdentity read(Secret secret, String pair) {

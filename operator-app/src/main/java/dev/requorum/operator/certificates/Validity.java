@@ -1,49 +1,41 @@
 package dev.requorum.operator.certificates;
 
+import static dev.requorum.operator.status.Finding.Type.CERTIFICATES_VALID;
+
+import dev.requorum.operator.status.Finding;
+import dev.requorum.ports.Reason;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Until when the certificates of a cluster are valid. {@code end} is empty if that is unknown. */
-public record Validity(State state, Optional<Instant> end, String message) {
+/**
+ * The condition {@code CertificatesValid}, and when the first certificate ends, if that is known.
+ */
+public record Validity(Finding finding, Optional<Instant> end) {
 
-  /** Whether a human has to look at a certificate. */
-  public enum State {
-    VALID,
-    ENDING,
-    EXPIRED,
-    UNKNOWN
+  static Validity unknown() {
+    String why = "The Secrets with the certificates cannot be read.";
+    Finding finding = CERTIFICATES_VALID.is(Finding.Truth.UNKNOWN, Reason.EVIDENCE_INCOMPLETE, why);
+    return new Validity(finding, Optional.empty());
   }
-
-  static final Validity UNKNOWN =
-      new Validity(
-          State.UNKNOWN, Optional.empty(), "The Secrets with the certificates cannot be read.");
 
   /** A certificate is ending when half of the time for its renewal has passed. */
-  static Validity of(String secret, X509Certificate certificate, Instant now) {
+  static Validity of(String secret, X509Certificate certificate, Instant now, String progress) {
     Instant end = certificate.getNotAfter().toInstant();
     Instant late = end.minus(Duration.between(Profile.renewal(certificate), end).dividedBy(2));
-    if (now.isBefore(late)) {
-      return new Validity(
-          State.VALID,
-          Optional.of(end),
-          "All certificates are valid until %s or longer.".formatted(end));
+    Reason reason = Reason.CERTIFICATES_VALID;
+    String words = "All certificates are valid until %2$s or longer.";
+    if (!now.isBefore(end)) {
+      reason = Reason.CERTIFICATE_EXPIRED;
+      words =
+          "The certificate in Secret %s expired at %s. Members that lose their connections cannot connect again, so the cluster may have no quorum. No data is lost.";
+    } else if (!now.isBefore(late)) {
+      reason = Reason.CERTIFICATE_ENDING;
+      words = "The certificate in Secret %s ends at %s and was not renewed.";
     }
-    return now.isBefore(end)
-        ? new Validity(
-            State.ENDING,
-            Optional.of(end),
-            "The certificate in Secret %s ends at %s and was not renewed.".formatted(secret, end))
-        : new Validity(
-            State.EXPIRED,
-            Optional.of(end),
-            "The certificate in Secret %s expired at %s. Members that lose their connections cannot connect again, so the cluster may have no quorum. No data is lost."
-                .formatted(secret, end));
-  }
-
-  /** The same with one more sentence. */
-  public Validity saying(String more) {
-    return new Validity(state, end, message + " " + more);
+    String message = (words.formatted(secret, end) + " " + progress).strip();
+    return new Validity(
+        CERTIFICATES_VALID.is(now.isBefore(end), reason, message), Optional.of(end));
   }
 }

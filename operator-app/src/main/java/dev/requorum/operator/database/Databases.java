@@ -1,5 +1,6 @@
 package dev.requorum.operator.database;
 
+import com.google.common.base.Verify;
 import com.google.common.cache.CacheBuilder;
 import com.google.common.cache.CacheLoader;
 import com.google.common.cache.LoadingCache;
@@ -7,6 +8,8 @@ import dev.requorum.core.engine.Turn;
 import dev.requorum.core.quorum.Voter;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.api.UpkeepSpec;
+import dev.requorum.operator.status.Finding;
+import dev.requorum.operator.status.StatusReport;
 import dev.requorum.ports.Outcome;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.Reason;
@@ -15,6 +18,8 @@ import dev.requorum.ports.etcd.MemberStatus;
 import dev.requorum.ports.etcd.Membership;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -40,12 +45,6 @@ public final class Databases {
   private static final Duration AFTER_FAILURE = Duration.ofMinutes(10);
   private static final Duration AFTER_REFUSAL = Duration.ofSeconds(30);
 
-  /**
-   * @param space empty if no member has answered yet
-   * @param work what is under way
-   */
-  public record Report(Optional<Space> space, Optional<String> work) {}
-
   private final Membership membership;
   private final Function<MemberEndpoint, CompletableFuture<Optional<String>>> defragmenter;
   private final LoadingCache<String, Database> byUid =
@@ -67,27 +66,41 @@ public final class Databases {
    * Takes note of a look at a calm cluster, and tells whether {@link #tend} has something to do.
    */
   public boolean isDue(EtcdCluster cluster, Turn glance) {
-    Database database = byUid.getUnchecked(cluster.getMetadata().getUid());
+    Database database = byUid.getUnchecked(cluster.uid());
     return database.note(cluster, glance) || database.step(cluster, glance).isPresent();
   }
 
   /**
-   * Does the next thing that is due.
+   * Does the next thing that is due, and reports it with the space that is left.
    *
    * @param mayAct false while something else needs the members, such as a backup
    */
-  public Report tend(EtcdCluster cluster, Turn turn, boolean mayAct) {
-    Database database = byUid.getUnchecked(cluster.getMetadata().getUid());
+  public void tend(EtcdCluster cluster, Turn turn, boolean mayAct, StatusReport report) {
+    Database database = byUid.getUnchecked(cluster.uid());
     database.note(cluster, turn);
+    Instant now = turn.observation().at();
     if (database.running.isPresent()) {
-      Report report = database.report();
-      database.follow(turn.observation().at());
-      return report; // this look may be older than the end of the work, so the next one decides
+      report.working(Reason.DEFRAGMENTING, database.running.get().step().words());
+      database.follow(now); // this look may be older than the end, so the next one decides
+    } else if (mayAct) {
+      database.running = database.step(cluster, turn).map(step -> begin(step, cluster, report));
     }
-    if (mayAct) {
-      database.step(cluster, turn).ifPresent(step -> database.begin(step, turn));
+    database.space.ifPresent(report::set);
+    String daily = "space-" + LocalDate.ofInstant(now, ZoneOffset.UTC);
+    database
+        .space
+        .filter(space -> space.reason() == Reason.DATABASE_FILLING)
+        .ifPresent(space -> report.warn(daily, space.reason(), space.message()));
+  }
+
+  private static Running begin(Step step, EtcdCluster cluster, StatusReport report) {
+    LOG.atInfo().addKeyValue("cluster", cluster.ref().toString()).log("act: {}", step.words());
+    report.working(Reason.DEFRAGMENTING, step.words());
+    try {
+      return new Running(step, step.act().get());
+    } catch (PortFailure e) {
+      return new Running(step, failed(e.getMessage()));
     }
-    return database.report();
   }
 
   /**
@@ -103,7 +116,7 @@ public final class Databases {
   private final class Database {
     private final GrowthRate growth = new GrowthRate();
     private final Map<String, Instant> ended = new HashMap<>();
-    private Optional<Space> space = Optional.empty();
+    private Optional<Finding> space = Optional.empty();
     private Optional<Running> running = Optional.empty();
     private Optional<String> trouble = Optional.empty();
     private Instant notBefore = Instant.MIN;
@@ -111,20 +124,18 @@ public final class Databases {
     /** Returns whether there is something new to report. */
     boolean note(EtcdCluster cluster, Turn turn) {
       Instant now = turn.observation().at();
-      Optional<Space> before = space;
+      Optional<Finding> before = space;
       if (now.isAfter(notBefore)) {
         trouble = Optional.empty();
       }
-      turn.assessment().voters().stream()
-          .flatMap(voter -> voter.status().stream())
-          .max(Comparator.comparing(MemberStatus::dbSize))
-          .ifPresent(
-              fullest -> {
-                growth.note(now, fullest.dbSizeInUse());
-                space =
-                    Optional.of(
-                        Space.of(fullest, Quota.of(cluster), growth.perDay(), now, trouble));
-              });
+      Optional<MemberStatus> fullest =
+          turn.assessment().voters().stream()
+              .flatMap(voter -> voter.status().stream())
+              .max(Comparator.comparing(MemberStatus::dbSize));
+      if (fullest.isPresent()) {
+        growth.note(now, fullest.get().dbSizeInUse());
+        space = fullest.map(one -> Space.of(one, Quota.of(cluster), growth.perDay(), now, trouble));
+      }
       return !space.equals(before);
     }
 
@@ -144,21 +155,6 @@ public final class Databases {
           .or(() -> rules.next().map(voter -> defragment(voter, rules)));
     }
 
-    Report report() {
-      return new Report(space, running.map(work -> work.step().words()));
-    }
-
-    void begin(Step step, Turn turn) {
-      LOG.atInfo()
-          .addKeyValue("cluster", turn.observation().goal().cluster().toString())
-          .log("act: {}", step.words());
-      try {
-        running = Optional.of(new Running(step, step.act().get()));
-      } catch (PortFailure e) {
-        running = Optional.of(new Running(step, failed(e.getMessage())));
-      }
-    }
-
     void follow(Instant now) {
       Running last = running.orElseThrow();
       if (last.failure().isDone()) {
@@ -173,23 +169,17 @@ public final class Databases {
   private Step defragment(Voter voter, Defragmentation rules) {
     String words = "Defragmenting " + voter.name();
     if (!rules.fitsOnVolume(voter)) {
-      return new Step(
-          words,
-          Optional.of(voter.name()),
-          () ->
-              failed(
-                  "its volume has no room for a copy of the data. Raise spec.storageSpec.volumeSizeRequest"));
+      String why =
+          "its volume has no room for a copy of the data. Raise spec.storageSpec.volumeSizeRequest";
+      return new Step(words, Optional.of(voter.name()), () -> failed(why));
     }
     MemberEndpoint member = endpoint(rules.turn(), voter);
-    return rules
-        .successor(voter)
-        .map(
-            next ->
-                atOnce(
-                    "Moving the leadership from %s to %s".formatted(voter.name(), next.name()),
-                    () -> membership.moveLeader(member, next.id())))
-        .orElseGet(
-            () -> new Step(words, Optional.of(voter.name()), () -> defragmenter.apply(member)));
+    Voter next = rules.successor(voter).orElse(null);
+    if (next == null) {
+      return new Step(words, Optional.of(voter.name()), () -> defragmenter.apply(member));
+    }
+    String moving = "Moving the leadership from %s to %s".formatted(voter.name(), next.name());
+    return atOnce(moving, () -> membership.moveLeader(member, next.id()));
   }
 
   private static Step atOnce(String words, Supplier<Outcome> act) {
@@ -207,6 +197,6 @@ public final class Databases {
   }
 
   private static MemberEndpoint endpoint(Turn turn, Voter voter) {
-    return turn.observation().etcd().answers().get(voter.name()).endpoint();
+    return Verify.verifyNotNull(turn.observation().etcd().answers().get(voter.name())).endpoint();
   }
 }

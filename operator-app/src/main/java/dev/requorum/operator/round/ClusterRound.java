@@ -6,6 +6,7 @@ import dev.requorum.core.engine.Turn;
 import dev.requorum.core.internal.account.Words;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.certificates.Secured;
+import dev.requorum.operator.certificates.Validity;
 import dev.requorum.operator.objects.Ensured;
 import dev.requorum.operator.objects.Refusal;
 import dev.requorum.operator.spec.ClusterRequest;
@@ -143,7 +144,7 @@ record ClusterRound(
 
   private void tendData(Turn turn, StatusReport report, boolean mayAct) {
     boolean backingUp = wiring.backups.tend(cluster, turn, report);
-    Aftermath.add(wiring.databases.tend(cluster, turn, mayAct && !backingUp), turn, report);
+    wiring.databases.tend(cluster, turn, mayAct && !backingUp, report);
     wiring.status.announce(cluster, report);
   }
 
@@ -181,6 +182,6 @@ record ClusterRound(
   }
 
   private StatusReport report(Turn turn, Optional<String> urls) {
-    return StatusReport.of(turn, secured.validity().map(Aftermath::finding), urls);
+    return StatusReport.of(turn, secured.validity().map(Validity::finding), urls);
   }
 }

@@ -93,11 +93,20 @@ class ClusterCertificatesTest extends CertificatesFixture {
     assertThat(secret("demo-ca-tls")).isNull();
 
     now = Profile.renewal(certificate(Use.SERVER));
-    assertThat(ensure().validity().orElseThrow().message()).contains("step 1 of 3");
+    assertThat(condition()).contains("valid until 20", "step 1 of 3");
     assertThat(stored(Use.SERVER).certificate()).isEqualTo(theirs.certificate());
     assertThat(Pem.certificates(stored(Use.SERVER).trusted()))
         .hasSize(2)
         .contains(certificate(Use.SERVER));
+
+    now = certificate(Use.SERVER).getNotAfter().toInstant().minusSeconds(1);
+    assertThat(condition()).contains("TRUE", "demo-server-tls ends at");
+    now = now.plusSeconds(1);
+    assertThat(condition()).contains("FALSE", "demo-server-tls expired at " + now);
+  }
+
+  private String condition() {
+    return ensure().validity().orElseThrow().finding().toString();
   }
 
   @Test

@@ -26,20 +26,20 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("A real etcd with the certificates that the operator makes")
+@SuppressWarnings("TimeInStaticInitializer") // the CAs are valid for years
 class EtcdOverTlsTest {
 
   private static final ClusterRef DEMO = new ClusterRef("test", "demo");
-  private static final Instant NOW = Instant.now();
-  private static final Authority CA = Authority.create("demo", NOW);
-  private static final Authority OTHER_CA = Authority.create("other", NOW);
+  private static final Authority CA = Authority.create("demo", Instant.now());
+  private static final Authority OTHER_CA = Authority.create("other", Instant.now());
 
-  @AutoClose private static Daemon etcd;
+  private static Daemon etcd;
   private static Path directory;
   private static URI clientUrl;
   private static URI peerUrl;
@@ -52,8 +52,8 @@ class EtcdOverTlsTest {
       peerUrl = url(peer);
     }
     directory = Files.createTempDirectory("requorum-tls");
-    write(Use.SERVER, NOW);
-    write(Use.PEER, NOW);
+    write(Use.SERVER, Instant.now());
+    write(Use.PEER, Instant.now());
     String options =
         """
         --data-dir=%1$s/data --unsafe-no-fsync --initial-cluster=default=%3$s
@@ -69,6 +69,11 @@ class EtcdOverTlsTest {
         Duration.ofMinutes(1),
         () -> ask(CA, DEMO, clientUrl).status(),
         Fact::isKnown);
+  }
+
+  @AfterAll
+  static void stop() {
+    etcd.close();
   }
 
   @Test
@@ -91,18 +96,18 @@ class EtcdOverTlsTest {
   @Test
   @DisplayName("cannot be asked once its certificate has expired, and takes a new one at once")
   void expired() throws IOException {
-    write(Use.SERVER, NOW.minus(Duration.ofDays(366)));
+    write(Use.SERVER, Instant.now().minus(Duration.ofDays(366)));
     assertThat(ask(CA, DEMO, clientUrl).status().why().orElseThrow())
         .endsWith("its certificate has expired");
 
-    write(Use.SERVER, NOW);
+    write(Use.SERVER, Instant.now());
     assertThat(ask(CA, DEMO, clientUrl).status().why()).isEmpty();
   }
 
   private static MemberAnswer ask(Authority signer, ClusterRef cluster, URI client) {
     var member = new MemberEndpoint("demo-0", client, Optional.of(peerUrl), Optional.of(cluster));
     ProbeLimits limits = new ProbeLimits(Duration.ofSeconds(2), Duration.ofSeconds(2));
-    Optional<TlsIdentity> identity = Optional.of(issue(signer, Use.OPERATOR, NOW));
+    Optional<TlsIdentity> identity = Optional.of(issue(signer, Use.OPERATOR, Instant.now()));
     try (EtcdChannels channels = new EtcdChannels(any -> identity)) {
       return new JetcdMemberProbe(channels).probe(List.of(member), limits).answers().get("demo-0");
     }

@@ -6,8 +6,9 @@ import com.google.common.reflect.Reflection;
 import dev.requorum.core.Observation;
 import dev.requorum.core.engine.Turn;
 import dev.requorum.operator.api.EtcdCluster;
-import dev.requorum.operator.api.EtcdClusterSpec;
-import dev.requorum.operator.api.UpkeepSpec;
+import dev.requorum.operator.spec.SampleClusters;
+import dev.requorum.operator.status.Finding;
+import dev.requorum.operator.status.StatusReport;
 import dev.requorum.operator.status.Turns;
 import dev.requorum.ports.Copy;
 import dev.requorum.ports.Fact;
@@ -23,7 +24,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -36,7 +36,8 @@ class DatabasesTest {
   private static final long MIB = 1 << 20;
   private static final String FRAGMENTED = "60/20 60/20 60/20";
 
-  private final EtcdCluster cluster = new EtcdCluster();
+  private final EtcdCluster cluster =
+      SampleClusters.cluster("upkeep: {}, etcdOptions: [--quota-backend-bytes, '104857600']");
   private final List<String> started = new ArrayList<>();
   private final CompletableFuture<Optional<String>> end = new CompletableFuture<>();
   private final Databases databases =
@@ -49,9 +50,6 @@ class DatabasesTest {
 
   DatabasesTest() {
     cluster.getMetadata().setUid("uid");
-    cluster.setSpec(new EtcdClusterSpec());
-    cluster.getSpec().etcdOptions = List.of("--quota-backend-bytes", "" + 100 * MIB);
-    cluster.getSpec().upkeep = new UpkeepSpec();
   }
 
   @ParameterizedTest(name = "{0}, alarm {1}, window {2}: {3}")
@@ -81,17 +79,17 @@ class DatabasesTest {
   void decides(String sizes, String alarm, String window, String work) {
     cluster.getSpec().upkeep.window = window;
 
-    assertThat(work(members(sizes, alarm), Duration.ZERO)).isEqualTo(Optional.ofNullable(work));
+    assertThat(work(members(sizes, alarm), 0)).isEqualTo(Optional.ofNullable(work));
   }
 
   @Test
   @DisplayName("waits for missing members, other work and the owner")
   void waits() {
-    work(members(FRAGMENTED, null).missing(2, Missing.UNREACHABLE, "busy"), Duration.ZERO);
-    work(members(FRAGMENTED, null).waiting(Reason.PAUSED, "paused"), Duration.ZERO);
-    databases.tend(cluster, members(FRAGMENTED, null).turn(), false);
+    work(members(FRAGMENTED, null).missing(2, Missing.UNREACHABLE, "busy"), 0);
+    work(members(FRAGMENTED, null).waiting(Reason.PAUSED, "paused"), 0);
+    tend(members(FRAGMENTED, null).turn(), false);
     cluster.getSpec().upkeep.enabled = false;
-    work(members(FRAGMENTED, "NOSPACE"), Duration.ZERO);
+    work(members(FRAGMENTED, "NOSPACE"), 0);
 
     assertThat(started).isEmpty();
   }
@@ -99,11 +97,11 @@ class DatabasesTest {
   @Test
   @DisplayName("begins no second member before the first has ended")
   void oneAtATime() {
-    look(members(FRAGMENTED, null), Duration.ZERO);
+    look(members(FRAGMENTED, null), 0);
     assertThat(started).containsExactly("demo-1");
 
     end.complete(Optional.empty());
-    look(members(FRAGMENTED, null), Duration.ZERO);
+    look(members(FRAGMENTED, null), 0);
 
     assertThat(started).containsExactly("demo-1", "demo-2");
   }
@@ -114,7 +112,7 @@ class DatabasesTest {
     Turns full = members("99/99 99/99 99/99", "NOSPACE");
     end.complete(Optional.empty());
 
-    Stream.of(0, 4, 6).forEach(minutes -> look(full, Duration.ofMinutes(minutes)));
+    Stream.of(0, 4, 6).forEach(minutes -> look(full, minutes));
 
     assertThat(started).containsExactly("demo-1", "demo-1");
   }
@@ -124,10 +122,10 @@ class DatabasesTest {
   void fails() {
     end.complete(Optional.of("no space left on device"));
 
-    assertThat(look(members(FRAGMENTED, null), Duration.ZERO).message())
+    assertThat(look(members(FRAGMENTED, null), 0).message())
         .endsWith("Defragmenting demo-1 failed: no space left on device");
-    assertThat(work(members(FRAGMENTED, null), Duration.ofMinutes(9))).isEmpty();
-    assertThat(work(members(FRAGMENTED, null), Duration.ofMinutes(11))).isPresent();
+    assertThat(work(members(FRAGMENTED, null), 9)).isEmpty();
+    assertThat(work(members(FRAGMENTED, null), 11)).isPresent();
   }
 
   @Test
@@ -142,47 +140,45 @@ class DatabasesTest {
     WorkloadView objects =
         Copy.with(turn.observation().workload(), "volumes", Fact.known(List.of(small)));
 
-    databases.tend(
-        cluster,
-        Copy.with(turn, "observation", Copy.with(turn.observation(), "workload", objects)),
-        true);
+    tend(Copy.with(turn, "observation", Copy.with(turn.observation(), "workload", objects)), true);
 
-    assertThat(look(members(FRAGMENTED, null), Duration.ZERO).message())
-        .contains("volumeSizeRequest");
+    assertThat(look(members(FRAGMENTED, null), 0).message()).contains("volumeSizeRequest");
     assertThat(started).isEmpty();
   }
 
   @Test
   @DisplayName("warns with the growth rate and the date, long before the quota is near")
   void forecast() {
-    List<Space> hourly =
-        IntStream.range(0, 4)
-            .mapToObj(
-                hour ->
-                    look(members("%1$d/%1$d".formatted(10 + hour), null), Duration.ofHours(hour)))
-            .toList();
-
-    assertThat(hourly.get(2).reason()).isEqualTo(Reason.DATABASE_HAS_ROOM);
-    assertThat(hourly.get(3).message())
+    look(members("10/10", null), 0);
+    look(members("11/11", null), 60);
+    assertThat(look(members("12/12", null), 120).reason()).isEqualTo(Reason.DATABASE_HAS_ROOM);
+    assertThat(after(members("13/13", null), 180).warnings().get(0).message())
         .startsWith(
             "The database takes 13 % of its quota of 100 MiB, grows by 24 MiB a day, and will be full on 2026-02-04.");
   }
 
   /** Three rounds in a row. */
-  private Space look(Turns members, Duration later) {
-    work(members, later);
-    work(members, later);
-    return tend(members, later).space().orElseThrow();
+  private Finding look(Turns members, int minutes) {
+    after(members, minutes);
+    after(members, minutes);
+    return after(members, minutes).finding(Finding.Type.SPACE_LEFT).orElseThrow();
   }
 
-  private Optional<String> work(Turns members, Duration later) {
-    return tend(members, later).work();
+  private Optional<String> work(Turns members, int minutes) {
+    Optional<Finding> progress = after(members, minutes).finding(Finding.Type.PROGRESSING);
+    return progress.filter(one -> one.reason() == Reason.DEFRAGMENTING).map(Finding::message);
   }
 
-  private Databases.Report tend(Turns members, Duration later) {
-    Turn turn = members.turn();
-    Observation seen = turn.observation().with(Turns.AT.plus(later), turn.observation().etcd());
-    return databases.tend(cluster, Copy.with(turn, "observation", seen), true);
+  private StatusReport after(Turns members, int minutes) {
+    Observation seen = members.turn().observation();
+    Observation later = seen.with(Turns.AT.plus(Duration.ofMinutes(minutes)), seen.etcd());
+    return tend(Copy.with(members.turn(), "observation", later), true);
+  }
+
+  private StatusReport tend(Turn turn, boolean mayAct) {
+    StatusReport report = StatusReport.of(turn);
+    databases.tend(cluster, turn, mayAct, report);
+    return report;
   }
 
   private static Turns members(String sizes, String alarm) {
