@@ -15,11 +15,7 @@ public abstract class AnnouncerContract {
 
   private static final Instant AT = Instant.parse("2026-01-31T12:00:00.5Z");
 
-  /**
-   * What people see.
-   *
-   * @param reason the word
-   */
+  /** What people see. */
   public record Seen(boolean warning, String reason, String message) {}
 
   private ClusterRef cluster;
@@ -42,10 +38,8 @@ public abstract class AnnouncerContract {
   @DisplayName("What is announced is seen: type, reason and message")
   void isSeen() {
     announcer().announce(cluster, started("i1-started", "writes may be lost"));
-    announcer()
-        .announce(
-            cluster,
-            new Announcement("i1-loss", true, Reason.POSSIBLE_DATA_LOSS, "at least 1 write", AT));
+    var loss = new Announcement("i1-loss", true, Reason.POSSIBLE_DATA_LOSS, "at least 1 write", AT);
+    announcer().announce(cluster, loss);
 
     assertThat(seen(cluster))
         .containsExactlyInAnyOrder(

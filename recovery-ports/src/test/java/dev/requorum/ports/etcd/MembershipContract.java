@@ -1,13 +1,11 @@
 package dev.requorum.ports.etcd;
 
-import static dev.requorum.ports.etcd.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.requorum.ports.Fact;
 import dev.requorum.ports.Outcome;
 import dev.requorum.ports.PortFailure;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
@@ -15,269 +13,168 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What every {@link Membership} guarantees. */
-public abstract class MembershipContract {
+public abstract class MembershipContract extends EtcdFixture {
 
-  private static final ProbeLimits LIMITS =
-      new ProbeLimits(Duration.ofSeconds(3), Duration.ofSeconds(3));
-  private static final Duration WAIT_MAX = Duration.ofSeconds(30);
   private static final MemberId NOBODY = MemberId.parse("dead00000000beef");
-
-  /** A healthy cluster of {@code m0} to {@code m(voters - 1)}. */
-  protected abstract ClusterUnderTest healthy(int voters);
 
   @Test
   @Tag("S18")
-  @DisplayName("S18: a member joins as a learner, is refused as a voter until in sync, then votes")
+  @DisplayName("One member at a time joins as a learner, and is promoted only when it is in sync")
   void learnerBecomesVoter() {
-    try (ClusterUnderTest cluster = healthy(1)) {
-      List<MemberEndpoint> m0 = cluster.endpoints("m0");
-      cluster.put("k", "v");
-      assertDone(cluster.membership().addLearner(m0, cluster.peerUrl("m1")));
-      Member added = only(members(cluster), true);
-      assertThat(added.name()).isEmpty();
-      assertThat(added.peerUrls()).containsExactly(cluster.peerUrl("m1"));
+    givenVoters(1);
+    cluster.put("k", "v");
+    assertDone(addLearner("m1"));
+    Member added = named("");
+    assertThat(added).isEqualTo(new Member(added.id(), "", List.of(cluster.peerUrl("m1")), true));
 
-      assertRefused(cluster.membership().promote(m0, added.id()), "in sync with leader");
-      assertThat(only(members(cluster), true)).isEqualTo(added);
+    assertRefused(addLearner("m2"), "too many learner members");
+    assertRefused(cluster.membership().promote(asked, added.id()), "in sync with leader");
+    assertThat(cluster.membership().promote(asked, NOBODY).isDone()).isFalse();
+    assertThat(confirmedMembers()).hasSize(2).contains(added);
 
-      cluster.start("m1");
-      eventually(
-          "m1 is promoted",
-          WAIT_MAX,
-          () -> cluster.membership().promote(m0, added.id()),
-          Outcome::isDone);
-      assertThat(members(cluster)).extracting(Member::learner).containsExactly(false, false);
-      assertThat(members(cluster)).extracting(Member::name).containsExactlyInAnyOrder("m0", "m1");
-    }
+    cluster.start("m1");
+    repeatUntilDone(() -> cluster.membership().promote(asked, added.id()));
+    assertThat(confirmedMembers()).noneMatch(Member::learner);
+    assertThat(confirmedMembers()).extracting(Member::name).containsExactlyInAnyOrder("m0", "m1");
   }
 
   @Test
   @Tag("S06")
-  @DisplayName("S06: an act that was done before is done, and changes nothing again")
+  @DisplayName("An act that was done before is done, and changes nothing again")
   void idempotent() {
-    try (ClusterUnderTest cluster = healthy(1)) {
-      List<MemberEndpoint> m0 = cluster.endpoints("m0");
-      Membership membership = cluster.membership();
-      MemberId voter = only(members(cluster), false).id();
-      assertDone(membership.addLearner(m0, cluster.peerUrl("m1")));
-      List<Member> withLearner = members(cluster);
+    givenVoters(1);
+    MemberId voter = named("m0").id();
+    assertDone(addLearner("m1"));
+    List<Member> withLearner = confirmedMembers();
 
-      assertDone(membership.addLearner(m0, cluster.peerUrl("m1")));
-      assertDone(membership.addLearner(m0, cluster.peerUrl("m0")));
-      assertDone(membership.promote(m0, voter));
-      assertThat(members(cluster)).isEqualTo(withLearner);
+    assertDone(addLearner("m1"));
+    assertDone(addLearner("m0"));
+    assertDone(cluster.membership().promote(asked, voter));
+    assertThat(confirmedMembers()).isEqualTo(withLearner);
 
-      MemberId learner = only(withLearner, true).id();
-      assertDone(membership.remove(m0, learner));
-      assertDone(membership.remove(m0, learner));
-      assertDone(membership.remove(m0, NOBODY));
-      assertThat(members(cluster)).extracting(Member::id).containsExactly(voter);
+    MemberId learner = named("").id();
+    for (MemberId id : List.of(learner, learner, NOBODY)) {
+      assertDone(cluster.membership().remove(asked, id));
     }
+    assertThat(confirmedMembers()).extracting(Member::id).containsExactly(voter);
   }
 
   @Test
   @DisplayName("A member says without a quorum that etcd lets the operator do nothing")
   void denied() {
-    try (ClusterUnderTest cluster = healthy(2)) {
-      assertThat(cluster.membership().denial(cluster.endpoint("m0")))
-          .isEqualTo(Fact.known(Optional.empty()));
-      cluster.authenticate();
-      cluster.kill("m1");
-      assertThat(cluster.membership().denial(cluster.endpoint("m0")).value().orElseThrow())
-          .hasValueSatisfying(why -> assertThat(why).contains("user name is empty"));
-      cluster.kill("m0");
-      assertThat(cluster.membership().denial(cluster.endpoint("m0")).isKnown()).isFalse();
-    }
+    givenVoters(2);
+    MemberEndpoint m0 = cluster.endpoint("m0");
+    assertThat(cluster.membership().denial(m0)).isEqualTo(Fact.known(Optional.empty()));
+    cluster.authenticate();
+    cluster.kill("m1");
+    assertThat(cluster.membership().denial(m0).value().orElseThrow().orElseThrow())
+        .contains("user name is empty");
+    cluster.kill("m0");
+    assertThat(cluster.membership().denial(m0).isKnown()).isFalse();
   }
 
   @Test
   @DisplayName("A voter is listed under the peer URL that it was given last, and under no other")
   void peerUrl() {
-    try (ClusterUnderTest cluster = healthy(1)) {
-      List<MemberEndpoint> m0 = cluster.endpoints("m0");
-      Membership membership = cluster.membership();
-      MemberId voter = only(members(cluster), false).id();
+    givenVoters(1);
+    Membership membership = cluster.membership();
+    Member moved = new Member(named("m0").id(), "m0", List.of(cluster.peerUrl("m2")), false);
 
-      assertDone(membership.updatePeerUrl(m0, voter, cluster.peerUrl("m2")));
-      assertDone(membership.updatePeerUrl(m0, voter, cluster.peerUrl("m2")));
-
-      Member moved = only(members(cluster), false);
-      assertThat(moved.id()).isEqualTo(voter);
-      assertThat(moved.peerUrls()).containsExactly(cluster.peerUrl("m2"));
-      assertThat(membership.updatePeerUrl(m0, NOBODY, cluster.peerUrl("m3")).isDone()).isFalse();
-    }
+    assertDone(membership.updatePeerUrl(asked, moved.id(), cluster.peerUrl("m2")));
+    assertDone(membership.updatePeerUrl(asked, moved.id(), cluster.peerUrl("m2")));
+    assertThat(confirmedMembers()).containsExactly(moved);
+    assertThat(membership.updatePeerUrl(asked, NOBODY, cluster.peerUrl("m3")).isDone()).isFalse();
   }
 
   @Test
-  @DisplayName("An alarm of one member is told by all, is about that one, and can be taken back")
+  @DisplayName("All members report an alarm about one of them, until it is cleared")
   void alarms() {
-    try (ClusterUnderTest cluster = healthy(2)) {
-      List<MemberEndpoint> all = cluster.endpoints("m0", "m1");
-      MemberId corrupt = status(cluster, "m1").id();
-      List<Alarm> alarms =
-          List.of(new Alarm(corrupt, Alarm.Kind.CORRUPT), new Alarm(NOBODY, Alarm.Kind.NOSPACE));
-      alarms.forEach(cluster::raise);
-
-      for (String member : List.of("m0", "m1")) {
-        eventually(
-            member + " tells the alarms",
-            WAIT_MAX,
-            () -> status(cluster, member).alarms(),
-            told -> told.size() == 2 && told.containsAll(alarms));
-        assertThat(status(cluster, member).isCorrupt()).isEqualTo(member.equals("m1"));
-      }
-
-      assertDone(cluster.membership().clearAlarm(all, alarms.get(0)));
-      assertDone(cluster.membership().clearAlarm(all, alarms.get(0)));
-      assertThat(status(cluster, "m0").alarms()).containsExactly(alarms.get(1));
-      assertDone(cluster.membership().clearAlarm(all, alarms.get(1)));
-      cluster.put("writes", "are taken again");
+    givenVoters(2);
+    Alarm corrupt = new Alarm(named("m1").id(), Alarm.Kind.CORRUPT);
+    Alarm full = new Alarm(NOBODY, Alarm.Kind.NOSPACE);
+    List.of(corrupt, full).forEach(cluster::raise);
+    for (String member : List.of("m0", "m1")) {
+      lookUntil(member, "reports both", status -> status.alarms().size() == 2);
+      assertThat(statusOf(member).alarms()).contains(corrupt, full);
+      assertThat(statusOf(member).isCorrupt()).isEqualTo(member.equals("m1"));
     }
-  }
 
-  private static MemberStatus status(ClusterUnderTest cluster, String member) {
-    ProbeLimits limits = new ProbeLimits(WAIT_MAX, WAIT_MAX);
-    return cluster.probe().probe(cluster.endpoints(member), limits).status(member).orElseThrow();
-  }
-
-  @Test
-  @DisplayName("Nobody who is not listed can be promoted")
-  void promoteNobody() {
-    try (ClusterUnderTest cluster = healthy(1)) {
-      assertThat(cluster.membership().promote(cluster.endpoints("m0"), NOBODY).isDone()).isFalse();
-    }
-  }
-
-  @Test
-  @DisplayName("A second learner is refused while the first is one")
-  void oneLearnerAtATime() {
-    try (ClusterUnderTest cluster = healthy(1)) {
-      List<MemberEndpoint> m0 = cluster.endpoints("m0");
-      assertDone(cluster.membership().addLearner(m0, cluster.peerUrl("m1")));
-      assertRefused(
-          cluster.membership().addLearner(m0, cluster.peerUrl("m2")), "too many learner members");
-      assertThat(members(cluster)).hasSize(2);
-    }
+    assertDone(cluster.membership().clearAlarm(asked, corrupt));
+    assertDone(cluster.membership().clearAlarm(asked, corrupt));
+    assertThat(statusOf("m0").alarms()).containsExactly(full);
+    assertDone(cluster.membership().clearAlarm(asked, full));
+    cluster.put("writes", "are taken again");
   }
 
   @Test
   @DisplayName("The leader hands over to the voter that is named, and to nobody else")
   void moveLeader() {
-    try (ClusterUnderTest cluster = healthy(3)) {
-      Membership membership = cluster.membership();
-      MemberEndpoint leader = leader(cluster);
-      List<Member> followers =
-          members(cluster, "m0", "m1", "m2").stream()
-              .filter(member -> !member.name().equals(leader.name()))
-              .toList();
-      Member successor = followers.get(0);
-      MemberEndpoint follower = cluster.endpoint(followers.get(1).name());
+    givenVoters(3);
+    Membership membership = cluster.membership();
+    MemberEndpoint leader = leader();
+    List<MemberEndpoint> followers = asked.stream().filter(one -> !one.equals(leader)).toList();
+    MemberId successor = named(followers.get(0).name()).id();
 
-      assertRefused(membership.moveLeader(leader, NOBODY), "bad leader transferee");
-      assertRefused(membership.moveLeader(follower, successor.id()), "not leader");
-      assertDone(membership.moveLeader(leader, successor.id()));
-      assertThat(leader(cluster).name()).isEqualTo(successor.name());
-      assertDone(membership.moveLeader(leader, successor.id()));
-      cluster.put("k", "after");
-    }
-  }
-
-  private static MemberEndpoint leader(ClusterUnderTest cluster) {
-    EtcdView seen =
-        eventually(
-            "a leader that leads itself",
-            WAIT_MAX,
-            () -> cluster.probe().probe(cluster.endpoints("m0", "m1", "m2"), LIMITS),
-            view -> leaders(view).size() == 1);
-    return leaders(seen).get(0);
-  }
-
-  private static List<MemberEndpoint> leaders(EtcdView view) {
-    return view.answers().values().stream()
-        .filter(answer -> answer.status().value().filter(MemberStatus::leadsItself).isPresent())
-        .map(MemberAnswer::endpoint)
-        .toList();
+    assertRefused(membership.moveLeader(leader, NOBODY), "bad leader transferee");
+    assertRefused(membership.moveLeader(followers.get(1), successor), "not leader");
+    assertDone(membership.moveLeader(leader, successor));
+    assertThat(leader()).isEqualTo(followers.get(0));
+    assertDone(membership.moveLeader(leader, successor));
+    cluster.put("k", "after");
   }
 
   @Test
   @DisplayName("With a voter down, etcd refuses a new member and the removal of a live voter")
   void unhealthy() {
-    try (ClusterUnderTest cluster = healthy(3)) {
-      List<MemberEndpoint> all = cluster.endpoints("m0", "m1", "m2");
-      List<Member> before = members(cluster, "m0", "m1", "m2");
-      cluster.kill("m0");
-      eventually(
-          "m1 and m2 have a quorum",
-          WAIT_MAX,
-          () -> cluster.probe().probe(all, LIMITS).linearizableMembers(),
-          list -> list.isKnown());
+    givenVoters(3);
+    List<Member> before = confirmedMembers();
+    cluster.kill("m0");
+    lookUntil("m1 and m2 have a quorum", view -> view.linearizableMembers().isKnown());
 
-      assertRefused(cluster.membership().addLearner(all, cluster.peerUrl("m3")), "unhealthy");
-      assertRefused(cluster.membership().remove(all, named(before, "m1").id()), "unhealthy");
-      assertThat(members(cluster, "m0", "m1", "m2")).isEqualTo(before);
-
-      assertDone(cluster.membership().remove(all, named(before, "m0").id()));
-      assertThat(members(cluster, "m1", "m2")).extracting(Member::name).doesNotContain("m0");
-    }
+    assertRefused(addLearner("m3"), "unhealthy");
+    assertRefused(cluster.membership().remove(asked, named("m1").id()), "unhealthy");
+    assertThat(confirmedMembers()).isEqualTo(before);
+    assertDone(cluster.membership().remove(asked, named("m0").id()));
+    assertThat(confirmedMembers()).extracting(Member::name).doesNotContain("m0");
   }
 
   @Test
   @Tag("S19")
-  @DisplayName("S19: without a quorum every act fails as unknown, with what was tried, and in time")
+  @DisplayName("Without a quorum, or with nobody to ask, an act fails and says what was tried")
   void withoutQuorum() {
-    try (ClusterUnderTest cluster = healthy(3)) {
-      List<MemberEndpoint> all = cluster.endpoints("m0", "m1", "m2");
-      List<Member> before = members(cluster, "m0", "m1", "m2");
-      MemberId m1 = named(before, "m1").id();
-      cluster.kill("m0");
-      cluster.kill("m2");
+    givenVoters(3);
+    MemberId m1 = named("m1").id();
+    assertFails(() -> cluster.membership().remove(List.of(), NOBODY), "");
+    cluster.kill("m0");
+    cluster.kill("m2");
 
-      Membership membership = cluster.membership();
-      assertThatThrownBy(() -> membership.addLearner(all, cluster.peerUrl("m3")))
-          .isInstanceOf(PortFailure.class)
-          .hasMessageContaining("add a learner at " + cluster.peerUrl("m3"));
-      assertThatThrownBy(() -> membership.promote(all, m1))
-          .isInstanceOf(PortFailure.class)
-          .hasMessageContaining("promote learner " + m1);
-      assertThatThrownBy(() -> membership.remove(all, m1))
-          .isInstanceOf(PortFailure.class)
-          .hasMessageContaining("remove member " + m1);
-      assertThatThrownBy(() -> membership.moveLeader(cluster.endpoint("m1"), m1))
-          .isInstanceOf(PortFailure.class)
-          .hasMessageContaining("move the leadership to " + m1);
-    }
+    Membership membership = cluster.membership();
+    assertFails(() -> addLearner("m3"), "add a learner at " + cluster.peerUrl("m3"));
+    assertFails(() -> membership.promote(asked, m1), "promote learner " + m1);
+    assertFails(() -> membership.remove(asked, m1), "remove member " + m1);
+    assertFails(() -> membership.moveLeader(asked.get(1), m1), "move the leadership to " + m1);
   }
 
-  @Test
-  @DisplayName("With nobody to ask every act fails")
-  void nobody() {
-    try (ClusterUnderTest cluster = healthy(1)) {
-      assertThatThrownBy(() -> cluster.membership().remove(List.of(), NOBODY))
-          .isInstanceOf(PortFailure.class);
-    }
+  private Outcome addLearner(String name) {
+    return cluster.membership().addLearner(asked, cluster.peerUrl(name));
   }
 
-  private static List<Member> members(ClusterUnderTest cluster) {
-    return members(cluster, "m0");
+  private MemberEndpoint leader() {
+    return leaders(lookUntil("one leader", view -> leaders(view).size() == 1)).get(0);
   }
 
-  private static List<Member> members(ClusterUnderTest cluster, String... names) {
-    return eventually(
-            "a confirmed member list",
-            WAIT_MAX,
-            () -> cluster.probe().probe(cluster.endpoints(names), LIMITS).linearizableMembers(),
-            list -> list.isKnown())
-        .value()
+  private List<MemberEndpoint> leaders(EtcdView view) {
+    return asked.stream()
+        .filter(one -> view.status(one.name()).filter(MemberStatus::leadsItself).isPresent())
+        .toList();
+  }
+
+  /** A member that has never started has an empty name. */
+  private Member named(String name) {
+    return confirmedMembers().stream()
+        .filter(one -> one.name().equals(name))
+        .findAny()
         .orElseThrow();
-  }
-
-  private static Member only(List<Member> members, boolean learner) {
-    assertThat(members).filteredOn(member -> member.learner() == learner).hasSize(1);
-    return members.stream().filter(member -> member.learner() == learner).findFirst().orElseThrow();
-  }
-
-  private static Member named(List<Member> members, String name) {
-    return members.stream().filter(member -> member.name().equals(name)).findFirst().orElseThrow();
   }
 
   private static void assertDone(Outcome outcome) {
@@ -285,8 +182,10 @@ public abstract class MembershipContract {
   }
 
   private static void assertRefused(Outcome outcome, String why) {
-    assertThat(outcome)
-        .isInstanceOfSatisfying(
-            Outcome.Refused.class, refused -> assertThat(refused.why()).contains(why));
+    assertThat(outcome).isInstanceOf(Outcome.Refused.class).asString().contains(why);
+  }
+
+  private static void assertFails(Runnable act, String words) {
+    assertThatThrownBy(act::run).isInstanceOf(PortFailure.class).hasMessageContaining(words);
   }
 }

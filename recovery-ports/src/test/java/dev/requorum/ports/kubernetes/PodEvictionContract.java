@@ -2,67 +2,42 @@ package dev.requorum.ports.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.requorum.ports.ClusterRef;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** What every {@link Workload} guarantees that asks a disruption budget. */
-public abstract class PodEvictionContract {
-
-  private EvictionWorld world;
-  private Workload workload;
+public abstract class PodEvictionContract extends WorkloadFixture {
 
   /** A world that this test alone uses until it ends. */
   protected abstract EvictionWorld world();
 
-  @BeforeEach
-  void enter() {
-    world = world();
-    workload = world.workloads().workload();
-  }
-
   @Test
-  @DisplayName("Of three members one can be evicted, and no second one before it is back")
+  @DisplayName("Only the pod that was seen is evicted, and no second one before it is back")
   void oneAtATime() {
-    ClusterRef cluster = world.workloads().cluster(3);
-    world.protect(cluster, 2);
-    PodView first = pod(cluster, 2);
-    PodView second = pod(cluster, 1);
+    EvictionWorld budgets = world();
+    givenCluster(budgets.workloads(), 3);
+    budgets.protect(cluster, 2);
+    PodView spared = pod(first);
+    String uid = pod(last).uid();
 
-    assertThat(workload.evictPod(cluster, first.name(), first.uid()).isDone()).isTrue();
-    assertThat(workload.evictPod(cluster, second.name(), second.uid()).isDone()).isFalse();
-    assertThat(pod(cluster, 1).terminating()).isFalse();
+    assertRefused(workload.evictPod(cluster, first, "of-another-uid"));
+    assertDone(workload.evictPod(cluster, cluster.memberName(7), "any"));
+    assertDone(workload.evictPod(cluster, last, uid));
+    assertRefused(workload.evictPod(cluster, first, spared.uid()));
 
-    world.workloads().settle(cluster);
-    assertThat(pod(cluster, 2).uid()).isNotEqualTo(first.uid());
-    assertThat(pod(cluster, 1)).isEqualTo(second);
-  }
-
-  @Test
-  @DisplayName("Only the pod that was seen is evicted, and one that is not there needs no eviction")
-  void anotherPod() {
-    ClusterRef cluster = world.workloads().cluster(3);
-    world.protect(cluster, 2);
-    String pod = cluster.memberName(0);
-
-    assertThat(workload.evictPod(cluster, pod, "of-another-uid").isDone()).isFalse();
-    assertThat(pod(cluster, 0).terminating()).isFalse();
-    assertThat(workload.evictPod(cluster, cluster.memberName(7), "any").isDone()).isTrue();
+    world.settle(cluster);
+    assertThat(pod(last).uid()).isNotEqualTo(uid);
+    assertThat(pod(first)).isEqualTo(spared);
   }
 
   @Test
   @DisplayName("Without a budget, a pod can always be evicted")
   void noBudget() {
-    ClusterRef cluster = world.workloads().cluster(1);
-    PodView only = pod(cluster, 0);
+    givenCluster(world().workloads(), 1);
+    String uid = pod(first).uid();
 
-    assertThat(workload.evictPod(cluster, only.name(), only.uid()).isDone()).isTrue();
-    world.workloads().settle(cluster);
-    assertThat(pod(cluster, 0).uid()).isNotEqualTo(only.uid());
-  }
-
-  private PodView pod(ClusterRef cluster, int ordinal) {
-    return workload.observe(cluster).pod(cluster.memberName(ordinal)).orElseThrow();
+    assertDone(workload.evictPod(cluster, first, uid));
+    world.settle(cluster);
+    assertThat(pod(first).uid()).isNotEqualTo(uid);
   }
 }

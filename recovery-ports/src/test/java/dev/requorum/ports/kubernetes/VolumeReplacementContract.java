@@ -2,166 +2,112 @@ package dev.requorum.ports.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Fact;
-import dev.requorum.ports.Outcome;
 import dev.requorum.ports.kubernetes.PersistentVolumeView.Reach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What every {@link Workload} guarantees about volumes that died with their node. */
-public abstract class VolumeReplacementContract {
-
-  private WorkloadWorld world;
-  private Workload workload;
-  private ClusterRef cluster;
-  private String member;
-  private String other;
+public abstract class VolumeReplacementContract extends WorkloadFixture {
 
   /** A world that this test alone uses until it ends. */
   protected abstract WorkloadWorld world();
 
   @BeforeEach
   void twoMembersOfWhichTheLastHasItsVolumeOnItsNode() {
-    world = world();
-    workload = world.workload();
-    cluster = world.cluster(2);
-    other = cluster.memberName(0);
-    member = cluster.memberName(1);
-    world.bindVolumeToNode(cluster, member);
+    givenCluster(world(), 2);
+    world.bindVolumeToNode(cluster, last);
   }
 
   @Test
-  @DisplayName("A volume is gone with the only node that can mount it, until that node is back")
+  @DisplayName("A volume is gone while its only node is gone, but not while that is out of service")
   void reach() {
-    String node = node(member);
-    assertThat(reachOf(member)).isEqualTo(Fact.known(Reach.MOUNTABLE));
+    String node = node(last);
+    assertThat(reachOf(last).value()).contains(Reach.MOUNTABLE);
 
     world.removeNode(node);
-    world.removeNode(node(other));
-    assertThat(reachOf(member)).isEqualTo(Fact.known(Reach.GONE));
-    assertThat(reachOf(other)).isEqualTo(Fact.known(Reach.MOUNTABLE));
+    world.removeNode(node(first));
+    assertThat(reachOf(last).value()).contains(Reach.GONE);
+    assertThat(reachOf(first).value()).contains(Reach.MOUNTABLE);
 
     world.addNode(node);
-    assertThat(reachOf(member)).isEqualTo(Fact.known(Reach.MOUNTABLE));
-  }
+    assertThat(reachOf(last).value()).contains(Reach.MOUNTABLE);
 
-  @Test
-  @DisplayName("A volume is not gone while the only node that can mount it is out of service")
-  void outOfService() {
-    world.silence(node(member));
-    world.takeOutOfService(node(member));
-
-    assertThat(reachOf(member)).isEqualTo(Fact.known(Reach.NO_NODE));
+    world.silence(node);
+    world.takeOutOfService(node);
+    assertThat(reachOf(last).value()).contains(Reach.NO_NODE);
   }
 
   @Test
   @DisplayName("A volume is not gone while its zone has no node: the next one there mounts it")
   void zone() {
-    world.bindVolumeToZone(cluster, other);
-    String node = node(other);
+    world.bindVolumeToZone(cluster, first);
+    String node = node(first);
 
     world.removeNode(node);
-    assertThat(reachOf(other)).isEqualTo(Fact.known(Reach.NO_NODE));
-
+    assertThat(reachOf(first).value()).contains(Reach.NO_NODE);
     world.addNodeInZoneOf(node);
-    assertThat(reachOf(other)).isEqualTo(Fact.known(Reach.MOUNTABLE));
+    assertThat(reachOf(first).value()).contains(Reach.MOUNTABLE);
   }
 
   @Test
-  @DisplayName("Where the nodes cannot be read, nobody knows whether a volume is out of reach")
+  @DisplayName("If the nodes cannot be read, it is unknown whether a volume is out of reach")
   void unknownReach() {
-    world.removeNode(node(member));
+    world.removeNode(node(last));
     workload = world.blindTo(WorkloadPart.NODES);
 
-    assertThat(reachOf(member).why().orElseThrow()).isNotBlank();
-    assertThat(volume(member).isStranded()).isFalse();
+    assertThat(reachOf(last).why().orElseThrow()).isNotBlank();
+    assertThat(volume(last).isStranded()).isFalse();
   }
 
-  @Test
-  @DisplayName("Claim and pod are made anew where no node can mount the volume, which is kept")
-  void replaced() {
-    VolumeView before = volume(member);
-    VolumeView others = volume(other);
-    String pod = pod(member).uid();
-    world.removeNode(node(member));
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @DisplayName("Claim and pod are replaced only if no node can mount the volume, or it is unwanted")
+  void replaced(boolean unwanted) {
+    WorkloadView before = view();
+    VolumeView former = volume(last);
+    assertRefused(workload.replaceVolume(cluster, last, former.uid()));
+    assertRefused(workload.replaceVolume(cluster, first, volume(first).uid()));
+    assertThat(view()).isEqualTo(before);
 
-    assertThat(workload.replaceVolume(cluster, member, before.uid())).isEqualTo(Outcome.done());
+    if (unwanted) {
+      world.askForAnotherVolume(cluster, last);
+    } else {
+      world.removeNode(node(last));
+    }
+    assertThat(volume(last).unwanted()).isEqualTo(unwanted);
+    assertDone(workload.replaceVolume(cluster, last, former.uid()));
     world.settle(cluster);
 
-    VolumeView after = volume(member);
-    assertThat(after.uid()).isNotEqualTo(before.uid());
-    assertThat(after.persistentVolume()).isNotEqualTo(before.persistentVolume());
-    assertThat(pod(member).uid()).isNotEqualTo(pod);
-    assertThat(pod(member).node()).isPresent();
-    assertThat(world.keeps(before.persistentVolume().orElseThrow().name())).isTrue();
-    assertThat(volume(other)).isEqualTo(others);
-
-    assertThat(workload.replaceVolume(cluster, member, before.uid())).isEqualTo(Outcome.done());
-    assertThat(volume(member)).as("replaced once").isEqualTo(after);
-  }
-
-  @Test
-  @DisplayName("Claim and pod are made anew if the owner wants another volume")
-  void unwanted() {
-    VolumeView before = volume(member);
-    String pod = pod(member).uid();
-    assertThat(before.unwanted()).isFalse();
-
-    world.askForAnotherVolume(cluster, member);
-    assertThat(volume(member).unwanted()).isTrue();
-    assertThat(workload.replaceVolume(cluster, member, before.uid())).isEqualTo(Outcome.done());
-    world.settle(cluster);
-
-    assertThat(volume(member).uid()).isNotEqualTo(before.uid());
-    assertThat(volume(member).unwanted()).isFalse();
-    assertThat(pod(member).uid()).isNotEqualTo(pod);
-    assertThat(world.keeps(before.persistentVolume().orElseThrow().name())).isTrue();
+    VolumeView after = volume(last);
+    assertThat(after.uid()).isNotEqualTo(former.uid());
+    assertThat(after.unwanted()).isFalse();
+    assertThat(after.persistentVolume()).isNotEqualTo(former.persistentVolume());
+    assertThat(pod(last).uid()).isNotEqualTo(before.pod(last).orElseThrow().uid());
+    assertThat(pod(last).node()).isPresent();
+    assertThat(world.keeps(former.persistentVolume().orElseThrow().name())).isTrue();
+    assertThat(before.volume(first)).contains(volume(first));
+    assertDone(workload.replaceVolume(cluster, last, former.uid()));
+    assertThat(volume(last)).as("replaced once").isEqualTo(after);
   }
 
   @Test
   @DisplayName("The claim of a member that the StatefulSet does not run goes, and none is made")
   void replacedOutsideOfTheWindow() {
-    String uid = volume(member).uid();
-    StatefulSetView set =
-        workload.observe(cluster).statefulSet().value().orElseThrow().orElseThrow();
-    String node = node(member);
-    workload.resize(cluster, set, OrdinalWindow.only(0));
+    String node = node(last);
+    resize(0, 1);
     world.settle(cluster);
     world.removeNode(node);
 
-    assertThat(workload.replaceVolume(cluster, member, uid).isDone()).isTrue();
+    assertDone(workload.replaceVolume(cluster, last, volume(last).uid()));
     world.settle(cluster);
-
-    assertThat(workload.observe(cluster).volume(member)).isEmpty();
+    assertThat(view().volume(last)).isEmpty();
   }
 
-  @Test
-  @DisplayName("A volume that a node can mount is not replaced")
-  void refused() {
-    WorkloadView before = workload.observe(cluster);
-
-    assertThat(workload.replaceVolume(cluster, member, volume(member).uid()))
-        .isInstanceOf(Outcome.Refused.class);
-    assertThat(workload.replaceVolume(cluster, other, volume(other).uid()))
-        .isInstanceOf(Outcome.Refused.class);
-    assertThat(workload.observe(cluster)).isEqualTo(before);
-  }
-
-  private Fact<Reach> reachOf(String name) {
-    return volume(name).persistentVolume().orElseThrow().reach();
-  }
-
-  private VolumeView volume(String name) {
-    return workload.observe(cluster).volume(name).orElseThrow();
-  }
-
-  private PodView pod(String name) {
-    return workload.observe(cluster).pod(name).orElseThrow();
-  }
-
-  private String node(String name) {
-    return pod(name).node().orElseThrow();
+  private Fact<Reach> reachOf(String member) {
+    return volume(member).persistentVolume().orElseThrow().reach();
   }
 }

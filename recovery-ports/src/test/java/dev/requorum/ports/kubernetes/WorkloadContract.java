@@ -2,14 +2,12 @@ package dev.requorum.ports.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.requorum.ports.ClusterRef;
-import dev.requorum.ports.Fact;
-import dev.requorum.ports.Outcome;
+import dev.requorum.ports.Copy;
+import dev.requorum.ports.kubernetes.InitialCluster.State;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -17,381 +15,229 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** What every {@link Workload} guarantees: looking, resizing, pods, claims and nodes. */
-public abstract class WorkloadContract {
-
-  private WorkloadWorld world;
-  private Workload workload;
+public abstract class WorkloadContract extends WorkloadFixture {
 
   /** A world that this test alone uses until it ends. */
   protected abstract WorkloadWorld world();
 
-  @BeforeEach
-  void enter() {
-    world = world();
-    workload = world.workload();
-  }
-
   @Test
-  @DisplayName("A cluster that runs is seen whole: StatefulSet, pods, claims and nodes")
+  @DisplayName("A cluster is seen with StatefulSet, pods, claims and nodes. Absence is known, too")
   void wholeView() {
-    ClusterRef cluster = world.cluster(3);
-
-    WorkloadView view = workload.observe(cluster);
-
-    StatefulSetView set = view.statefulSet().value().orElseThrow().orElseThrow();
-    assertThat(set.window()).isEqualTo(new OrdinalWindow(0, 3));
-    assertThat(set.armed()).isFalse();
-    assertThat(set.storage()).isEqualTo(Storage.CLAIM_PER_MEMBER);
-    assertThat(view.initialCluster()).isEqualTo(Fact.known(Optional.empty()));
-    assertThat(view.pods().value().orElseThrow())
+    givenCluster(world(), 3);
+    assertThat(set().window()).isEqualTo(new OrdinalWindow(0, 3));
+    assertThat(set().armed()).isFalse();
+    assertThat(set().storage()).isEqualTo(Storage.CLAIM_PER_MEMBER);
+    assertThat(state()).isEmpty();
+    assertThat(pods())
         .hasSize(3)
-        .allSatisfy(
-            pod -> {
-              assertThat(pod.ready() && pod.running()).as(pod.toString()).isTrue();
-              assertThat(pod.terminating() || pod.forceFlag() || pod.outdated()).isFalse();
-              assertThat(pod.ip()).isPresent();
-              assertThat(view.node(pod.node().orElseThrow()))
-                  .hasValueSatisfying(
-                      node -> assertThat(node.reporting() && !node.outOfService()).isTrue());
-            });
-    assertThat(view.volumes().value().orElseThrow())
-        .hasSize(3)
-        .allMatch(volume -> volume.bound() && !volume.terminating());
-    assertThat(view.volume(cluster.memberName(2)).orElseThrow().claim())
-        .isEqualTo("etcd-data-" + cluster.memberName(2));
-  }
+        .allMatch(pod -> pod.ready() && pod.running() && pod.ip().isPresent())
+        .noneMatch(pod -> pod.terminating() || pod.forceFlag() || pod.outdated())
+        .map(pod -> pod.node().flatMap(view()::node).orElseThrow())
+        .allMatch(node -> node.reporting() && !node.outOfService());
+    assertThat(volumes()).hasSize(3).allMatch(volume -> volume.bound() && !volume.terminating());
+    assertThat(volume(last).claim()).isEqualTo("etcd-data-" + last);
 
-  @Test
-  @DisplayName("Where there is nothing, absence is known, not unknown")
-  void nothing() {
-    WorkloadView view = workload.observe(world.nothing());
-
-    assertThat(view.statefulSet()).isEqualTo(Fact.known(Optional.empty()));
-    assertThat(view.pods()).isEqualTo(Fact.known(List.of()));
-    assertThat(view.volumes()).isEqualTo(Fact.known(List.of()));
-    assertThat(view.initialCluster()).isEqualTo(Fact.known(Optional.empty()));
+    cluster = world.nothing();
+    assertThat(view().statefulSet()).isEqualTo(ABSENT);
+    assertThat(pods()).isEmpty();
+    assertThat(volumes()).isEmpty();
+    assertThat(state()).isEmpty();
   }
 
   @ParameterizedTest
   @EnumSource(WorkloadPart.class)
   @DisplayName("A part that cannot be read is unknown, never absent, and says why")
   void blindness(WorkloadPart part) {
-    ClusterRef cluster = world.cluster(1);
-
+    givenCluster(world(), 1);
     WorkloadView view = world.blindTo(part).observe(cluster);
 
-    assertThat(part.of(view).isKnown()).isFalse();
     assertThat(part.of(view).why().orElseThrow()).isNotBlank();
-    for (WorkloadPart other : WorkloadPart.values()) {
-      boolean follows = part == WorkloadPart.STATEFUL_SET && other == WorkloadPart.VOLUMES;
-      if (other != part && !follows) {
-        assertThat(other.of(view).isKnown()).as("%s", other.of(view)).isTrue();
-      }
-    }
-  }
-
-  @Test
-  @Tag("S24")
-  @DisplayName("Resized to ordinal 2 alone: exactly that pod stays, untouched, and all claims stay")
-  void resizeToOneOrdinal() {
-    ClusterRef cluster = world.cluster(3);
-    WorkloadView before = workload.observe(cluster);
-    String survivor = cluster.memberName(2);
-
-    assertThat(workload.resize(cluster, set(cluster), OrdinalWindow.only(2)))
-        .isEqualTo(Outcome.done());
-    world.settle(cluster);
-
-    WorkloadView after = workload.observe(cluster);
-    assertThat(after.pods().value().orElseThrow()).extracting(PodView::name).containsOnly(survivor);
-    assertThat(after.pod(survivor).orElseThrow().uid())
-        .isEqualTo(before.pod(survivor).orElseThrow().uid());
-    assertThat(after.volumes()).isEqualTo(before.volumes());
-    assertThat(set(cluster).window()).isEqualTo(OrdinalWindow.only(2));
+    assertThat(WorkloadPart.values())
+        .filteredOn(other -> part != WorkloadPart.STATEFUL_SET || other != WorkloadPart.VOLUMES)
+        .allMatch(other -> other == part || other.of(view).isKnown());
   }
 
   @Test
   @Tag("S06")
-  @DisplayName("Resizing again to the same is done, and changes nothing")
-  void resizeTwice() {
-    ClusterRef cluster = world.cluster(2);
-    StatefulSetView seen = set(cluster);
-    workload.resize(cluster, seen, OrdinalWindow.only(1));
-    long generation = set(cluster).generation();
+  @Tag("S24")
+  @DisplayName(
+      "A resize to one ordinal keeps that pod and all claims. A second one changes nothing")
+  void resizeToOneOrdinal() {
+    givenCluster(world(), 3);
+    StatefulSetView seen = set();
+    List<VolumeView> volumes = volumes();
+    String uid = pod(last).uid();
 
-    assertThat(workload.resize(cluster, set(cluster), OrdinalWindow.only(1)).isDone()).isTrue();
-    assertThat(workload.resize(cluster, seen, OrdinalWindow.only(1)).isDone()).isTrue();
-    assertThat(set(cluster).generation()).isEqualTo(generation);
+    resize(2, 1);
+    world.settle(cluster);
+    assertThat(pods()).extracting(PodView::uid).containsExactly(uid);
+    assertThat(volumes()).isEqualTo(volumes);
+    assertThat(set().window()).isEqualTo(OrdinalWindow.only(2));
+
+    long generation = set().generation();
+    resize(2, 1);
+    assertDone(workload.resize(cluster, seen, OrdinalWindow.only(2)));
+    assertThat(set().generation()).isEqualTo(generation);
   }
 
   @Test
   @DisplayName(
-      "An act on a spec that changed since it was seen is refused; on a changed status, not")
-  void staleGeneration() {
-    ClusterRef cluster = world.cluster(2);
-    StatefulSetView seen = set(cluster);
+      "An act is refused on another StatefulSet or a changed spec, but not a changed status")
+  void staleStatefulSet() {
+    givenCluster(world(), 2);
+    StatefulSetView seen = set();
+    StatefulSetView former = Copy.with(seen, "uid", "of-another-uid");
+    assertRefused(workload.resize(cluster, former, OrdinalWindow.only(3)));
+    assertRefused(workload.disarm(cluster, former));
+    assertThat(set()).isEqualTo(seen);
 
     world.changeStatus(cluster);
-    assertThat(workload.resize(cluster, seen, new OrdinalWindow(0, 1)).isDone()).isTrue();
+    assertDone(workload.resize(cluster, seen, OrdinalWindow.only(0)));
 
-    StatefulSetView fresh = set(cluster);
+    StatefulSetView fresh = set();
     world.changeSpec(cluster);
-    assertThat(workload.resize(cluster, fresh, OrdinalWindow.only(1)))
-        .isInstanceOf(Outcome.Refused.class);
-    assertThat(set(cluster).window()).isEqualTo(new OrdinalWindow(0, 1));
+    assertRefused(workload.resize(cluster, fresh, OrdinalWindow.only(1)));
+    assertThat(set().window()).isEqualTo(OrdinalWindow.only(0));
   }
 
   @Test
   @Tag("S06")
   @DisplayName("An act that was decided before a rebuild was called off is refused, however late")
   void calledOff() {
-    ClusterRef cluster = world.cluster(2);
-    StatefulSetView seen = set(cluster);
+    givenCluster(world(), 2);
+    StatefulSetView seen = set();
 
-    assertThat(workload.callOff(cluster, seen, "i-1").isDone()).isTrue();
-    assertThat(set(cluster).calledOff()).contains("i-1");
-    assertThat(workload.callOff(cluster, seen, "i-1").isDone()).as("again").isTrue();
-    assertThat(workload.resize(cluster, seen, OrdinalWindow.only(1)))
-        .isInstanceOf(Outcome.Refused.class);
-    assertThat(workload.callOff(cluster, seen, "i-0")).isInstanceOf(Outcome.Refused.class);
-    assertThat(set(cluster).window()).isEqualTo(seen.window());
-
-    assertThat(workload.resize(cluster, set(cluster), OrdinalWindow.only(1)).isDone()).isTrue();
-    assertThat(workload.callOff(cluster, seen, "i-2")).isInstanceOf(Outcome.Refused.class);
+    assertDone(workload.callOff(cluster, seen, "i-1"));
+    assertThat(set().calledOff()).contains("i-1");
+    assertDone(workload.callOff(cluster, seen, "i-1"));
+    assertRefused(workload.resize(cluster, seen, OrdinalWindow.only(1)));
+    assertRefused(workload.callOff(cluster, seen, "i-0"));
+    assertThat(set().window()).isEqualTo(seen.window());
+    resize(1, 1);
+    assertRefused(workload.callOff(cluster, seen, "i-2"));
   }
 
   @Test
-  @DisplayName("An act on a StatefulSet that was deleted and made again is refused")
-  void anotherStatefulSet() {
-    ClusterRef cluster = world.cluster(1);
-    StatefulSetView seen = set(cluster);
-    StatefulSetView former =
-        new StatefulSetView(
-            "of-another-uid",
-            seen.generation(),
-            seen.window(),
-            Optional.empty(),
-            false,
-            seen.storage());
-
-    assertThat(workload.resize(cluster, former, OrdinalWindow.only(3)).isDone()).isFalse();
-    assertThat(workload.disarm(cluster, former).isDone()).isFalse();
-    assertThat(set(cluster)).isEqualTo(seen);
-  }
-
-  @Test
-  @DisplayName("Only the pod that was seen is restarted; it comes back as another one")
+  @DisplayName("Only the pod that was seen is restarted, at once if its node is gone")
   void restart() {
-    ClusterRef cluster = world.cluster(1);
-    String pod = cluster.memberName(0);
-    String uid = pod(cluster, pod).uid();
+    givenCluster(world(), 1);
+    String uid = pod(first).uid();
+    assertDone(workload.restartPod(cluster, cluster.memberName(7), "any"));
+    assertRefused(workload.restartPod(cluster, first, "of-another-uid"));
+    assertThat(pod(first).terminating()).isFalse();
 
-    assertThat(workload.restartPod(cluster, pod, "of-another-uid").isDone()).isFalse();
-    assertThat(pod(cluster, pod).terminating()).isFalse();
-
-    assertThat(workload.restartPod(cluster, pod, uid).isDone()).isTrue();
-    assertThat(workload.restartPod(cluster, pod, uid).isDone()).isTrue();
+    assertDone(workload.restartPod(cluster, first, uid));
+    assertDone(workload.restartPod(cluster, first, uid));
     world.settle(cluster);
+    PodView next = pod(first);
+    assertThat(next).matches(PodView::running).doesNotReturn(uid, PodView::uid);
 
-    assertThat(pod(cluster, pod).uid()).isNotEqualTo(uid);
-    assertThat(pod(cluster, pod).running()).isTrue();
-  }
-
-  @Test
-  @DisplayName("A pod whose node is gone is deleted at once, though no kubelet confirms its end")
-  void restartOrphaned() {
-    ClusterRef cluster = world.cluster(1);
-    PodView orphaned = pod(cluster, cluster.memberName(0));
-    world.removeNode(orphaned.node().orElseThrow());
-
-    assertThat(workload.observe(cluster).isOrphaned(orphaned)).isTrue();
-    assertThat(workload.restartPod(cluster, orphaned.name(), orphaned.uid()).isDone()).isTrue();
-    assertThat(workload.observe(cluster).pod(orphaned.name()).map(PodView::uid))
-        .isNotEqualTo(Optional.of(orphaned.uid()));
-  }
-
-  @Test
-  @DisplayName("A pod that is not there needs no restart")
-  void restartOfNothing() {
-    ClusterRef cluster = world.cluster(1);
-
-    assertThat(workload.restartPod(cluster, cluster.memberName(7), "any").isDone()).isTrue();
+    world.removeNode(node(first));
+    assertThat(view().isOrphaned(next)).isTrue();
+    assertDone(workload.restartPod(cluster, first, next.uid()));
+    assertThat(pods()).extracting(PodView::uid).doesNotContain(next.uid());
   }
 
   @Test
   @DisplayName(
-      "A claim is discarded only where no pod has it, no ordinal wants it, and it is the one")
+      "Only the claim that was seen is discarded, if no pod has it and no ordinal wants it")
   void discard() {
-    ClusterRef cluster = world.cluster(3);
-    String former = cluster.memberName(2);
-    String uid = volume(cluster, former).uid();
-    assertThat(workload.discardVolume(cluster, former, uid).isDone()).as("wanted").isFalse();
-
-    workload.resize(cluster, set(cluster), new OrdinalWindow(0, 2));
-    assertThat(workload.discardVolume(cluster, former, uid).isDone()).as("pod there").isFalse();
-
+    givenCluster(world(), 3);
+    String uid = volume(last).uid();
+    assertRefused(workload.discardVolume(cluster, last, uid));
+    resize(0, 2);
+    assertRefused(workload.discardVolume(cluster, last, uid));
     world.settle(cluster);
-    assertThat(workload.discardVolume(cluster, former, "another").isDone()).as("uid").isFalse();
-    assertThat(volume(cluster, former).uid()).isEqualTo(uid);
-    assertThat(volume(cluster, former).terminating()).isFalse();
+    assertRefused(workload.discardVolume(cluster, last, "another"));
+    assertThat(volume(last)).returns(uid, VolumeView::uid).returns(false, VolumeView::terminating);
 
-    assertThat(workload.discardVolume(cluster, former, uid).isDone()).isTrue();
+    assertDone(workload.discardVolume(cluster, last, uid));
     world.settle(cluster);
-    assertThat(workload.observe(cluster).volume(former)).isEmpty();
-    assertThat(workload.discardVolume(cluster, former, uid).isDone()).as("again").isTrue();
-    assertThat(workload.observe(cluster).volumes().value().orElseThrow()).hasSize(2);
-  }
+    assertThat(view().volume(last)).isEmpty();
+    assertDone(workload.discardVolume(cluster, last, uid));
 
-  @Test
-  @DisplayName("A claim whose pod is gone is still not discarded while its ordinal is wanted")
-  void discardOfWantedOrdinal() {
-    ClusterRef cluster = world.cluster(2);
-    String member = cluster.memberName(1);
-    String uid = volume(cluster, member).uid();
-    world.deletePod(cluster, member);
-
-    assertThat(workload.discardVolume(cluster, member, uid).isDone()).isFalse();
-    assertThat(volume(cluster, member).terminating()).isFalse();
+    world.deletePod(cluster, first);
+    assertRefused(workload.discardVolume(cluster, first, volume(first).uid()));
+    assertThat(volumes()).hasSize(2).noneMatch(VolumeView::terminating);
   }
 
   @Test
   @Tag("S24")
-  @DisplayName("A claim that was deleted and made again is told by its uid")
+  @DisplayName("A claim that was deleted and created again has another uid")
   void anotherClaim() {
-    ClusterRef cluster = world.cluster(2);
-    String member = cluster.memberName(0);
-    WorkloadView before = workload.observe(cluster);
-
-    world.deletePodAndVolume(cluster, member);
+    givenCluster(world(), 2);
+    VolumeView former = volume(first);
+    VolumeView other = volume(last);
+    world.deletePodAndVolume(cluster, first);
     world.settle(cluster);
 
-    WorkloadView after = workload.observe(cluster);
-    assertThat(after.volume(member).orElseThrow().claim())
-        .isEqualTo(before.volume(member).orElseThrow().claim());
-    assertThat(after.volume(member).orElseThrow().uid())
-        .isNotEqualTo(before.volume(member).orElseThrow().uid());
-    assertThat(after.volume(cluster.memberName(1))).isEqualTo(before.volume(cluster.memberName(1)));
+    assertThat(volume(first).claim()).isEqualTo(former.claim());
+    assertThat(volume(first).uid()).isNotEqualTo(former.uid());
+    assertThat(volume(last)).isEqualTo(other);
   }
 
   @Test
   @DisplayName("A node is seen to fall silent, to be put out of service, and to be gone")
   void nodes() {
-    ClusterRef cluster = world.cluster(1);
-    String node = pod(cluster, cluster.memberName(0)).node().orElseThrow();
+    givenCluster(world(), 1);
+    String node = node(first);
 
     world.silence(node);
-    assertThat(workload.observe(cluster).node(node)).contains(new NodeView(node, false, false));
-
+    assertThat(view().node(node)).contains(new NodeView(node, false, false));
     world.takeOutOfService(node);
-    assertThat(workload.observe(cluster).node(node)).contains(new NodeView(node, false, true));
-
+    assertThat(view().node(node)).contains(new NodeView(node, false, true));
     world.removeNode(node);
-    assertThat(workload.observe(cluster).nodes().isKnown()).isTrue();
-    assertThat(workload.observe(cluster).node(node)).isEmpty();
+    assertThat(view().nodes().isKnown()).isTrue();
+    assertThat(view().node(node)).isEmpty();
   }
 
   @Test
-  @DisplayName(
-      "A pod whose etcd waits does not run, is not ready, and says why and how often it was"
-          + " restarted")
+  @DisplayName("A pod whose etcd crashed neither runs nor is ready, and says why and how often")
   void crashedPod() {
-    ClusterRef cluster = world.cluster(1);
-    String pod = cluster.memberName(0);
+    givenCluster(world(), 1);
+    int restarts = pod(first).restarts();
+    world.crash(cluster, first, "CrashLoopBackOff");
 
-    int restarts = pod(cluster, pod).restarts();
-    world.crash(cluster, pod, "CrashLoopBackOff");
-
-    assertThat(pod(cluster, pod).running()).isFalse();
-    assertThat(pod(cluster, pod).restarts()).isGreaterThan(restarts);
-    assertThat(pod(cluster, pod).ready()).isFalse();
-    assertThat(pod(cluster, pod).detail()).contains("CrashLoopBackOff");
-  }
-
-  @Test
-  @Tag("S13")
-  @DisplayName(
-      "The initial cluster is made where it is not there, rewritten, and read back as it was")
-  void initialCluster() {
-    ClusterRef cluster = world.cluster(1);
-    InitialCluster two =
-        new InitialCluster(
-            InitialCluster.State.EXISTING,
-            Map.of("a-0", URI.create("http://a-0.x:2380"), "a-1", URI.create("http://a-1.x:2380")));
-
-    for (InitialCluster content : List.of(InitialCluster.sealed(), two, two)) {
-      assertThat(write(cluster, content).isDone()).isTrue();
-      assertThat(workload.observe(cluster).initialCluster())
-          .isEqualTo(Fact.known(Optional.of(content)));
-    }
+    assertThat(pod(first)).returns(false, PodView::running).returns(false, PodView::ready);
+    assertThat(pod(first).restarts()).isGreaterThan(restarts);
+    assertThat(pod(first).detail()).contains("CrashLoopBackOff");
   }
 
   @Test
   @Tag("S06")
-  @DisplayName(
-      "An initial cluster is not written over what somebody else wrote since it was looked at")
-  void staleInitialCluster() {
-    ClusterRef cluster = world.cluster(1);
-    Optional<InitialCluster> nothing = Optional.empty();
-    InitialCluster ticket =
-        new InitialCluster(
-            InitialCluster.State.EXISTING, Map.of("a-0", URI.create("http://a-0.x:2380")));
-    assertThat(write(cluster, InitialCluster.sealed()).isDone()).isTrue();
+  @Tag("S13")
+  @DisplayName("The initial cluster is read as it was written, and never written over a newer one")
+  void initialCluster() {
+    givenCluster(world(), 1);
+    InitialCluster sealed = InitialCluster.sealed();
+    var two =
+        new InitialCluster(State.EXISTING, Map.of("a-0", URL, "a-1", URI.create("http://b:1")));
+    for (InitialCluster content : List.of(sealed, two, two, sealed)) {
+      write(content);
+      assertThat(state()).contains(content);
+    }
 
-    for (Optional<InitialCluster> stale : List.of(nothing, Optional.of(ticket))) {
-      InitialCluster other =
-          new InitialCluster(
-              InitialCluster.State.NEW, Map.of("a-1", URI.create("http://a-1.x:2380")));
-      assertThat(workload.writeInitialCluster(cluster, stale, other))
-          .isInstanceOf(Outcome.Refused.class);
-      assertThat(workload.observe(cluster).initialCluster())
-          .isEqualTo(Fact.known(Optional.of(InitialCluster.sealed())));
-      assertThat(workload.writeInitialCluster(cluster, stale, InitialCluster.sealed()).isDone())
-          .as("it stands there already")
-          .isTrue();
+    InitialCluster other = new InitialCluster(State.NEW, Map.of("a-1", URL));
+    for (var stale : List.of(Optional.<InitialCluster>empty(), Optional.of(two))) {
+      assertRefused(workload.writeInitialCluster(cluster, stale, other));
+      assertThat(state()).contains(sealed);
+      assertDone(workload.writeInitialCluster(cluster, stale, sealed));
     }
   }
 
-  @ParameterizedTest
-  @org.junit.jupiter.params.provider.ValueSource(
-      strings = {
-        "",
-        "garbage",
-        "a-0=",
-        "=http://a:2380",
-        "a-0=http://a:1,,",
-        "a=http://b:1,a=http://c:1"
-      })
-  @DisplayName(
-      "An initial cluster that was edited into garbage is known, wanted by nobody, and rewritten")
-  void handEditedInitialCluster(String members) {
-    ClusterRef cluster = world.cluster(1);
-    write(cluster, InitialCluster.sealed());
-
-    world.editInitialCluster(cluster, members);
-
-    InitialCluster seen =
-        workload.observe(cluster).initialCluster().value().orElseThrow().orElseThrow();
-    assertThat(seen.isSealed()).isFalse();
-    assertThat(seen.members()).isEmpty();
-    write(cluster, InitialCluster.sealed());
-    assertThat(workload.observe(cluster).initialCluster())
-        .isEqualTo(Fact.known(Optional.of(InitialCluster.sealed())));
-  }
-
-  private Outcome write(ClusterRef cluster, InitialCluster content) {
-    Optional<InitialCluster> now = workload.observe(cluster).initialCluster().value().orElseThrow();
-    return workload.writeInitialCluster(cluster, now, content);
-  }
-
-  private StatefulSetView set(ClusterRef cluster) {
-    return workload.observe(cluster).statefulSet().value().orElseThrow().orElseThrow();
-  }
-
-  private PodView pod(ClusterRef cluster, String name) {
-    return workload.observe(cluster).pod(name).orElseThrow();
-  }
-
-  private VolumeView volume(ClusterRef cluster, String member) {
-    return workload.observe(cluster).volume(member).orElseThrow();
+  @Test
+  @DisplayName("An initial cluster that was edited into garbage names nobody, and can be rewritten")
+  void handEditedInitialCluster() {
+    givenCluster(world(), 1);
+    write(InitialCluster.sealed());
+    String twice = "a=http://b:1,a=http://c:1";
+    for (String text :
+        List.of("", "garbage", "a-0=", "=http://a:2380", "a-0=http://a:1,,", twice)) {
+      world.editInitialCluster(cluster, text);
+      assertThat(state().orElseThrow().isSealed()).as(text).isFalse();
+      assertThat(state().orElseThrow().members()).as(text).isEmpty();
+      write(InitialCluster.sealed());
+      assertThat(state()).contains(InitialCluster.sealed());
+    }
   }
 }

@@ -7,18 +7,15 @@ import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.record.RecoveryRecords.Versioned;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** What every {@link RecoveryRecords} guarantees. */
 @Tag("S06")
@@ -39,10 +36,6 @@ public abstract class RecoveryRecordsContract {
   /** What is stored becomes something that cannot be understood. */
   protected abstract void spoil(ClusterRef cluster);
 
-  static List<RecoveryRecord> samples() {
-    return SampleRecords.all();
-  }
-
   @BeforeEach
   void aClusterWithoutRecord() {
     records = records();
@@ -50,41 +43,19 @@ public abstract class RecoveryRecordsContract {
   }
 
   @Test
-  @DisplayName("Where nothing was stored yet, the record is empty")
-  void emptyAtFirst() {
-    assertThat(records.load(cluster).record()).isEqualTo(RecoveryRecord.empty());
-  }
-
-  @ParameterizedTest(name = "record {index}")
-  @MethodSource("samples")
   @Tag("S07")
-  @DisplayName("What was stored is read by a successor as it was")
-  void successorReads(RecoveryRecord record) {
-    Versioned stored = store(record);
+  @DisplayName(
+      "The record is empty at first. Each next one replaces it, and a successor reads that")
+  void successorReads() {
+    Versioned stored = records.load(cluster);
+    assertThat(stored.record()).isEqualTo(RecoveryRecord.empty());
 
-    assertThat(stored.record()).isEqualTo(record);
-    assertThat(records().load(cluster)).isEqualTo(stored);
-  }
-
-  @Test
-  @DisplayName("The next record replaces the whole of the former: nothing of it is left over")
-  void replaces() {
-    for (RecoveryRecord record :
-        List.of(SampleRecords.completed(), SampleRecords.detecting(), RecoveryRecord.empty())) {
-      store(record);
-      assertThat(records.load(cluster).record()).isEqualTo(record);
+    var shrinking = List.of(SampleRecords.completed(), SampleRecords.detecting(), stored.record());
+    for (var record : Stream.concat(SampleRecords.all().stream(), shrinking.stream()).toList()) {
+      stored = records.store(cluster, record, stored.version()).orElseThrow();
+      assertThat(stored.record()).isEqualTo(record);
+      assertThat(records().load(cluster)).isEqualTo(stored);
     }
-  }
-
-  @Test
-  @DisplayName("The version that storing returned is good for storing again")
-  void versionsChain() {
-    Versioned first = store(SampleRecords.detecting());
-    Optional<Versioned> second =
-        records.store(cluster, SampleRecords.rebuilding(), first.version());
-
-    assertThat(second).isPresent();
-    assertThat(records.load(cluster)).isEqualTo(second.orElseThrow());
   }
 
   @Test
@@ -108,17 +79,15 @@ public abstract class RecoveryRecordsContract {
 
   @Test
   @DisplayName("Of several writers on the same version exactly one wins")
-  void oneWinner() throws InterruptedException, ExecutionException {
+  void oneWinner() throws InterruptedException {
     String version = records.load(cluster).version();
     Callable<Boolean> write =
         () -> records().store(cluster, SampleRecords.detecting(), version).isPresent();
     ExecutorService writers = Executors.newFixedThreadPool(4);
     try {
-      int winners = 0;
-      for (Future<Boolean> won : writers.invokeAll(List.of(write, write, write, write))) {
-        winners += won.get() ? 1 : 0;
-      }
-      assertThat(winners).isEqualTo(1);
+      assertThat(writers.invokeAll(List.of(write, write, write, write)))
+          .map(Future::get)
+          .containsOnlyOnce(true);
     } finally {
       writers.shutdownNow();
     }
@@ -142,7 +111,7 @@ public abstract class RecoveryRecordsContract {
     assertThat(records.store(nowhere, RecoveryRecord.empty(), "1")).isEmpty();
   }
 
-  private Versioned store(RecoveryRecord next) {
-    return records.store(cluster, next, records.load(cluster).version()).orElseThrow();
+  private void store(RecoveryRecord next) {
+    records.store(cluster, next, records.load(cluster).version()).orElseThrow();
   }
 }

@@ -1,5 +1,7 @@
 package dev.requorum.ports.record;
 
+import static java.util.Optional.empty;
+
 import dev.requorum.ports.Copy;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.etcd.ClusterId;
@@ -47,16 +49,8 @@ public final class SampleRecords {
   /** An incident with nothing but what detection gives it. */
   public static RecoveryRecord detecting() {
     LossEvidence evidence = new LossEvidence(Duration.ZERO, T0, 0, List.of());
-    Incident incident =
-        new Incident(
-            "i1",
-            T0,
-            new Progress(Phase.DETECTING, Optional.empty(), T0, Reason.WAITING_GRACE_PERIOD, ""),
-            evidence,
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty());
+    var progress = new Progress(Phase.DETECTING, empty(), T0, Reason.WAITING_GRACE_PERIOD, "");
+    var incident = new Incident("i1", T0, progress, evidence, empty(), empty(), empty(), empty());
     return steady().withIncident(Optional.of(incident));
   }
 
@@ -65,12 +59,12 @@ public final class SampleRecords {
   }
 
   public static RecoveryRecord scalingOut() {
-    return committed(Phase.SCALING_OUT, Optional.empty(), false);
+    return committed(Phase.SCALING_OUT, empty(), false);
   }
 
   /** Every field set: a completed, acknowledged incident, with an earlier one behind it. */
   public static RecoveryRecord completed() {
-    RecoveryRecord last = committed(Phase.COMPLETED, Optional.empty(), true);
+    RecoveryRecord last = committed(Phase.COMPLETED, empty(), true);
     return last.withOneMoreAttempt()
         .withOneMoreAttempt()
         .withHistory(List.of(last.incident().orElseThrow(), detecting().incident().orElseThrow()));
@@ -91,7 +85,7 @@ public final class SampleRecords {
             List.of(
                 new LastSeen(
                     LOST, "demo-0", 43, Optional.of(T0.minusSeconds(3)), Optional.of("pv-0")),
-                new LastSeen(SURVIVOR, "demo-2", 0, Optional.empty())),
+                new LastSeen(SURVIVOR, "demo-2", 0, empty())),
             Optional.of(new ClusterId(-1)),
             Optional.of(new ClusterId(77)),
             1_000_000_000,
@@ -115,8 +109,8 @@ public final class SampleRecords {
             evidence(),
             Optional.of(plan),
             Optional.of(commitment(acknowledged)),
-            Optional.of(loss).filter(any -> phase != Phase.REBUILDING),
-            Optional.of(T0.plusSeconds(60)).filter(any -> acknowledged));
+            phase == Phase.REBUILDING ? empty() : Optional.of(loss),
+            acknowledged ? Optional.of(T0.plusSeconds(60)) : empty());
     return steady().withIncident(Optional.of(incident)).withOneMoreAttempt();
   }
 
@@ -126,31 +120,18 @@ public final class SampleRecords {
         T0.plusNanos(1_000),
         Optional.of(new RestoreTry(2, capacity, acknowledged)),
         Optional.of(T0.plusMillis(5)),
-        Optional.empty());
+        empty());
   }
 
   /** A survivor that was abandoned. */
   public static RecoveryRecord abandoned() {
     Incident from = rebuilding().incident().orElseThrow();
-    Commitment abandoned =
-        new Commitment(T0, Optional.empty(), Optional.empty(), Optional.of(T0.plusSeconds(1)));
-    return rebuilding()
-        .withIncident(
-            Optional.of(
-                new Incident(
-                    from.id(),
-                    T0,
-                    new Progress(
-                        Phase.REBUILDING,
-                        Optional.of(Step.ABANDON),
-                        T0,
-                        Reason.SURVIVOR_LOST,
-                        "lost"),
-                    from.evidence(),
-                    from.plan(),
-                    Optional.of(abandoned),
-                    Optional.empty(),
-                    Optional.empty())));
+    Commitment abandoned = new Commitment(T0, empty(), empty(), Optional.of(T0.plusSeconds(1)));
+    var lost =
+        new Progress(Phase.REBUILDING, Optional.of(Step.ABANDON), T0, Reason.SURVIVOR_LOST, "lost");
+    var incident =
+        Copy.with(Copy.with(from, "progress", lost), "commitment", Optional.of(abandoned));
+    return rebuilding().withIncident(Optional.of(incident));
   }
 
   private static LossEvidence evidence() {
@@ -175,15 +156,7 @@ public final class SampleRecords {
             41,
             Optional.of(T0));
     KnownMember neverSeen =
-        new KnownMember(
-            LOST,
-            "demo-0",
-            true,
-            Optional.empty(),
-            Optional.empty(),
-            0,
-            Optional.empty(),
-            Optional.of(T0));
+        new KnownMember(LOST, "demo-0", true, empty(), empty(), 0, empty(), Optional.of(T0));
     return new LastKnown(
         true,
         Optional.of(ClusterId.parse("cafebabe00000001")),
