@@ -58,7 +58,7 @@
                     <include>**/sim/*</include>
                   </includes>
                   <excludes>
-                    <exclude>%regex[.*(Test|Catalogue|FoundTable|Mutation|PlantedBugs?).java]</exclude>
+                    <exclude>%regex[.*(Test|Properties|Catalogue|Mutation|PlantedBugs?).java]</exclude>
                   </excludes>
                 </resource>
               </resources>

@@ -1,7 +1,9 @@
 package dev.requorum.core.model;
 
 import dev.requorum.core.sim.Sandbox;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * How a cluster loses members at once.
@@ -11,12 +13,6 @@ import java.util.Set;
  * @param behind these, among the survivors, missed the last writes
  */
 public record Loss(int size, Set<Integer> gone, Set<Integer> broken, Set<Integer> behind) {
-
-  public Loss {
-    gone = Set.copyOf(gone);
-    broken = Set.copyOf(broken);
-    behind = Set.copyOf(behind);
-  }
 
   /** A healthy, operated cluster that was written to, and then struck by this loss. */
   public Sandbox strike() {
@@ -40,18 +36,10 @@ public record Loss(int size, Set<Integer> gone, Set<Integer> broken, Set<Integer
   }
 
   /** The ordinals that are left. */
-  public Set<Integer> survivors() {
-    Set<Integer> left = new java.util.TreeSet<>();
-    for (int ordinal = 0; ordinal < size; ordinal++) {
-      if (!gone.contains(ordinal) && !broken.contains(ordinal)) {
-        left.add(ordinal);
-      }
-    }
-    return left;
-  }
-
-  /** How many voters are a majority of this size. */
-  public int majority() {
-    return size / 2 + 1;
+  public List<Integer> survivors() {
+    return IntStream.range(0, size)
+        .filter(one -> !gone.contains(one) && !broken.contains(one))
+        .boxed()
+        .toList();
   }
 }

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /** An engine at work on a world: it turns, waits as long as it wants to, and the world moves on. */
-public final class Operator {
+public record Operator(Sandbox world, RecoveryPolicy policy, RecoveryEngine engine) {
 
   /** Patient enough to see the window, short enough for thousands of runs. */
   public static final RecoveryPolicy POLICY =
@@ -26,22 +26,12 @@ public final class Operator {
 
   private static final int TURNS_AT_MOST = 600;
 
-  private final Sandbox world;
-  private final RecoveryEngine engine;
-  private final RecoveryPolicy policy;
-
   public Operator(Sandbox world) {
     this(world, TurnListener.none());
   }
 
   public Operator(Sandbox world, TurnListener listener) {
     this(world, POLICY, new RecoveryEngine(world.ports(), listener));
-  }
-
-  public Operator(Sandbox world, RecoveryPolicy policy, RecoveryEngine engine) {
-    this.world = world;
-    this.policy = policy;
-    this.engine = engine;
   }
 
   /** One turn; the world and its clock stand still. */

@@ -1,5 +1,8 @@
 package dev.requorum.core.sim;
 
+import static dev.requorum.ports.Outcome.done;
+import static dev.requorum.ports.Outcome.refused;
+
 import dev.requorum.ports.Fact;
 import dev.requorum.ports.Outcome;
 import dev.requorum.ports.PortFailure;
@@ -20,38 +23,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
-/** etcd as it answers whoever asks from one place in the network. */
-final class AskedMembers implements MemberProbe, Membership {
+/** etcd as it answers an operator at one place in the network. */
+record AskedMembers(World world, Seat seat) implements MemberProbe, Membership {
 
-  private final Members members;
-  private final Raft raft;
-  private final Net net;
-  private final Seat from;
-
-  AskedMembers(Members members, Raft raft, Net net, Seat from) {
-    this.members = members;
-    this.raft = raft;
-    this.net = net;
-    this.from = from;
-  }
-
-  private Optional<Etcd> answering(MemberEndpoint endpoint) {
-    return listening(endpoint).filter(one -> one.serves && !members.expired);
-  }
-
-  private Optional<Etcd> listening(MemberEndpoint endpoint) {
-    return members
-        .at(endpoint.clientUrl().getHost())
-        .filter(one -> !one.hangs && net.talk(from.place, one.machine));
-  }
-
-  /** Until it has seen a leader, it answers at its port for peers alone. */
-  private Optional<ClusterId> peersOnly(MemberEndpoint endpoint) {
-    return listening(endpoint)
-        .filter(one -> !one.serves && !members.expired)
-        .map(one -> one.store.cluster);
-  }
+  private static final String TIMEOUT = "etcdserver: request timed out";
+  private static final Outcome NOT_FOUND = refused("etcdserver: member not found");
+  private static final Outcome UNHEALTHY = refused("etcdserver: unhealthy cluster");
 
   @Override
   public EtcdView probe(List<MemberEndpoint> endpoints, ProbeLimits limits) {
@@ -61,52 +40,33 @@ final class AskedMembers implements MemberProbe, Membership {
     Map<String, MemberAnswer> answers = new TreeMap<>();
     endpoints.forEach(endpoint -> answers.put(endpoint.name(), answer(endpoint)));
     Fact<List<Member>> list =
-        leader(endpoints, true)
-            .map(leader -> Fact.known(leader.store.members.stream().sorted().toList()))
-            .orElseGet(() -> Fact.unknown("no member confirms the membership"));
-    return new EtcdView(answers, members.memberList.orElse(list));
-  }
-
-  /** Whoever answers passes the question on to the leader that it knows. */
-  private Optional<Etcd> leader(List<MemberEndpoint> endpoints, boolean voters) {
-    for (MemberEndpoint endpoint : endpoints) {
-      Optional<Etcd> asked =
-          answering(endpoint).filter(one -> !voters || one.store.votes(one.store.id));
-      Optional<Etcd> leader =
-          asked.flatMap(
-              one ->
-                  members.running().stream()
-                      .filter(other -> one.leader.equals(Optional.of(other.store.id)))
-                      .filter(other -> other == one || raft.talk(one, other))
-                      .filter(raft::isConfirmed)
-                      .findFirst());
-      if (leader.isPresent()) {
-        return leader;
-      }
-    }
-    return Optional.empty();
+        leaderOf(answering(endpoints).filter(one -> one.store.isVoter()))
+            .map(AskedMembers::memberList)
+            .orElse(Fact.unknown("no member confirms the membership"));
+    return new EtcdView(answers, world.members.memberList.orElse(list));
   }
 
   private MemberAnswer answer(MemberEndpoint endpoint) {
-    Optional<Etcd> answering = answering(endpoint);
-    if (answering.isEmpty()) {
-      String silence = endpoint.name() + " at " + endpoint.clientUrl() + ": no answer";
-      return new MemberAnswer(
-          endpoint,
-          Fact.unknown(silence),
-          Fact.unknown(silence),
-          peersOnly(endpoint),
-          listening(endpoint)
-              .filter(any -> members.expired)
-              .map(any -> "its certificate has expired"));
+    Optional<Etcd> listening = listening(endpoint);
+    boolean expired = listening.isPresent() && world.members.expired;
+    if (listening.isPresent() && listening.get().serves && !expired) {
+      Etcd one = listening.get();
+      Fact<List<Member>> list =
+          one.store.isVoter()
+              ? memberList(one)
+              : Fact.unknown("etcdserver: rpc not supported for learner");
+      return new MemberAnswer(endpoint, Fact.known(status(one)), list);
     }
-    Store store = answering.get().store;
-    return new MemberAnswer(
-        endpoint,
-        Fact.known(status(answering.get())),
-        store.votes(store.id)
-            ? Fact.known(store.members.stream().sorted().toList())
-            : Fact.unknown("etcdserver: rpc not supported for learner"));
+    String silence = endpoint.name() + " at " + endpoint.clientUrl() + ": no answer";
+    // Until it has seen a leader, a member answers only at its port for peers.
+    Optional<ClusterId> peers =
+        expired ? Optional.empty() : listening.map(one -> one.store.cluster);
+    Optional<String> tls = expired ? Optional.of("its certificate has expired") : Optional.empty();
+    return new MemberAnswer(endpoint, Fact.unknown(silence), Fact.unknown(silence), peers, tls);
+  }
+
+  private static Fact<List<Member>> memberList(Etcd one) {
+    return Fact.known(one.store.members.stream().sorted().toList());
   }
 
   private MemberStatus status(Etcd process) {
@@ -115,7 +75,7 @@ final class AskedMembers implements MemberProbe, Membership {
     if (process.leader.isEmpty()) {
       errors.add("etcdserver: no leader");
     }
-    members.alarms.forEach(alarm -> errors.add(alarm.toString()));
+    world.members.alarms.forEach(alarm -> errors.add(alarm.toString()));
     return new MemberStatus(
         store.id,
         store.cluster,
@@ -124,7 +84,7 @@ final class AskedMembers implements MemberProbe, Membership {
         store.raftIndex(),
         store.raftIndex(),
         store.revision,
-        !store.votes(store.id),
+        !store.isVoter(),
         "3.6.16",
         4096,
         errors);
@@ -132,135 +92,139 @@ final class AskedMembers implements MemberProbe, Membership {
 
   @Override
   public Outcome addLearner(List<MemberEndpoint> endpoints, URI peerUrl) {
+    world.report.count("learners added");
     Etcd leader = leader(endpoints, "add a learner at " + peerUrl);
-    List<Member> list = new ArrayList<>(leader.store.members);
-    if (list.stream().anyMatch(member -> member.peerUrls().contains(peerUrl))) {
-      return Outcome.done();
+    if (leader.store.peerUrls().contains(peerUrl)) {
+      return done();
     }
     if (votersUp(leader) < leader.store.voters()) {
-      return Outcome.refused("etcdserver: unhealthy cluster");
+      return UNHEALTHY;
     }
-    if (list.stream().anyMatch(Member::learner)) {
-      return Outcome.refused("etcdserver: too many learner members in cluster");
+    if (leader.store.members.stream().anyMatch(Member::learner)) {
+      return refused("etcdserver: too many learner members in cluster");
     }
-    list.add(new Member(members.nextId(), "", List.of(peerUrl), true));
+    List<Member> list = new ArrayList<>(leader.store.members);
+    list.add(new Member(world.members.nextId(), "", List.of(peerUrl), true));
     return change(leader, list);
   }
 
   @Override
-  public Outcome promote(List<MemberEndpoint> endpoints, MemberId learner) {
-    Etcd leader = leader(endpoints, "promote learner " + learner);
-    Optional<Member> listed = leader.store.listed(learner);
-    if (listed.isEmpty()) {
-      return Outcome.refused("etcdserver: member not found");
+  public Outcome promote(List<MemberEndpoint> endpoints, MemberId id) {
+    world.growthGuard.promotes(id);
+    Etcd leader = leader(endpoints, "promote learner " + id);
+    Store led = leader.store;
+    if (led.listed(id).isEmpty()) {
+      return NOT_FOUND;
     }
-    if (!listed.get().learner()) {
-      return Outcome.done();
+    if (led.votes(id)) {
+      return done();
     }
-    boolean inSync =
-        members.running().stream()
-            .filter(one -> one.store.id.equals(learner) && raft.talk(one, leader))
-            .anyMatch(one -> one.store.log.size() >= 0.9 * leader.store.log.size());
-    if (!inSync) {
-      return Outcome.refused(
-          "etcdserver: can only promote a learner member which is in sync with leader");
-    }
-    Member was = listed.get();
-    List<Member> list = new ArrayList<>(leader.store.members);
-    list.replaceAll(
-        one -> one == was ? new Member(learner, was.name(), was.peerUrls(), false) : one);
-    return change(leader, list);
+    return reached(leader, id).anyMatch(one -> one.store.log.size() >= 0.9 * led.log.size())
+        ? change(leader, led.edited(id, was -> new Member(id, was.name(), was.peerUrls(), false)))
+        : refused("etcdserver: can only promote a learner member which is in sync with leader");
   }
 
   @Override
-  public Outcome remove(List<MemberEndpoint> endpoints, MemberId member) {
-    Etcd leader = leader(endpoints, "remove member " + member);
-    Optional<Member> listed = leader.store.listed(member);
-    if (listed.isEmpty()) {
-      return Outcome.done();
+  public Outcome remove(List<MemberEndpoint> endpoints, MemberId id) {
+    world.growthGuard.removes(id);
+    Etcd leader = leader(endpoints, "remove member " + id);
+    Store led = leader.store;
+    if (led.listed(id).isEmpty()) {
+      return done();
     }
-    boolean up =
-        members.running().stream()
-            .anyMatch(one -> one.store.id.equals(member) && raft.talk(one, leader));
-    boolean liveVoter = up && !listed.get().learner();
-    if (liveVoter && 2 * (votersUp(leader) - 1) <= leader.store.voters() - 1) {
-      return Outcome.refused("etcdserver: unhealthy cluster");
-    }
-    List<Member> list = new ArrayList<>(leader.store.members);
-    list.remove(listed.get());
-    return change(leader, list);
+    boolean liveVoter = led.votes(id) && reached(leader, id).findAny().isPresent();
+    return liveVoter && 2 * (votersUp(leader) - 1) <= led.voters() - 1
+        ? UNHEALTHY
+        : change(leader, led.members.stream().filter(one -> !one.id().equals(id)).toList());
   }
 
   @Override
-  public Outcome updatePeerUrl(List<MemberEndpoint> endpoints, MemberId member, URI peerUrl) {
-    Etcd leader = leader(endpoints, "update member " + member);
-    Optional<Member> listed = leader.store.listed(member);
-    if (listed.isEmpty()) {
-      return Outcome.refused("etcdserver: member not found");
+  public Outcome updatePeerUrl(List<MemberEndpoint> endpoints, MemberId id, URI peerUrl) {
+    world.report.count("peer URLs updated");
+    Etcd leader = leader(endpoints, "update member " + id);
+    if (leader.store.listed(id).isEmpty()) {
+      return NOT_FOUND;
     }
-    Member was = listed.get();
-    if (was.peerUrls().equals(List.of(peerUrl))) {
-      return Outcome.done();
-    }
-    List<Member> list = new ArrayList<>(leader.store.members);
-    list.replaceAll(
-        one -> one == was ? new Member(member, was.name(), List.of(peerUrl), was.learner()) : one);
-    return change(leader, list);
+    List<Member> list =
+        leader.store.edited(id, was -> new Member(id, was.name(), List.of(peerUrl), was.learner()));
+    return list.equals(leader.store.members) ? done() : change(leader, list);
   }
 
   @Override
   public Fact<Optional<String>> denial(MemberEndpoint member) {
-    return answering(member).isEmpty()
-        ? Fact.unknown("no answer")
-        : Fact.known(
-            members.denies ? Optional.of("etcdserver: user name is empty") : Optional.empty());
+    Optional<String> why =
+        world.members.denies ? Optional.of("etcdserver: user name is empty") : Optional.empty();
+    return answer(member).status().isKnown() ? Fact.known(why) : Fact.unknown("no answer");
   }
 
   @Override
   public Outcome clearAlarm(List<MemberEndpoint> endpoints, Alarm alarm) {
     leader(endpoints, "take back " + alarm);
-    members.alarms.remove(alarm);
-    return Outcome.done();
+    world.members.alarms.remove(alarm);
+    return done();
   }
 
   @Override
   public Outcome moveLeader(MemberEndpoint endpoint, MemberId successor) {
+    world.report.count("leaders moved");
     String what = "move the leadership to " + successor;
     Etcd leader = leader(List.of(endpoint), what);
     if (leader.store.id.equals(successor)) {
-      return Outcome.done();
+      return done();
     }
-    if (answering(endpoint).filter(leader::equals).isEmpty()) {
-      return Outcome.refused("etcdserver: not leader");
+    if (listening(endpoint).orElseThrow() != leader) {
+      return refused("etcdserver: not leader");
     }
     if (!leader.store.votes(successor)) {
-      return Outcome.refused("etcdserver: bad leader transferee");
+      return refused("etcdserver: bad leader transferee");
     }
-    if (!raft.moveLeader(leader, successor)) {
-      throw new PortFailure(what, "etcdserver: request timed out, leader transfer took too long");
+    if (!world.raft.moveLeader(leader, successor)) {
+      throw new PortFailure(what, TIMEOUT + ", leader transfer took too long");
     }
-    return Outcome.done();
+    return done();
   }
 
   private Outcome change(Etcd leader, List<Member> list) {
-    if (leader.store.changesMembership()) {
-      throw new PortFailure("change the membership", "etcdserver: request timed out");
+    if (!leader.store.changesMembership()) {
+      leader.store.propose(list);
+      if (world.raft.commits(leader)) {
+        return done();
+      }
     }
-    if (!raft.change(leader, list)) {
-      throw new PortFailure("change the membership", "etcdserver: request timed out");
-    }
-    return Outcome.done();
+    throw new PortFailure("change the membership", TIMEOUT);
   }
 
   private long votersUp(Etcd leader) {
-    return members.running().stream()
-        .filter(one -> leader.store.votes(one.store.id))
-        .filter(one -> one == leader || !one.hangs && raft.talk(leader, one))
-        .count();
+    return world.raft.votersReachedBy(leader).size();
+  }
+
+  private Stream<Etcd> reached(Etcd from, MemberId id) {
+    return world.running(id).filter(one -> world.raft.talk(one, from));
+  }
+
+  private Optional<Etcd> listening(MemberEndpoint endpoint) {
+    return world.members.running.stream()
+        .filter(one -> one.pod.ip.equals(endpoint.clientUrl().getHost()))
+        .findFirst()
+        .filter(one -> !one.hangs && world.net.talk(seat.place, one.machine.place));
+  }
+
+  private Stream<Etcd> answering(List<MemberEndpoint> endpoints) {
+    return endpoints.stream()
+        .flatMap(endpoint -> listening(endpoint).stream())
+        .filter(one -> one.serves && !world.members.expired);
   }
 
   private Etcd leader(List<MemberEndpoint> endpoints, String what) {
-    return leader(endpoints, false)
-        .orElseThrow(() -> new PortFailure(what, "etcdserver: request timed out"));
+    return leaderOf(answering(endpoints)).orElseThrow(() -> new PortFailure(what, TIMEOUT));
+  }
+
+  /** Each member passes a request on to the leader that it knows. */
+  private Optional<Etcd> leaderOf(Stream<Etcd> asked) {
+    return asked
+        .filter(one -> one.leader.isPresent())
+        .flatMap(one -> reached(one, one.leader.get()))
+        .filter(world.raft::isConfirmed)
+        .findFirst();
   }
 }

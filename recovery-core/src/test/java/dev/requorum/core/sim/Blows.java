@@ -1,83 +1,42 @@
 package dev.requorum.core.sim;
 
 import dev.requorum.core.sim.Event.Kind;
-import java.util.ArrayList;
+import dev.requorum.ports.record.Step;
 import java.util.List;
 
-/** What costs a cluster its quorum in one go: a majority is lost, or cut off. */
-final class Blows {
+/** Blows that cost a cluster its quorum: a majority is lost or cut off, or all volumes are lost. */
+record Blows(Draft draft) {
 
-  private final Draft draft;
+  private static final int WAYS = 12;
 
-  Blows(Draft draft) {
-    this.draft = draft;
-  }
-
-  /** Each member of a majority is lost in some way, now and then all in the same; or cut off. */
-  void blow() {
-    List<Integer> victims = victims();
+  void loseMajority() {
+    List<Integer> victims = draft.victims();
     if (draft.onceIn(5)) {
-      partition(victims);
+      int api = draft.onceIn(4) ? 1 << Net.API : 0;
+      int operator = draft.onceIn(4) ? 1 << draft.setup().place(1) : 0;
+      draft.event(Kind.PARTITION, Net.set(victims) | api | operator);
       return;
     }
-    if (draft.onceIn(3)) {
-      stagger();
+    if (draft.onceIn(3)) { // One member misses the last writes.
+      draft.event(Kind.PARTITION, 1 << draft.member());
+      draft.turns(2 + draft.below(8), 5);
+      draft.event(Kind.HEAL_ALL);
     }
     if (draft.onceIn(4)) {
-      int way = draft.chance.nextInt(12);
+      int way = draft.below(WAYS);
       victims.forEach(victim -> harm(victim, way));
       return;
     }
     for (int victim : victims) {
       harm(victim);
-      draft.turns(draft.chance.nextInt(3), 0);
+      draft.turns(draft.below(3), 0);
     }
-  }
-
-  /** A majority, or one more. */
-  List<Integer> victims() {
-    int count = Math.min(draft.size(), draft.fewest() + draft.chance.nextInt(2));
-    List<Integer> victims = new ArrayList<>();
-    while (victims.size() < count) {
-      int next = draft.member();
-      if (!victims.contains(next)) {
-        victims.add(next);
-      }
-    }
-    return victims;
-  }
-
-  /** One member misses the last writes, and is let in again. */
-  private void stagger() {
-    draft.event(Kind.PARTITION, 1 << draft.member());
-    draft.turns(2 + draft.chance.nextInt(8), 5);
-    draft.event(Kind.HEAL_ALL);
-  }
-
-  private void partition(List<Integer> victims) {
-    int set = set(victims);
-    set |= draft.onceIn(4) ? 1 << Net.API : 0;
-    set |= draft.onceIn(4) ? 1 << draft.setup.place(1) : 0;
-    draft.event(Kind.PARTITION, set);
-  }
-
-  static int set(List<Integer> members) {
-    int set = 0;
-    for (int member : members) {
-      set |= 1 << member;
-    }
-    return set;
   }
 
   void harm(int victim) {
-    harm(victim, draft.chance.nextInt(12));
+    harm(victim, draft.below(WAYS));
   }
 
-  /**
-   * One is lost.
-   *
-   * @param way from 0 to 11
-   */
   private void harm(int victim, int way) {
     switch (way) {
       case 0, 1, 2 -> draft.event(Kind.LOSE_VOLUME, victim);
@@ -85,10 +44,41 @@ final class Blows {
       case 5 -> draft.event(Kind.POWER_OFF, draft.machine(victim));
       case 6 -> draft.event(Kind.DELETE_NODE, draft.machine(victim));
       case 7 -> draft.event(Kind.OUT_OF_SERVICE, draft.machine(victim));
+      case 8 -> draft.event(Kind.PARTITION, 1 << victim);
       case 9 -> draft.event(Kind.WIPE, draft.machine(victim));
       case 10 -> draft.event(Kind.BURN, draft.machine(victim));
-      case 8 -> draft.event(Kind.PARTITION, 1 << victim);
       default -> draft.event(Kind.HANG, victim);
     }
+  }
+
+  void loseAllVolumes() {
+    draft.event(Kind.HEAL_ALL);
+    draft.turns(20 + draft.below(60), 1);
+    if (!draft.onceIn(8)) {
+      draft.event(Kind.BACK_UP);
+    }
+    draft.turns(draft.below(20), 3);
+    boolean someAreKept = draft.onceIn(3);
+    for (int member : draft.everybody()) {
+      if (someAreKept && draft.onceIn(2)) {
+        draft.event(Kind.KEEP_VOLUME, member);
+      }
+      if (draft.onceIn(6)) {
+        draft.event(draft.oneOf(Kind.DELETE_NODE, Kind.WIPE, Kind.BURN), draft.machine(member));
+      } else {
+        draft.event(Kind.LOSE_VOLUME, member);
+      }
+      draft.turns(draft.below(2), 0);
+    }
+    if (draft.onceIn(2)) { // Something more happens in the middle of the rebuild.
+      draft.event(Kind.UNTIL, draft.operator(), draft.below(Step.values().length + 1), 60);
+      switch (draft.below(4)) {
+        case 0 -> draft.each(Kind.LOSE_VOLUME, draft.everybody());
+        case 1 -> draft.event(Kind.BRING_BACK, draft.member());
+        case 2 -> draft.event(Kind.POWER_ON, draft.member());
+        default -> draft.event(Kind.LOSE_VOLUME, 0);
+      }
+    }
+    draft.turns(20 + draft.below(40), 8);
   }
 }

@@ -1,51 +1,45 @@
 package dev.requorum.core.sim;
 
 import dev.requorum.core.sim.Event.Kind;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** The events of a story that is being made up, and the chance that all of it follows from. */
-final class Draft {
+/** The events of a story that is being made up, and the chance from which they follow. */
+record Draft(SplittableRandom chance, Setup setup, List<Event> events) {
 
-  final SplittableRandom chance;
-  final Setup setup;
-  private final List<Event> events = new ArrayList<>();
-  private final Meddling meddling;
-
-  Draft(SplittableRandom chance, Setup setup) {
-    this.chance = chance;
-    this.setup = setup;
-    this.meddling = new Meddling(this);
+  void event(Kind kind, int... figures) {
+    events.add(Event.of(kind, figures));
   }
 
-  List<Event> events() {
-    return events;
+  void each(Kind kind, List<Integer> targets) {
+    targets.forEach(target -> event(kind, target));
   }
 
-  void event(Kind kind) {
-    events.add(Event.of(kind));
+  int below(int bound) {
+    return chance.nextInt(bound);
   }
 
-  void event(Kind kind, int a) {
-    events.add(Event.of(kind, a));
-  }
-
-  void event(Kind kind, int a, int b, int c) {
-    events.add(Event.of(kind, a, b, c));
-  }
-
-  /** True once in so many times. */
   boolean onceIn(int times) {
-    return chance.nextInt(times) == 0;
+    return below(times) == 0;
   }
 
-  int size() {
-    return setup.size();
+  Kind oneOf(Kind... kinds) {
+    return kinds[below(kinds.length)];
   }
 
   int member() {
-    return chance.nextInt(size());
+    return below(setup.size());
+  }
+
+  /** Mostly the first. */
+  int operator() {
+    return onceIn(8) ? 1 : 0;
+  }
+
+  List<Integer> everybody() {
+    return IntStream.range(0, setup.size()).boxed().toList();
   }
 
   /** Where this member runs at first. */
@@ -53,33 +47,33 @@ final class Draft {
     return member % setup.nodes();
   }
 
-  /** So many members, none twice, and not this one; as many as there are at most. */
-  List<Integer> others(int but, int count) {
-    List<Integer> some = new ArrayList<>();
-    while (some.size() < Math.min(count, size() - 1)) {
-      int next = member();
-      if (next != but && !some.contains(next)) {
-        some.add(next);
-      }
-    }
-    return some;
-  }
-
-  /** How few have to be lost for the quorum to be lost. */
+  /** The fewest members whose loss costs the quorum. */
   int fewest() {
-    return size() - size() / 2;
+    return setup.size() - setup.size() / 2;
   }
 
-  /** Turns of operators, of which so many in a hundred come with something else. */
+  /** Draws that many members, or one more. */
+  List<Integer> victims() {
+    return draw(fewest() + below(2), List.of());
+  }
+
+  /** Draws different members, as many as there are at most. */
+  List<Integer> draw(int count, List<Integer> except) {
+    return Stream.generate(this::member)
+        .filter(member -> !except.contains(member))
+        .distinct()
+        .limit(Math.min(count, setup.size() - except.size()))
+        .toList();
+  }
+
+  /** Adds turns of operators, of which so many in a hundred come with something else. */
   void turns(int count, int meddlingPercent) {
     int active = onceIn(10) ? 1 : 0;
     for (int i = 0; i < count; i++) {
-      if (chance.nextInt(100) < meddlingPercent) {
-        meddling.meddle();
+      if (below(100) < meddlingPercent) {
+        new Meddling(this).meddle();
       }
-      if (onceIn(30)) {
-        active = 1 - active;
-      }
+      active = onceIn(30) ? 1 - active : active;
       event(Kind.TURN, active);
     }
   }

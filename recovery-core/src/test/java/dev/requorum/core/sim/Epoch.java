@@ -4,27 +4,21 @@ import java.util.BitSet;
 import java.util.Optional;
 
 /**
- * One life of the cluster: the first, or what a rebuild made of one member's data. Only the newest
- * may take writes.
+ * One life of the cluster: the first, or the result of a rebuild. Only the newest may take writes.
  */
 final class Epoch {
 
+  /** The rebuild that began it. {@code retained} is the revision of the survivor's data before. */
+  record Origin(Epoch parent, String incident, String survivor, long retained) {}
+
   final int number;
-  final Optional<Epoch> parent;
+  final Optional<Origin> origin;
 
-  /** The incident that this life is the rebuild of; empty for the first. */
-  final Optional<String> incident;
-
-  final String survivor;
-
-  /** The revision of the survivor's data, as its members counted before the rebuild. */
-  final long retained;
-
-  /** Acknowledged writes that whoever leads this life has to have. */
+  /** The acknowledged writes that each leader of this life must have. */
   final BitSet required = new BitSet();
 
-  /** Writes acknowledged in former lives that this one began without. */
-  final BitSet lost = new BitSet();
+  /** How many acknowledged writes of former lives it began without. */
+  int lostWrites;
 
   /** By how much restores have raised its revisions in all. */
   long raised;
@@ -38,21 +32,24 @@ final class Epoch {
   /** What former lives had committed when this one began, as if no restore had raised it. */
   long committedBefore;
 
-  Epoch(int number, Optional<Epoch> parent, Optional<String> incident, String who, long retained) {
+  Epoch(int number, Optional<Origin> origin) {
     this.number = number;
-    this.parent = parent;
-    this.incident = incident;
-    this.survivor = who;
-    this.retained = retained;
-    this.raised = parent.map(former -> former.raised).orElse(0L);
+    this.origin = origin;
+    this.raised = origin.map(from -> from.parent.raised).orElse(0L);
+  }
+
+  boolean isOf(String incident) {
+    return origin.filter(from -> from.incident.equals(incident)).isPresent();
   }
 
   boolean isOrDescendsFrom(Epoch other) {
-    return this == other || parent.filter(p -> p.isOrDescendsFrom(other)).isPresent();
+    return this == other || origin.filter(from -> from.parent.isOrDescendsFrom(other)).isPresent();
   }
 
   @Override
   public String toString() {
-    return "life " + number + incident.map(i -> " (rebuilt from " + survivor + ")").orElse("");
+    return "life "
+        + number
+        + origin.map(from -> " (rebuilt from " + from.survivor + ")").orElse("");
   }
 }

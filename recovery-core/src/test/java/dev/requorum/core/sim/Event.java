@@ -1,171 +1,111 @@
 package dev.requorum.core.sim;
 
+import dev.requorum.ports.kubernetes.WorkloadPart;
 import dev.requorum.ports.record.Step;
+import java.util.Arrays;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
- * One thing that happens in a story. The figures mean what the kind says; any figures mean
- * something, so that a story stays one when events are left out.
+ * One thing that happens in a story. The kind says what the figures mean. Any figures mean
+ * something, so that a story can still be played when events are left out.
  */
 record Event(Kind kind, int a, int b, int c) {
 
-  /** What may happen. */
   enum Kind {
-    TURN,
-    WAIT,
-    WRITE,
-    INTERRUPT,
-    CLOCK,
-    STALE_LOOKS,
-    CUT,
-    CUT_ONE_WAY,
-    HEAL,
-    PARTITION,
-    HEAL_ALL,
-    KILL,
-    BREAK,
-    MEND,
-    HANG,
-    WAKE,
-    SLOW,
-    FAST,
-    CORRUPT,
-    FOREIGN,
-    POWER_OFF,
-    POWER_ON,
-    DELETE_NODE,
-    OUT_OF_SERVICE,
-    LOSE_VOLUME,
-    DOOM_VOLUME,
-    DELETE_POD,
-    FORCE_DELETE_POD,
-    HIDE,
-    SHOW,
-    KILL_RESTORES,
-    DELETE_RESTORE,
-    EDIT_TEMPLATE,
-    RESIZE,
-    ACKNOWLEDGE,
-    APPROVE,
-    UNTIL,
-    SPLIT,
-    STUCK,
-    FREE,
-    DRAIN,
-    WIPE,
-    BURN,
-    LOSE_ZONE,
-    COPY,
-    ISOLATE,
-    EXPIRE,
-    RENEW,
-    SECURE,
-    SCALE,
-    REPLACE_VOLUME,
-    REFUSE_PODS,
-    ACCEPT_PODS,
-    BACK_UP,
-    KEEP_VOLUME,
-    BRING_BACK
+    TURN(e -> e.operator() + " takes a turn"),
+    UNTIL(e -> e.operator() + " takes turns until the recovery comes to " + e.destination()),
+    WAIT("%d seconds pass, and no operator looks"),
+    WRITE("a client writes"),
+    INTERRUPT(e -> e.operator() + " will be interrupted: " + Interruption.of(e.b, e.c)),
+    CLOCK(e -> "the clock of %s jumps by %d seconds".formatted(e.operator(), e.b)),
+    STALE_LOOKS(e -> "the next %d looks of %s are %d s old".formatted(e.c, e.operator(), e.b)),
+    CUT(e -> "%s and %s do not reach each other".formatted(Net.name(e.a), Net.name(e.b))),
+    CUT_ONE_WAY(e -> "%s does not reach %s".formatted(Net.name(e.a), Net.name(e.b))),
+    HEAL(e -> "%s and %s reach each other again".formatted(Net.name(e.a), Net.name(e.b))),
+    PARTITION(e -> "cut off from all others: " + Net.names(e.a)),
+    SPLIT(e -> "cut off from all others, but not from the API server: " + Net.names(e.a)),
+    ISOLATE(e -> "cut off with their machines: the members " + Net.numbers(e.a)),
+    HEAL_ALL("everybody reaches everybody again"),
+    KILL("the etcd of member %d is killed"),
+    BREAK("the etcd of member %d dies, and at each start again"),
+    MEND("member %d can start again"),
+    HANG("the etcd of member %d stands still"),
+    WAKE("the etcd of member %d goes on"),
+    CORRUPT("member %d reports that its data is corrupt"),
+    FOREIGN("member %d is started on another cluster's data"),
+    LOSE_VOLUME("pod and claim of member %d are deleted by force"),
+    DOOM_VOLUME("somebody deletes the claim of member %d, which is in use"),
+    KEEP_VOLUME("the volume of member %d outlives its claim from now on"),
+    BRING_BACK("the disk that member %d had is found, and has a volume and a claim again"),
+    REPLACE_VOLUME("the owner wants another volume for member %d"),
+    DELETE_POD("the pod of member %d is deleted"),
+    FORCE_DELETE_POD("the pod of member %d is deleted by force"),
+    SLOW("machine %d is slow"),
+    FAST("machine %d is as fast as ever"),
+    STUCK("containers on machine %d do not end when they are told to"),
+    FREE("containers on machine %d end when they are told to"),
+    POWER_OFF("machine %d loses power"),
+    POWER_ON("machine %d is on and known to Kubernetes"),
+    DELETE_NODE("machine %d is switched off and its node deleted"),
+    OUT_OF_SERVICE("machine %d is switched off and tainted out-of-service"),
+    DRAIN("machine %d is drained: its pods are to run elsewhere"),
+    WIPE("machine %d is off, and its disks are replaced by empty ones"),
+    BURN("machine %d burns: its node is deleted, and another one comes"),
+    LOSE_ZONE(e -> "the disks of zone %d are lost".formatted(e.a % Machine.ZONES)),
+    HIDE(e -> "Kubernetes does not tell of its " + pick(WorkloadPart.values(), e.a)),
+    SHOW("Kubernetes tells of everything"),
+    KILL_RESTORES("the next %d restores are killed in the middle"),
+    DELETE_RESTORE("somebody deletes the restore's pod"),
+    REFUSE_PODS("a quota refuses all new pods"),
+    ACCEPT_PODS("the quota is gone"),
+    SCALE("somebody scales the StatefulSet to %d"),
+    EDIT_TEMPLATE("the rest of the pod template is number %d"),
+    SECURE("the pod template serves over TLS, if all members are well"),
+    EXPIRE("all certificates expire"),
+    RENEW("all certificates are renewed"),
+    RESIZE("%d members are asked for"),
+    ACKNOWLEDGE("a human acknowledges the loss"),
+    APPROVE("a human approves the plan"),
+    BACK_UP("a backup is taken, if there is a quorum"),
+    COPY("another cluster is made over copies of the volumes");
+
+    private final Function<Event, String> words;
+
+    Kind(Function<Event, String> words) {
+      this.words = words;
+    }
+
+    Kind(String format) {
+      this(event -> format.formatted(event.a));
+    }
   }
 
-  static Event of(Kind kind, int a, int b, int c) {
-    return new Event(kind, a, b, c);
+  /** Missing figures are 0. */
+  static Event of(Kind kind, int... figures) {
+    int[] all = Arrays.copyOf(figures, 3);
+    return new Event(kind, all[0], all[1], all[2]);
   }
 
-  static Event of(Kind kind, int a) {
-    return new Event(kind, a, 0, 0);
+  static <T> T pick(T[] choices, int figure) {
+    return choices[figure % choices.length];
   }
 
-  static Event of(Kind kind) {
-    return new Event(kind, 0, 0, 0);
-  }
-
-  Interruption interruption() {
-    Interruption.Call[] calls = Interruption.Call.values();
-    Interruption.How[] hows = Interruption.How.values();
-    return new Interruption(
-        calls[b % calls.length], c % 2 == 1, hows[c % 16 / 2 % hows.length], 1 + c / 16);
-  }
-
-  /** The step that operators are let go on to; empty for the scaling out after all of them. */
+  /** The step at which {@code UNTIL} ends; empty for the scaling out after all steps. */
   Optional<Step> step() {
-    Step[] steps = Step.values();
-    int number = b % (steps.length + 1);
-    return number == steps.length ? Optional.empty() : Optional.of(steps[number]);
+    return Arrays.stream(Step.values()).skip(b % (Step.values().length + 1)).findFirst();
+  }
+
+  private String destination() {
+    return "%s, %d at most".formatted(step().map(Step::word).orElse("scaling out"), c);
   }
 
   private String operator() {
     return a % 2 == 0 ? "operator A" : "operator B";
   }
 
-  String inWords() {
-    return switch (kind) {
-      case TURN -> operator() + " takes a turn";
-      case WAIT -> "%d seconds pass, and no operator looks".formatted(a);
-      case WRITE -> "a client writes";
-      case INTERRUPT -> operator() + ", the next time that " + about();
-      case CLOCK -> "the clock of %s jumps by %d seconds".formatted(operator(), b);
-      case STALE_LOOKS ->
-          "the next %d looks of %s at Kubernetes are %d seconds old".formatted(c, operator(), b);
-      case CUT -> "%s and %s do not reach each other".formatted(Net.name(a), Net.name(b));
-      case CUT_ONE_WAY -> "%s does not reach %s".formatted(Net.name(a), Net.name(b));
-      case HEAL -> "%s and %s reach each other again".formatted(Net.name(a), Net.name(b));
-      case PARTITION -> "cut off from all others: " + Net.names(a);
-      case HEAL_ALL -> "everybody reaches everybody again";
-      case KILL -> "the etcd of member %d is killed".formatted(a);
-      case BREAK -> "the etcd of member %d dies, and at each start again".formatted(a);
-      case MEND -> "member %d can start again".formatted(a);
-      case HANG -> "the etcd of member %d stands still".formatted(a);
-      case WAKE -> "the etcd of member %d goes on".formatted(a);
-      case SLOW -> "machine %d is slow".formatted(a);
-      case FAST -> "machine %d is as fast as ever".formatted(a);
-      case CORRUPT -> "member %d reports that its data is corrupt".formatted(a);
-      case FOREIGN -> "member %d is started on another cluster's data".formatted(a);
-      case POWER_OFF -> "machine %d loses power".formatted(a);
-      case POWER_ON -> "machine %d is on and known to Kubernetes".formatted(a);
-      case DELETE_NODE -> "machine %d is switched off and its node deleted".formatted(a);
-      case OUT_OF_SERVICE -> "machine %d is switched off and tainted out-of-service".formatted(a);
-      case LOSE_VOLUME -> "pod and claim of member %d are deleted by force".formatted(a);
-      case DOOM_VOLUME -> "somebody deletes the claim of member %d, which is in use".formatted(a);
-      case DELETE_POD -> "the pod of member %d is deleted".formatted(a);
-      case FORCE_DELETE_POD -> "the pod of member %d is deleted by force".formatted(a);
-      case HIDE -> "Kubernetes does not tell of its " + Happenings.part(a);
-      case SHOW -> "Kubernetes tells of everything";
-      case KILL_RESTORES -> "the next %d restores are killed in the middle".formatted(a);
-      case DELETE_RESTORE -> "somebody deletes the restore's pod";
-      case SCALE -> "somebody scales the StatefulSet to %d".formatted(a);
-      case EDIT_TEMPLATE -> "the rest of the pod template is number %d".formatted(a);
-      case RESIZE -> "%d members are asked for".formatted(a);
-      case ACKNOWLEDGE -> "a human acknowledges the loss";
-      case APPROVE -> "a human approves the plan";
-      case UNTIL ->
-          "%s takes turns until the recovery comes to %s, %d at most"
-              .formatted(operator(), step().map(Step::word).orElse("scaling out"), c);
-      case SPLIT -> "cut off from all others, but not from the API server: " + Net.names(a);
-      case STUCK -> "containers on machine %d do not end when they are told to".formatted(a);
-      case FREE -> "containers on machine %d end when they are told to".formatted(a);
-      case DRAIN -> "machine %d is drained: its pods are to run elsewhere".formatted(a);
-      case WIPE -> "machine %d is off, and its disks are replaced by empty ones".formatted(a);
-      case BURN -> "machine %d burns: its node is deleted, and another one comes".formatted(a);
-      case LOSE_ZONE -> "the disks of zone %d are lost".formatted(a % Machine.ZONES);
-      case COPY -> "another cluster is made over copies of the volumes";
-      case EXPIRE -> "all certificates expire";
-      case RENEW -> "all certificates are renewed";
-      case SECURE -> "the pod template serves over TLS, if all members are well";
-      case REPLACE_VOLUME -> "the owner wants another volume for member %d".formatted(a);
-      case REFUSE_PODS -> "a quota refuses all new pods";
-      case ACCEPT_PODS -> "the quota is gone";
-      case BACK_UP -> "a backup is taken, if there is a quorum";
-      case KEEP_VOLUME -> "the volume of member %d outlives its claim from now on".formatted(a);
-      case BRING_BACK ->
-          "the disk that member %d had is found, and has a volume and a claim again".formatted(a);
-      case ISOLATE -> "cut off with their machines: the members " + Net.numbers(a);
-    };
-  }
-
-  private String about() {
-    Interruption what = interruption();
-    return what.call().words + ": " + what.inWords();
+  @Override
+  public String toString() {
+    return kind.words.apply(this);
   }
 }

@@ -3,145 +3,121 @@ package dev.requorum.core.sim;
 import dev.requorum.core.Decision;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.kubernetes.InitialCluster;
+import dev.requorum.ports.record.Incident;
+import dev.requorum.ports.record.KnownMember;
+import dev.requorum.ports.record.RecoveryRecord;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * What must come of any story once nothing more goes wrong: all members back within a bounded
- * number of turns, or, where nobody has the data any more, a recovery that is blocked and says so.
+ * The end of each story: nothing more goes wrong, and a human does what the operator asks for. Then
+ * all members must come back, or the recovery must be blocked for one of the {@link Excuses}.
  */
-final class Finale {
+record Finale(World world, List<OperatorProcess> operators) {
 
   private static final int TURNS = 500;
 
-  /** One of so many shows what holds it: a container that exits at each start runs in between. */
+  /** One of so many looks shows why it is blocked: a container that crashes runs in between. */
   private static final int LOOKS = 6;
 
-  private final World world;
-  private final OperatorProcess[] operators;
-  private final Happenings happenings;
-
-  Finale(World world, OperatorProcess[] operators, Happenings happenings) {
-    this.world = world;
-    this.operators = operators;
-    this.happenings = happenings;
-  }
-
   void play() {
-    allIsWell();
-    world.narrator.line("nothing more goes wrong");
+    endAllFaults();
+    world.report.tell("nothing more goes wrong");
     for (int turn = 0; turn < TURNS && !isOver(); turn++) {
-      happenings.acknowledge();
-      takeTemplateBack(turn);
-      deleteFailedRestore();
-      new Deletions(world).replaceDestroyed();
-      clearWayForBackup();
-      happenings.approve();
-      world.pass(operators[turn / 100 % 2].turn().toMillis());
-      if (!world.ledger.violations().isEmpty()) {
+      doWhatIsAsked();
+      operators.get(turn / 100 % 2).step();
+      if (world.report.failed()) {
         return;
       }
     }
     if (isOver()) {
-      world.coverage.count("ended whole");
+      world.report.count("ended whole");
     } else {
-      mustBeBlocked();
+      mustBeExcused(operators.get(0));
     }
-    world.ledger.rebuilt().forEach(this::mustBeAccountedFor);
+    if (isOver() && world.record().history().size() < RecoveryRecord.HISTORY_LIMIT) {
+      world.ledger.rebuilt().forEach(this::mustBeAccountedFor);
+    }
   }
 
-  private void allIsWell() {
+  private void endAllFaults() {
     world.net.healAll();
     world.members.expired = false;
     world.kube.unreadable.clear();
     world.kube.refusesPods = false;
     world.kubelets.restoresKilled = 0;
-    world.kube.machines.forEach(
-        machine -> {
-          world.kubelets.powerOn(machine);
-          machine.pace = Integer.MAX_VALUE;
-          machine.stuck = false;
-        });
-    world
-        .members
-        .running()
-        .forEach(
-            one -> {
-              one.hangs = false;
-              one.pace = Integer.MAX_VALUE;
-            });
+    for (Machine machine : world.kube.machines) {
+      world.kubelets.powerOn(machine);
+      machine.pace = Integer.MAX_VALUE;
+      machine.stuck = false;
+    }
+    world.running().forEach(one -> one.hangs = false);
     if (world.setup.mended()) {
-      world.members.stores().forEach(store -> store.crashes = false);
+      world.disks.all().forEach(store -> store.crashes = false);
     }
-    for (OperatorProcess operator : operators) {
-      operator.leaveAlone();
+    for (Seat seat : world.seats) {
+      seat.interruption = Optional.empty();
+      seat.staleLooks = 0;
     }
-  }
-
-  /** Somebody does what the reason asks for. */
-  private void takeTemplateBack(int turn) {
-    if (turn == 0 && world.kube.template.number() != 1) {
+    if (world.kube.template.number() != 1) {
       world.kube.editTemplate(1);
     }
   }
 
-  /** The same: nothing makes a restore fail any more. */
-  private void deleteFailedRestore() {
-    boolean asked =
-        world
-            .records
-            .newest()
-            .ongoing()
-            .filter(incident -> incident.reason() == Reason.RESTORE_FAILED)
-            .isPresent();
-    if (asked) {
-      world.kube.restore.ifPresent(pod -> pod.terminating = true);
+  private void doWhatIsAsked() {
+    world.acknowledgeLoss();
+    if (world.record().ongoing().filter(one -> one.reason() == Reason.RESTORE_FAILED).isPresent()) {
+      world.kube.restore.ifPresent(Pod::delete);
     }
+    // Volumes whose disk was replaced are deleted.
+    world.kube.volumes.values().forEach(volume -> volume.kept &= !volume.destroyed);
+    List.copyOf(world.kube.claims.keySet()).stream()
+        .flatMap(name -> world.member(name).unlessStartingAlone().stream())
+        .filter(member -> member.volume().orElseThrow().destroyed)
+        .forEach(MemberSlot::loseVolume);
+    if (operators.get(0).last.reason() == Reason.FRESHER_VOLUME) {
+      world.record().lastKnown().members().forEach(this::clearWayForBackup);
+    }
+    world.approvePlan();
   }
 
-  /** Somebody does what the operator asks for. */
-  private void clearWayForBackup() {
-    boolean asked =
-        operators[0].last().filter(last -> last.reason() == Reason.FRESHER_VOLUME).isPresent();
-    if (asked) {
-      new Deletions(world).clearWayForBackup();
+  /** Brings back the volume of a voter, and deletes that of a learner. */
+  private void clearWayForBackup(KnownMember known) {
+    Optional<MemberSlot> member = world.member(known.name()).unlessStartingAlone();
+    Optional<Volume> volume = known.volumeUid().map(world.kube.volumes::get);
+    if (known.learner()) {
+      volume.ifPresent(one -> one.kept = false);
+      member.ifPresent(MemberSlot::loseVolume);
+    } else if (volume.filter(one -> one.kept).isPresent()) {
+      member.ifPresent(MemberSlot::bringBack);
     }
   }
 
   private boolean isOver() {
     return world.isWhole()
-        && world.records.newest().ongoing().isEmpty()
+        && world.record().ongoing().isEmpty()
         && world.kube.initialCluster.filter(InitialCluster::isSealed).isPresent()
         && !world.kube.statefulSet().armed()
         && world.kube.pods.values().stream().noneMatch(pod -> pod.template.forceFlag());
   }
 
-  private void mustBeBlocked() {
-    Decision last = operators[0].last().orElseThrow();
+  private void mustBeExcused(OperatorProcess operator) {
     for (int look = 0; look < LOOKS; look++) {
-      if (new Excuses(world).excuse(last)) {
-        world.coverage.count("ended held, and rightly: " + last.reason().word());
+      if (new Excuses(world).excuse(operator.last)) {
+        world.report.count("ended held, and rightly: " + operator.last.reason().word());
         return;
       }
-      world.pass(operators[0].turn().toMillis());
-      last = operators[0].last().orElseThrow();
+      operator.step();
     }
-    world.ledger.disaster(
-        "never ended well: %s: %s".formatted(last.reason().word(), last.message()));
-    for (Etcd one : world.members.running()) {
-      world.narrator.line("%s", one);
-    }
+    Decision last = operator.last;
+    world.report.wrong("never ended well: %s: %s", last.reason().word(), last.message());
+    world.running().forEach(one -> world.report.tell("%s", one));
   }
 
   private void mustBeAccountedFor(Epoch epoch) {
-    String incident = epoch.incident.orElseThrow();
-    boolean told =
-        world
-            .records
-            .newest()
-            .incidents()
-            .filter(one -> one.id().equals(incident))
-            .anyMatch(one -> one.dataLoss().isPresent() || one.abandoned());
-    if (!told && world.records.newest().history().size() < 10 && isOver()) {
-      world.ledger.disaster("nobody was told what was lost in " + epoch);
-    }
+    Stream<Incident> its = world.record().incidents().filter(one -> epoch.isOf(one.id()));
+    boolean untold = its.noneMatch(one -> one.dataLoss().isPresent() || one.abandoned());
+    world.forbid(untold, "nobody was told what was lost in %s", epoch);
   }
 }

@@ -1,117 +1,69 @@
 package dev.requorum.core.sim;
 
 import dev.requorum.ports.Fact;
-import dev.requorum.ports.Outcome;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.kubernetes.WorkloadView;
-import dev.requorum.ports.record.RecoveryRecords;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
-/**
- * Lets every call of one operator's ports through, unless the network or a planned mishap does not.
- */
-final class Gate {
+/** Lets an operator's calls through, unless the network or a planned interruption stops them. */
+record Gate(World world, Seat seat, Runnable turnOfTheOther) implements Interceptor {
 
-  private final World world;
-  private final Seat seat;
-  OperatorProcess other;
-  Optional<Interruption> next = Optional.empty();
-
-  Gate(World world, Seat seat) {
-    this.world = world;
-    this.seat = seat;
+  /** Ends the operator's process. */
+  static final class Death extends RuntimeException {
+    private static final long serialVersionUID = 1L;
   }
 
-  <T> T around(Class<T> port, T real) {
-    return port.cast(
-        Proxy.newProxyInstance(
-            port.getClassLoader(),
-            new Class<?>[] {port},
-            (proxy, method, arguments) -> call(real, method, arguments)));
-  }
-
-  private Object call(Object real, Method method, Object[] arguments) throws Throwable {
-    Interruption.Call call = kind(real, method);
+  @Override
+  public Object intercept(Call call) throws Throwable {
     interrupt(call, false);
-    boolean throughApi = !(real instanceof AskedMembers || real instanceof GuardedMembership);
+    boolean throughApi = !(call.target() instanceof AskedMembers);
     if (throughApi && !world.net.passes(seat.place, Net.API)) {
-      return failed(method);
+      return failed(call);
     }
-    Object result = invoke(real, method, arguments);
+    Object result = call.proceed();
     if (throughApi && !world.net.passes(Net.API, seat.place)) {
-      return failed(method);
+      return failed(call);
     }
     interrupt(call, true);
     return result;
   }
 
-  private static Object failed(Method method) {
-    if (method.getReturnType() == WorkloadView.class) {
-      return new WorkloadView(gone(), gone(), gone(), gone(), gone());
+  private static Object failed(Call call) {
+    if (call.returns(WorkloadView.class)) {
+      return new WorkloadView(unknown(), unknown(), unknown(), unknown(), unknown());
     }
-    if (method.getReturnType() == Fact.class) {
-      return gone();
+    if (call.returns(Fact.class)) {
+      return unknown();
     }
-    throw new PortFailure(method.getName(), "connection refused");
+    throw new PortFailure(call.name(), "connection refused");
   }
 
-  private static <T> Fact<T> gone() {
+  private static <T> Fact<T> unknown() {
     return Fact.unknown("connection refused");
   }
 
-  private static Interruption.Call kind(Object real, Method method) {
-    if (method.getReturnType() == Outcome.class) {
-      return Interruption.Call.ACT;
-    }
-    if (real instanceof RecoveryRecords) {
-      return method.getName().equals("load") ? Interruption.Call.LOAD : Interruption.Call.STORE;
-    }
-    if (real instanceof AskedMembers) {
-      return Interruption.Call.PROBE;
-    }
-    return method.getReturnType() == void.class
-        ? Interruption.Call.ANNOUNCE
-        : Interruption.Call.OBSERVE;
+  private void interrupt(Call call, boolean after) {
+    seat.interruption.filter(one -> one.isDue(call, after)).ifPresent(this::strike);
   }
 
-  private void interrupt(Interruption.Call call, boolean after) {
-    Optional<Interruption> due = next.filter(one -> one.call() == call && one.after() == after);
-    if (due.isEmpty()) {
-      return;
-    }
-    next = Optional.empty();
-    Interruption interruption = due.get();
-    world.coverage.count("interruptions");
-    world.narrator.detail("%s: %s", seat.name, interruption.inWords());
-    switch (interruption.how()) {
+  private void strike(Interruption due) {
+    seat.interruption = Optional.empty();
+    world.report.count("interruptions");
+    world.report.detail("%s: %s", seat.name, due);
+    switch (due.how()) {
       case DIES -> throw new Death();
       case DIES_WITH_ITS_MACHINE -> {
-        world.kubelets.powerOff(world.kube.machines.get(seat.place));
+        world.kubelets.powerOff(world.machine(seat.place));
         throw new Death();
       }
-      case FAILS -> throw new PortFailure(call.words, "connection reset");
-      case OTHER_TURNS -> othersTurns(interruption.amount());
-      case TIME_PASSES -> world.pass(interruption.amount() * 1000L);
-    }
-  }
-
-  private void othersTurns(int turns) {
-    world.coverage.count("turns of two operators at once", turns);
-    for (int turn = 0; turn < turns; turn++) {
-      Duration wait = other.turn();
-      world.pass(wait.toMillis());
-    }
-  }
-
-  private static Object invoke(Object real, Method method, Object[] arguments) throws Throwable {
-    try {
-      return method.invoke(real, arguments);
-    } catch (InvocationTargetException thrown) {
-      throw thrown.getCause();
+      case FAILS -> throw new PortFailure(due.point().words, "connection reset");
+      case OTHER_TURNS -> {
+        world.report.count("turns of two operators at once", due.amount());
+        IntStream.range(0, due.amount()).forEach(turn -> turnOfTheOther.run());
+      }
+      case TIME_PASSES -> world.pass(Duration.ofSeconds(due.amount()));
     }
   }
 }

@@ -2,101 +2,57 @@ package dev.requorum.core.sim;
 
 import dev.requorum.ports.etcd.Member;
 import dev.requorum.ports.etcd.MemberId;
-import dev.requorum.ports.kubernetes.VolumeMarks;
-import dev.requorum.ports.record.Incident;
-import java.util.List;
+import dev.requorum.ports.kubernetes.InitialCluster;
 import java.util.Optional;
 
-/** Looks at every change of the membership, and at every claim that is deleted for one. */
-final class GrowthGuard {
+/** Checks each ticket, change of the membership and deletion of a claim before it takes effect. */
+record GrowthGuard(World world) {
 
-  private final World world;
-
-  GrowthGuard(World world) {
-    this.world = world;
+  void tells(InitialCluster content) {
+    long joiners =
+        content.members().keySet().stream().filter(name -> World.ordinal(name) >= 0).count();
+    boolean safe = content.isSealed() || joiners == 1;
+    world.forbid(!safe, "this lets more than one member join, or none: %s", content);
   }
 
-  private void wrong(String what) {
-    world.ledger.disaster(what);
-  }
-
-  /** Before a learner is promoted. How far one is that serves no clients yet, etcd alone knows. */
+  /** Only etcd knows how far a learner is that serves no clients yet. */
   void promotes(MemberId learner) {
-    world.coverage.count("promotions asked for");
-    long leaders = world.leaders().stream().mapToLong(one -> one.store.revision).max().orElse(0);
-    world.members.running().stream()
-        .filter(one -> one.store.id.equals(learner) && one.serves)
-        .mapToLong(one -> one.store.revision)
-        .filter(revision -> revision + 2 < 0.9 * leaders)
-        .forEach(
-            revision ->
-                wrong("promoted %s at revision %d of %d".formatted(learner, revision, leaders)));
+    world.report.count("promotions asked for");
+    long latest = world.leaders().stream().mapToLong(one -> one.store.revision).max().orElse(0);
+    for (Etcd one : world.running(learner).toList()) {
+      boolean behind = one.serves && one.store.revision + 2 < 0.9 * latest;
+      world.forbid(behind, "promoted %s at revision %d of %d", learner, one.store.revision, latest);
+    }
   }
 
-  /** Before a member is removed. */
   void removes(MemberId id) {
-    world.coverage.count("removals");
+    world.report.count("removals");
     for (Etcd leader : world.leaders()) {
-      leader
-          .store
-          .listed(id)
-          .filter(member -> isWanted(member) && hasItsData(member, leader.store))
-          .ifPresent(member -> wrong("removed " + member.podName() + ", which has its volume"));
+      Optional<Member> needed = leader.store.listed(id).filter(one -> isNeeded(one, leader.store));
+      needed.ifPresent(
+          one -> world.report.wrong("removed %s, which has its volume", one.podName()));
     }
   }
 
-  private boolean isWanted(Member member) {
-    int ordinal = World.CLUSTER.ordinalOf(member.podName()).orElse(-1);
-    return ordinal >= 0 && ordinal < world.size && !member.learner();
+  private boolean isNeeded(Member member, Store led) {
+    return !member.learner()
+        && World.ordinal(member.podName()) < world.size
+        && world.dataOf(member).filter(store -> store.cluster.equals(led.cluster)).isPresent();
   }
 
-  /** Whether a claim that is there holds this member's data. */
-  private boolean hasItsData(Member member, Store led) {
-    return Optional.ofNullable(world.kube.claims.get(member.podName()))
-        .flatMap(claim -> world.members.store(claim.uid(), world.directory()))
-        .filter(store -> store.id.equals(member.id()) && store.cluster.equals(led.cluster))
-        .isPresent();
-  }
-
-  /** Before a claim is deleted. */
   void discards(String member, String claimUid) {
-    world.coverage.count("volumes discarded");
-    List<Etcd> leaders = world.leaders();
+    world.report.count("volumes discarded");
     boolean inUse =
-        leaders.stream()
+        world.leaders().stream()
             .flatMap(leader -> leader.store.members.stream())
-            .anyMatch(
-                one ->
-                    one.podName().equals(member)
-                        && world
-                            .members
-                            .store(claimUid, world.directory())
-                            .filter(store -> store.id.equals(one.id()))
-                            .isPresent());
-    if (inUse) {
-      wrong("discarded the volume of " + member + ", which is a member");
-    }
-    if (leaders.isEmpty()) {
-      wrong("discarded the volume of " + member + " while nobody leads");
-    }
-    if (world.records.newest().volumesToKeep().contains(claimUid)
-        || holdsUnacknowledged(claimUid)) {
-      wrong("discarded the volume of " + member + ", which was to be kept");
-    }
-  }
-
-  /** Whether a directory on it is from before an incident that nobody has acknowledged. */
-  private boolean holdsUnacknowledged(String claimUid) {
-    List<String> kept =
-        world.kube.marks.getOrDefault(claimUid, VolumeMarks.none()).kept().stream()
-            .map(VolumeMarks.KeptDirectory::incident)
-            .toList();
-    return world
-        .records
-        .newest()
-        .incidents()
-        .filter(Incident::unacknowledged)
-        .map(Incident::id)
-        .anyMatch(kept::contains);
+            .anyMatch(one -> one.podName().equals(member) && world.dataOf(one).isPresent());
+    boolean toKeep =
+        world.record().volumesToKeep().contains(claimUid)
+            || world.kube.marksOf(claimUid).kept().stream()
+                .anyMatch(kept -> world.unacknowledged().anyMatch(kept.incident()::equals));
+    String act = "discarded the volume of " + member;
+    world.forbid(inUse, "%s, which is a member", act);
+    world.forbid(world.leaders().isEmpty(), "%s while nobody leads", act);
+    world.forbid(toKeep, "%s, which was to be kept", act);
   }
 }

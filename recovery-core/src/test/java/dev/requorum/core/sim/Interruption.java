@@ -1,17 +1,9 @@
 package dev.requorum.core.sim;
 
-/**
- * What befalls an operator at one call of a port.
- *
- * @param call which call of a turn
- * @param after whether the call took effect before
- * @param how what happens there
- * @param amount of turns or seconds, where there are any
- */
-record Interruption(Call call, boolean after, How how, int amount) {
+/** What happens to an operator before or after one call. The amount is of turns or seconds. */
+record Interruption(Point point, boolean after, How how, int amount) {
 
-  /** A call of a turn. */
-  enum Call {
+  enum Point {
     LOAD("the record is loaded"),
     OBSERVE("Kubernetes is looked at"),
     PROBE("the members are asked"),
@@ -21,12 +13,11 @@ record Interruption(Call call, boolean after, How how, int amount) {
 
     final String words;
 
-    Call(String words) {
+    Point(String words) {
       this.words = words;
     }
   }
 
-  /** What happens. */
   enum How {
     DIES,
     FAILS,
@@ -35,15 +26,33 @@ record Interruption(Call call, boolean after, How how, int amount) {
     DIES_WITH_ITS_MACHINE
   }
 
-  String inWords() {
-    String where = (after ? "right after " : "right before ") + call.words;
+  /** Reads the figures of an event: bit 0 of the code says when, bits 1 to 3 how. */
+  static Interruption of(int point, int code) {
+    How how = Event.pick(How.values(), code % 16 / 2);
+    return new Interruption(Event.pick(Point.values(), point), code % 2 == 1, how, 1 + code / 16);
+  }
+
+  boolean isDue(Interceptor.Call call, boolean tookEffect) {
+    Point reached =
+        switch (call.name()) {
+          case "load" -> Point.LOAD;
+          case "store" -> Point.STORE;
+          case "probe", "probeAgain" -> Point.PROBE;
+          case "announce" -> Point.ANNOUNCE;
+          default -> call.isAct() ? Point.ACT : Point.OBSERVE;
+        };
+    return reached == point && tookEffect == after;
+  }
+
+  @Override
+  public String toString() {
+    String when = (after ? "right after " : "right before ") + point.words;
     return switch (how) {
-      case DIES -> where + " it dies";
-      case DIES_WITH_ITS_MACHINE -> where + " its machine loses power";
-      case FAILS -> where + " the connection breaks";
-      case OTHER_TURNS ->
-          where + " it is stopped while the other one takes %d turns".formatted(amount);
-      case TIME_PASSES -> where + " it is stopped for %d seconds".formatted(amount);
+      case DIES -> when + " it dies";
+      case DIES_WITH_ITS_MACHINE -> when + " its machine loses power";
+      case FAILS -> when + " the connection breaks";
+      case OTHER_TURNS -> when + " it is stopped while the other one takes " + amount + " turns";
+      case TIME_PASSES -> when + " it is stopped for " + amount + " seconds";
     };
   }
 }

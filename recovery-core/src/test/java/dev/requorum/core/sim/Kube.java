@@ -23,6 +23,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** What the API server stores of one cluster, and the controllers that work upon it. */
@@ -40,9 +41,6 @@ final class Kube {
   /** What the API server answers while it refuses new pods. */
   static final String REFUSAL = "pods are forbidden: failed quota: must specify limits.cpu";
 
-  private static final String SET = "set-uid";
-
-  /** A claim as it is stored. */
   record Claim(String uid, boolean terminating) {}
 
   final Set<WorkloadPart> unreadable = EnumSet.noneOf(WorkloadPart.class);
@@ -60,7 +58,7 @@ final class Kube {
   final List<Machine> machines = new ArrayList<>();
   private final Volume.Kind storage;
   OrdinalWindow window;
-  Pod.Template template = new Pod.Template(false, Serving.PLAIN_TEXT, 1);
+  Pod.Template template = Pod.Template.FIRST;
   Optional<String> armedFor = Optional.empty();
   Optional<String> calledOff = Optional.empty();
   Optional<InitialCluster> initialCluster = Optional.empty();
@@ -94,18 +92,16 @@ final class Kube {
       Optional<Machine> machine = pod.node.flatMap(this::machine);
       boolean silent = machine.filter(one -> !reports(one)).isPresent();
       pod.ready &= !silent;
-      pod.terminating |= !isWanted(pod) || machine.filter(this::isEvicted).isPresent();
+      boolean wanted = pod instanceof RestorePod || window.contains(pod.ordinal);
+      pod.terminating |= !wanted || machine.filter(this::isEvicted).isPresent();
       pod.leftOver = pod.node.isPresent() && machine.isEmpty() ? pod.leftOver + 1 : 0;
       boolean nobodyEndsIt =
-          pod.node.isEmpty() && pod.terminating || machine.filter(this::isOff).isPresent();
+          (pod.node.isEmpty() && pod.terminating) || machine.filter(this::isOff).isPresent();
       if (nobodyEndsIt || pod.leftOver > COLLECTED_AFTER) {
         remove(pod);
       }
     }
-    window
-        .ordinals()
-        .filter(ordinal -> !pods.containsKey(World.CLUSTER.memberName(ordinal)))
-        .forEach(this::create);
+    window.ordinals().forEach(this::createIfMissing);
     everyPod().stream().filter(pod -> pod.node.isEmpty()).forEach(this::schedule);
   }
 
@@ -116,29 +112,27 @@ final class Kube {
   }
 
   List<Pod> podsOn(Machine machine) {
-    return everyPod().stream()
-        .filter(pod -> pod.node.filter(machine.node::equals).isPresent())
-        .toList();
+    List<Pod> bound = everyPod();
+    bound.removeIf(pod -> !machine.node.equals(pod.node.orElse("")));
+    return bound;
   }
 
-  private boolean isWanted(Pod pod) {
-    return pod instanceof RestorePod || window.contains(pod.ordinal);
-  }
-
-  private void create(int ordinal) {
-    if (refusesPods) {
-      return;
-    }
+  private void createIfMissing(int ordinal) {
     String name = World.CLUSTER.memberName(ordinal);
-    String claimUid = claim(name).uid();
-    pods.put(name, new Pod(name, ordinal, "pod-" + ++uidsGiven, claimUid, template, armedFor));
+    if (!refusesPods && !pods.containsKey(name)) {
+      String claimUid = ensureClaim(name);
+      Pod pod = new Pod(name, ordinal, nextUid("pod"), claimUid);
+      pod.template = template;
+      pod.armedFor = armedFor;
+      pods.put(name, pod);
+    }
   }
 
-  /** The claim of this member, made anew where it is missing. */
-  Claim claim(String member) {
-    Claim claim = claims.computeIfAbsent(member, any -> new Claim("claim-" + ++uidsGiven, false));
-    volumes.computeIfAbsent(claim.uid(), any -> new Volume(storage, member, claim.uid()));
-    return claim;
+  /** Creates the member's claim if it is missing, and returns its uid. */
+  String ensureClaim(String member) {
+    String uid = claims.computeIfAbsent(member, any -> new Claim(nextUid("claim"), false)).uid();
+    volumes.putIfAbsent(uid, new Volume(storage, uid));
+    return uid;
   }
 
   /** All claims that the volume of this one was ever bound to. */
@@ -149,18 +143,19 @@ final class Kube {
   }
 
   /** Has a volume bound to a new claim of its member. */
-  String bind(Volume volume) {
-    Claim claim = new Claim("claim-" + ++uidsGiven, false);
-    claims.put(volume.member, claim);
+  String bind(String member, Volume volume) {
+    Claim claim = new Claim(nextUid("claim"), false);
+    claims.put(member, claim);
     volumes.put(claim.uid(), volume);
     return claim.uid();
   }
 
-  /** What this member's claim has; null where there is no claim. */
-  Volume volumeOf(String member) {
-    return Optional.ofNullable(claims.get(member))
-        .map(claim -> volumes.get(claim.uid()))
-        .orElse(null);
+  Optional<Claim> claim(String member) {
+    return Optional.ofNullable(claims.get(member));
+  }
+
+  VolumeMarks marksOf(String claimUid) {
+    return marks.getOrDefault(claimUid, VolumeMarks.none());
   }
 
   /** The PersistentVolumes that are there, by the claims that have or had them. */
@@ -192,13 +187,7 @@ final class Kube {
   /** Whether its volume is on its node by now. One that a silent node has is left there. */
   boolean attach(Pod pod) {
     Volume volume = volumes.get(pod.claimUid);
-    boolean free =
-        volume
-            .node
-            .flatMap(this::machine)
-            .filter(one -> reports(one) || !one.outOfService)
-            .isEmpty();
-    if (free) {
+    if (volume.node.flatMap(this::machine).map(this::isOff).orElse(true)) {
       volume.node = pod.node;
       String node = pod.node.orElseThrow();
       moves += node.equals(Optional.ofNullable(users.put(pod.claimUid, node)).orElse(node)) ? 0 : 1;
@@ -206,12 +195,13 @@ final class Kube {
     return volume.node.equals(pod.node) && !volume.destroyed;
   }
 
-  /** Takes off a node what no pod uses there any more. */
+  /** Takes the volumes off a node that no pod uses there any more. */
   void detach(Machine machine) {
-    List<String> used = podsOn(machine).stream().map(pod -> pod.claimUid).toList();
     volumes.forEach(
         (claim, volume) -> {
-          if (volume.isAttachable() && volume.isOn(machine) && !used.contains(claim)) {
+          if (volume.isAttachable()
+              && volume.isOn(machine)
+              && podsOn(machine).stream().noneMatch(pod -> pod.claimUid.equals(claim))) {
             volume.node = Optional.empty();
           }
         });
@@ -224,13 +214,11 @@ final class Kube {
       return;
     }
     pods.remove(pod.name);
-    Optional.ofNullable(claims.get(pod.name))
-        .filter(Claim::terminating)
-        .ifPresent(any -> claims.remove(pod.name));
+    claim(pod.name).filter(Claim::terminating).ifPresent(any -> claims.remove(pod.name));
   }
 
-  String nextUid() {
-    return "uid-" + ++uidsGiven;
+  String nextUid(String prefix) {
+    return prefix + "-" + ++uidsGiven;
   }
 
   /** The machine that is this node; empty where that is gone. */
@@ -238,8 +226,12 @@ final class Kube {
     return machines.stream().filter(one -> one.exists && one.node.equals(node)).findFirst();
   }
 
+  long silentFor(Machine machine) {
+    return second - machine.lastContact;
+  }
+
   boolean reports(Machine machine) {
-    return machine.exists && second - machine.lastContact < SILENCE_NOTICED_AFTER;
+    return machine.exists && silentFor(machine) < SILENCE_NOTICED_AFTER;
   }
 
   /** Tainted as out of service, and silent: Kubernetes ignores the taint before. */
@@ -248,7 +240,11 @@ final class Kube {
   }
 
   boolean isEvicted(Machine machine) {
-    return second - machine.lastContact >= EVICTED_AFTER;
+    return silentFor(machine) >= EVICTED_AFTER;
+  }
+
+  boolean has(Pod pod) {
+    return pods.get(pod.name) == pod;
   }
 
   Optional<Pod> pod(String name) {
@@ -257,26 +253,23 @@ final class Kube {
 
   /** Nobody of the StatefulSet can run. Pods that are left over from deleted nodes cannot. */
   boolean rests() {
+    Predicate<String> dead = node -> machine(node).map(this::isOff).orElse(true);
     return window.replicas() == 0
-        && pods.values().stream()
-            .allMatch(
-                pod ->
-                    pod.node.isPresent()
-                        && machine(pod.node.get()).filter(one -> !isOff(one)).isEmpty());
+        && pods.values().stream().allMatch(pod -> pod.node.filter(dead).isPresent());
   }
 
   WorkloadView view() {
     return new WorkloadView(
         fact(WorkloadPart.STATEFUL_SET, Optional.of(statefulSet())),
         fact(WorkloadPart.PODS, pods.values().stream().map(pod -> pod.view(template)).toList()),
-        fact(WorkloadPart.VOLUMES, volumeViews()),
+        fact(WorkloadPart.VOLUMES, claims.keySet().stream().map(this::volumeView).toList()),
         fact(WorkloadPart.NODES, nodeViews()),
         fact(WorkloadPart.INITIAL_CLUSTER, initialCluster));
   }
 
   StatefulSetView statefulSet() {
     return new StatefulSetView(
-        SET,
+        "set-uid",
         generation,
         calledOff,
         window,
@@ -295,27 +288,21 @@ final class Kube {
         .toList();
   }
 
-  private List<VolumeView> volumeViews() {
-    List<VolumeView> views = new ArrayList<>();
-    claims.forEach(
-        (member, claim) ->
-            views.add(
-                new VolumeView(
-                    "etcd-data-" + member,
-                    member,
-                    claim.uid(),
-                    true,
-                    claim.terminating(),
-                    false,
-                    OptionalLong.empty(),
-                    marks.getOrDefault(claim.uid(), VolumeMarks.none()),
-                    Optional.of(
-                        new PersistentVolumeView(
-                            volumes.get(claim.uid()).name,
-                            fact(WorkloadPart.NODES, reachOf(claim)),
-                            silentNode(volumes.get(claim.uid())))),
-                    unwanted.contains(claim.uid()))));
-    return views;
+  private VolumeView volumeView(String member) {
+    String uid = claims.get(member).uid();
+    Volume volume = volumes.get(uid);
+    Fact<Reach> reach = fact(WorkloadPart.NODES, reachOf(uid));
+    return new VolumeView(
+        "etcd-data-" + member,
+        member,
+        uid,
+        true,
+        claims.get(member).terminating(),
+        false,
+        OptionalLong.empty(),
+        marksOf(uid),
+        Optional.of(new PersistentVolumeView(volume.name, reach, silentNode(volume))),
+        unwanted.contains(uid));
   }
 
   /** Where a node reports, what it has is what its pods have. */
@@ -324,8 +311,8 @@ final class Kube {
         node -> volume.isAttachable() && machine(node).filter(one -> !reports(one)).isPresent());
   }
 
-  Reach reachOf(Claim claim) {
-    Volume volume = volumes.get(claim.uid());
+  Reach reachOf(String claimUid) {
+    Volume volume = volumes.get(claimUid);
     List<Machine> nodes =
         machines.stream().filter(one -> one.exists && volume.canBeOn(one)).toList();
     if (nodes.isEmpty() && !volume.isAttachable()) {
@@ -338,7 +325,6 @@ final class Kube {
     return unreadable.contains(part) ? Fact.unknown(part + " is unreadable") : Fact.known(value);
   }
 
-  /** Somebody scales the StatefulSet. */
   void scale(int replicas) {
     window = new OrdinalWindow(window.start(), replicas);
     generation++;

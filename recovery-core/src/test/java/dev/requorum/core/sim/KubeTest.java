@@ -1,5 +1,7 @@
 package dev.requorum.core.sim;
 
+import static dev.requorum.core.sim.World.ordinal;
+
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Fact;
 import dev.requorum.ports.kubernetes.ArmingContract;
@@ -14,19 +16,17 @@ import dev.requorum.ports.kubernetes.WorkloadPart;
 import dev.requorum.ports.kubernetes.WorkloadView;
 import dev.requorum.ports.kubernetes.WorkloadWorld;
 import dev.requorum.ports.record.Backup;
-import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 
-@DisplayName("The simulated Kubernetes")
+@DisplayName("The simulated Kubernetes keeps the contracts of the ports")
 class KubeTest {
 
   @Nested
-  @DisplayName("looks and resizes as every workload does")
   class Basics extends WorkloadContract {
     @Override
     protected WorkloadWorld world() {
@@ -35,7 +35,6 @@ class KubeTest {
   }
 
   @Nested
-  @DisplayName("arms and disarms as every workload does")
   class Arming extends ArmingContract {
     @Override
     protected WorkloadWorld world() {
@@ -44,7 +43,6 @@ class KubeTest {
   }
 
   @Nested
-  @DisplayName("replaces volumes as every workload does")
   class Volumes extends VolumeReplacementContract {
     @Override
     protected WorkloadWorld world() {
@@ -53,7 +51,6 @@ class KubeTest {
   }
 
   @Nested
-  @DisplayName("restores as every restoration does")
   class Restores extends RestorationContract {
     @Override
     protected RestorationWorld world() {
@@ -61,7 +58,7 @@ class KubeTest {
     }
   }
 
-  /** A world has one cluster; it is made when it is asked for, and the ports are always its own. */
+  /** A world has one cluster, which is made when it is asked for. */
   private static final class OneCluster implements WorkloadWorld, RestorationWorld {
 
     private static final ClusterRef NOTHING = new ClusterRef("etcd", "nothing");
@@ -72,30 +69,25 @@ class KubeTest {
       return sandbox.world.kube;
     }
 
-    private static <T> T late(Class<T> port, Supplier<T> real) {
-      return port.cast(
-          Proxy.newProxyInstance(
-              port.getClassLoader(),
-              new Class<?>[] {port},
-              (proxy, method, arguments) ->
-                  method.getReturnType() == WorkloadView.class && arguments[0].equals(NOTHING)
-                      ? new WorkloadView(
-                          Fact.known(Optional.empty()),
-                          Fact.known(List.of()),
-                          Fact.known(List.of()),
-                          Fact.known(List.of()),
-                          Fact.known(Optional.empty()))
-                      : method.invoke(real.get(), arguments)));
+    private static Object unlessNothing(Interceptor.Call call) throws Throwable {
+      return call.name().equals("observe") && call.arguments()[0].equals(NOTHING)
+          ? new WorkloadView(
+              Fact.known(Optional.empty()),
+              Fact.known(List.of()),
+              Fact.known(List.of()),
+              Fact.known(List.of()),
+              Fact.known(Optional.empty()))
+          : call.proceed();
     }
 
     @Override
     public Workload workload() {
-      return late(Workload.class, () -> sandbox.ports().workload());
+      return Interceptor.around(sandbox.ports(), OneCluster::unlessNothing).workload();
     }
 
     @Override
     public Restoration restoration() {
-      return late(Restoration.class, () -> sandbox.ports().restoration());
+      return sandbox.ports().restoration();
     }
 
     @Override
@@ -112,8 +104,7 @@ class KubeTest {
 
     @Override
     public void backUp(ClusterRef cluster, Backup backup) {
-      Store content = sandbox.world.members.running().get(0).store.copy();
-      sandbox.world.backups.store(backup, content);
+      sandbox.world.disks.backUp(backup, sandbox.world.members.running.get(0));
     }
 
     @Override
@@ -154,9 +145,7 @@ class KubeTest {
 
     @Override
     public void settle(ClusterRef cluster) {
-      for (int second = 0; second < 6; second++) {
-        sandbox.tick();
-      }
+      IntStream.range(0, 6).forEach(second -> sandbox.tick());
     }
 
     @Override
@@ -202,7 +191,7 @@ class KubeTest {
 
     private void replaceVolume(String member, Volume.Kind kind) {
       String claimUid = sandbox.claimUid(ordinal(member));
-      Volume volume = new Volume(kind, member, claimUid);
+      Volume volume = new Volume(kind, claimUid);
       volume.provision(machineOf(member));
       kube().volumes.put(claimUid, volume);
     }
@@ -280,10 +269,6 @@ class KubeTest {
     @Override
     public Object restOfSpec(ClusterRef cluster) {
       return kube().template.number();
-    }
-
-    private static int ordinal(String pod) {
-      return Sandbox.CLUSTER.ordinalOf(pod).orElseThrow();
     }
   }
 }

@@ -10,36 +10,31 @@ import java.util.function.Predicate;
  */
 final class Kubelets {
 
-  /** The number of a pod template with a typo. */
-  static final int MISTAKEN = 13;
-
   /** Seconds that a container that exited waits before it is started again. */
   private static final int BACK_OFF = 4;
 
   private final Kube kube;
   private final Members members;
-  private final Net net;
+  private final World world;
   int restoresKilled;
 
   /** Whether a container that exits at once is seen to run for a moment. */
   boolean showsExitsLate = true;
 
-  Kubelets(Kube kube, Members members, Net net) {
-    this.kube = kube;
-    this.members = members;
-    this.net = net;
+  Kubelets(World world) {
+    this.world = world;
+    this.kube = world.kube;
+    this.members = world.members;
   }
 
   void second() {
     for (Machine machine : kube.machines) {
       if (machine.on) {
-        boolean inTouch = machine.exists && net.talk(machine.place, Net.API);
+        boolean inTouch = machine.exists && world.net.talk(machine.place, Net.API);
         if (inTouch) {
           hearAndObey(machine);
         }
-        for (Pod pod : machine.assigned) {
-          run(machine, pod, inTouch);
-        }
+        machine.assigned.forEach(pod -> run(machine, pod, inTouch));
       }
     }
   }
@@ -47,25 +42,21 @@ final class Kubelets {
   private void hearAndObey(Machine machine) {
     machine.lastContact = kube.second;
     List<Pod> bound = kube.podsOn(machine);
-    for (Etcd one : members.running()) {
-      boolean orphan =
-          one.machine == machine.place
-              && bound.stream().noneMatch(pod -> pod.uid.equals(one.podUid));
-      if (orphan) {
-        members.stop(one.podUid, true);
+    for (Etcd one : members.running) {
+      if (one.machine == machine && !bound.contains(one.pod)) {
+        members.stop(one.pod, true);
       }
     }
-    bound.stream()
-        .filter(pod -> pod.terminating)
-        .filter(pod -> !machine.stuck || members.process(pod.uid).isEmpty())
-        .forEach(
-            pod -> {
-              members.stop(pod.uid, true);
-              interrupt(pod);
-              kube.remove(pod);
-            });
+    for (Pod pod : bound) {
+      if (pod.terminating && (!machine.stuck || members.process(pod).isEmpty())) {
+        members.stop(pod, true);
+        interrupt(pod);
+        kube.remove(pod);
+      }
+    }
     kube.detach(machine);
-    machine.assigned = bound.stream().filter(pod -> !pod.terminating).toList();
+    bound.removeIf(pod -> pod.terminating);
+    machine.assigned = bound;
     machine.assigned.forEach(pod -> pod.taken = true);
     machine.told = kube.initialCluster;
   }
@@ -77,11 +68,10 @@ final class Kubelets {
       }
       return;
     }
-    boolean started =
-        members.process(pod.uid).isEmpty() && pod.backOff-- <= 0 && start(machine, pod);
+    boolean started = members.process(pod).isEmpty() && pod.backOff-- <= 0 && start(machine, pod);
     if (inTouch) {
-      Optional<Etcd> process = members.process(pod.uid);
-      pod.running = started && showsExitsLate || process.isPresent();
+      Optional<Etcd> process = members.process(pod);
+      pod.running = (started && showsExitsLate) || process.isPresent();
       pod.ready = process.filter(one -> one.leader.isPresent() && !one.hangs).isPresent();
     }
   }
@@ -94,34 +84,14 @@ final class Kubelets {
     }
     pod.backOff = BACK_OFF;
     pod.starts++;
-    if (pod.template.number() == MISTAKEN) {
-      pod.detail = "CrashLoopBackOff: flag provided but not defined";
-      return true;
-    }
-    pod.detail =
-        members
-            .start(
-                new Members.Start(
-                    pod.name,
-                    pod.uid,
-                    pod.ip,
-                    machine.place,
-                    pod.claimUid,
-                    pod.template.forceFlag(),
-                    pod.template.serving(),
-                    pod.armedFor,
-                    machine.told))
-            .orElse("");
-    members.process(pod.uid).ifPresent(one -> one.pace = machine.pace);
+    pod.detail = members.start(pod, machine).map(why -> "CrashLoopBackOff: " + why).orElse("");
     return true;
   }
 
   /** Begins, and is done a second later. */
   private void make(RestorePod pod) {
     if (pod.running) {
-      boolean whole = restoresKilled <= 0;
-      restoresKilled -= whole ? 0 : 1;
-      pod.end(members.restore(pod, whole));
+      pod.end(world.disks.restore(pod, /* killed= */ restoresKilled-- > 0));
     }
     pod.running = true;
   }
@@ -129,22 +99,24 @@ final class Kubelets {
   /** What a restore has done so far is left behind. */
   private void interrupt(Pod pod) {
     if (pod instanceof RestorePod restore && restore.running && !restore.ended()) {
-      members.restore(restore, false);
+      world.disks.restore(restore, /* killed= */ true);
     }
   }
 
-  /** The machine stops in this instant, and all that runs on it. */
+  /** Stops the machine in this instant, and all that runs on it. */
   void powerOff(Machine machine) {
-    if (machine.on) {
-      machine.on = false;
-      machine.assigned.forEach(this::interrupt);
-      machine.assigned = List.of();
-      for (Etcd one : members.running()) {
-        if (one.machine == machine.place) {
-          members.stop(one.podUid, false);
-        }
-      }
-    }
+    machine.on = false;
+    machine.assigned.forEach(this::interrupt);
+    machine.assigned = List.of();
+    world
+        .running()
+        .filter(one -> one.machine == machine)
+        .forEach(one -> members.stop(one.pod, false));
+  }
+
+  void deleteNode(Machine machine) {
+    powerOff(machine);
+    machine.exists = false;
   }
 
   /** It is on, and in service under the name that it has. */
@@ -172,12 +144,12 @@ final class Kubelets {
         (claim, volume) -> {
           if (which.test(volume)) {
             volume.destroyed = true;
-            members.lose(claim);
+            world.disks.lose(claim);
           }
         });
   }
 
-  /** The same for good: what takes its place in the network is another node. */
+  /** Wipes the machine for good. Another node takes its place in the network. */
   void burn(Machine machine) {
     wipe(machine);
     machine.exists = false;

@@ -2,68 +2,37 @@ package dev.requorum.core.sim;
 
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
- * What clients were promised, and every life that the cluster had: no acknowledged write may be
- * missing where none was rebuilt, and no former life may go on once a rebuilt one began.
+ * What clients were promised, in each life of the cluster. Only a rebuild may lose an acknowledged
+ * write, and no former life may go on after it.
  */
 final class Ledger {
 
-  private final List<Epoch> epochs = new ArrayList<>();
-  private final Set<String> violations = new LinkedHashSet<>();
-  private int writes;
-  private int acknowledged;
+  /** The newest life that ever had a leader. */
+  Epoch newest = new Epoch(0, Optional.empty());
 
-  Ledger() {
-    anew();
+  private final List<Epoch> epochs = new ArrayList<>(List.of(newest));
+  private final World world;
+
+  Ledger(World world) {
+    this.world = world;
   }
 
-  /** A life that began with nothing. */
-  Epoch anew() {
-    return begin(Optional.empty(), Optional.empty(), "", 0);
-  }
-
-  Epoch begin(
-      Optional<Epoch> parent, Optional<String> incident, String survivor, long retainedRevision) {
-    Epoch epoch = new Epoch(epochs.size(), parent, incident, survivor, retainedRevision);
+  Epoch begin(Optional<Epoch.Origin> origin) {
+    Epoch epoch = new Epoch(epochs.size(), origin);
     epochs.add(epoch);
     return epoch;
   }
 
-  int nextWrite() {
-    return writes++;
-  }
-
-  int acknowledged() {
-    return acknowledged;
-  }
-
-  /** Something that must never be, in words. */
-  void disaster(String what) {
-    violations.add(what);
-  }
-
-  Set<String> violations() {
-    return violations;
-  }
-
-  void committed(Store store) {
-    if (!store.foreign) {
-      store.epoch.committed = Math.max(store.epoch.committed, store.revision);
-    }
-  }
-
   void acknowledged(Store store, int write) {
-    if (store.foreign) {
-      return;
+    if (!store.foreign) {
+      world.report.count("acknowledged writes");
+      store.epoch.required.set(write);
+      mustNotBeSuperseded(store.epoch, "took a write");
     }
-    acknowledged++;
-    store.epoch.required.set(write);
-    blameIfSuperseded(store.epoch, "took a write");
   }
 
   void elected(Etcd winner) {
@@ -72,74 +41,51 @@ final class Ledger {
       return;
     }
     if (!epoch.established) {
-      establish(epoch, winner.store);
+      epoch.origin.ifPresent(origin -> inherit(epoch, origin, winner.store));
+      epoch.established = true;
+      newest = epoch.number > newest.number ? epoch : newest;
     }
-    blameIfSuperseded(epoch, "elected " + winner.pod);
-    mustHaveAll(winner);
+    mustNotBeSuperseded(epoch, "elected " + winner.name);
+    mustHaveAllWrites(winner);
   }
 
-  private void establish(Epoch epoch, Store store) {
-    epoch.incident.ifPresent(
-        incident -> {
-          if (epochs.stream()
-              .anyMatch(other -> other.established && other.incident.equals(epoch.incident))) {
-            disaster("the cluster was rebuilt twice for incident " + incident);
-          }
-        });
-    epoch.established = true;
-    epoch.parent.ifPresent(
-        parent -> {
-          epoch.committedBefore =
-              Math.max(parent.committed - parent.raised, parent.committedBefore);
-          epoch.lost.or(parent.required);
-          epoch.lost.andNot(store.writes);
-          epoch.required.or(parent.required);
-          epoch.required.and(store.writes);
-        });
+  private void inherit(Epoch epoch, Epoch.Origin origin, Store store) {
+    boolean again = of(origin.incident()).isPresent();
+    world.forbid(again, "the cluster was rebuilt twice for incident %s", origin.incident());
+    Epoch parent = origin.parent();
+    epoch.committedBefore = Math.max(parent.committed - parent.raised, parent.committedBefore);
+    epoch.required.or(parent.required);
+    epoch.required.and(store.writes);
+    epoch.lostWrites = parent.required.cardinality() - epoch.required.cardinality();
   }
 
-  private void blameIfSuperseded(Epoch epoch, String what) {
+  private void mustNotBeSuperseded(Epoch epoch, String what) {
     for (Epoch other : epochs) {
-      if (other.established && !epoch.isOrDescendsFrom(other)) {
-        disaster("%s %s although %s had begun".formatted(epoch, what, other));
-      }
+      boolean fork = other.established && !epoch.isOrDescendsFrom(other);
+      world.forbid(fork, "%s %s although %s had begun", epoch, what, other);
     }
   }
 
-  /** Whoever leads has all that was acknowledged in this life. */
-  void mustHaveAll(Etcd leader) {
-    BitSet missing = (BitSet) leader.store.epoch.required.clone();
+  void mustHaveAllWrites(Etcd leader) {
+    Epoch epoch = leader.store.epoch;
+    BitSet missing = (BitSet) epoch.required.clone();
     missing.andNot(leader.store.writes);
-    if (!missing.isEmpty() && !leader.store.foreign) {
-      disaster(
-          "%s leads %s without acknowledged write %d"
-              .formatted(leader.pod, leader.store.epoch, missing.nextSetBit(0)));
-    }
+    int first = missing.nextSetBit(0);
+    world.forbid(
+        first >= 0, "%s leads %s without acknowledged write %d", leader.name, epoch, first);
   }
 
-  /** The newest life that ever had a leader. */
-  Epoch newest() {
-    Epoch newest = epochs.get(0);
-    for (Epoch epoch : epochs) {
-      newest = epoch.established ? epoch : newest;
-    }
-    return newest;
+  void mustBeUnseen(Epoch epoch, long revision) {
+    boolean seen = epochs.stream().anyMatch(other -> other.committed >= revision);
+    world.forbid(seen, "%s begins at a revision that clients have seen", epoch);
   }
 
-  /** The latest revision that any client can have seen. */
-  long latestRevision() {
-    return epochs.stream().mapToLong(epoch -> epoch.committed).max().orElse(0);
-  }
-
-  /** The life that this incident's rebuild began; empty where none did. */
+  /** The life that this incident's rebuild began. */
   Optional<Epoch> of(String incident) {
-    return epochs.stream()
-        .filter(epoch -> epoch.established && epoch.incident.equals(Optional.of(incident)))
-        .findFirst();
+    return rebuilt().stream().filter(epoch -> epoch.isOf(incident)).findFirst();
   }
 
-  /** The rebuilt lives that began, the oldest first. */
   List<Epoch> rebuilt() {
-    return epochs.stream().filter(epoch -> epoch.established && epoch.parent.isPresent()).toList();
+    return epochs.stream().filter(epoch -> epoch.established && epoch.origin.isPresent()).toList();
   }
 }

@@ -14,7 +14,7 @@ final class Net {
   static final int API = 11;
   static final int PLACES = 12;
 
-  private final boolean[][] cut = new boolean[PLACES][PLACES];
+  private boolean[][] cut = new boolean[PLACES][PLACES];
 
   static String name(int place) {
     return place == API ? "the API server" : "machine " + place;
@@ -42,39 +42,29 @@ final class Net {
     cut[other][one] = false;
   }
 
-  /** Nobody in the set reaches anybody outside of it. */
-  void partition(int set) {
-    for (int one = 0; one < PLACES; one++) {
-      for (int other = 0; other < PLACES; other++) {
-        if ((set >> one & 1) != (set >> other & 1)) {
-          cut[one][other] = true;
-        }
+  /** Cuts the set off from the rest of the first so many places: all, or only the machines. */
+  void partition(int set, int places) {
+    for (int one = 0; one < places; one++) {
+      for (int other = 0; other < places; other++) {
+        cut[one][other] |= (set >> one & 1) != (set >> other & 1);
       }
     }
   }
 
-  /** The same, but everybody goes on reaching the API server. */
-  void split(int set) {
-    for (int one = 0; one < PLACES; one++) {
-      for (int other = 0; other < PLACES; other++) {
-        boolean apart = (set >> one & 1) != (set >> other & 1);
-        cut[one][other] |= apart && one != API && other != API;
-      }
-    }
+  /** A set has one bit for each number. */
+  static int set(List<Integer> numbers) {
+    return numbers.stream().mapToInt(one -> 1 << one).sum();
   }
 
   static String names(int set) {
     return numbers(set).stream().map(Net::name).collect(Collectors.joining(", "));
   }
 
-  /** What is in a set. */
   static List<Integer> numbers(int set) {
     return IntStream.range(0, PLACES).filter(one -> (set >> one & 1) == 1).boxed().toList();
   }
 
   void healAll() {
-    for (boolean[] row : cut) {
-      java.util.Arrays.fill(row, false);
-    }
+    cut = new boolean[PLACES][PLACES];
   }
 }

@@ -11,136 +11,123 @@ import dev.requorum.core.internal.account.Words;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.record.RecoveryRecord;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
-/** One of the operator's two processes: an engine behind ports that may be interrupted. */
-final class OperatorProcess {
+/** One of the operator's two processes: an engine behind a {@link Gate}. */
+final class OperatorProcess implements TurnListener {
 
-  final Seat seat;
-  final Staleness staleness = new Staleness();
+  private static final int LEASE_SECONDS = 4;
+  private static final Duration RETRY = Duration.ofSeconds(1);
+
+  /** What it decided at its last turn. */
+  Decision last;
+
   private final World world;
-  private final Gate gate;
+  private final Seat seat;
   private final RecoveryEngine engine;
-  private long clockOff;
+  private OperatorProcess other;
   private boolean busy;
-  private Optional<Decision> last = Optional.empty();
-  private Optional<Turn> before = Optional.empty();
+
+  /** The turn that the next one continues, whatever happens in between, as in the real operator. */
+  private Optional<Turn> continued = Optional.empty();
+
+  /** False once the other process took a turn, which ends a round of turns. */
+  private boolean leads;
 
   private OperatorProcess(World world, Seat seat) {
     this.world = world;
     this.seat = seat;
-    AskedMembers asked = new AskedMembers(world.members, world.raft, world.net, seat);
-    gate = new Gate(world, seat);
-    Ports ports =
-        new Ports(
-            gate.around(
-                dev.requorum.ports.kubernetes.Workload.class, new Acts(world, seat, staleness)),
-            gate.around(dev.requorum.ports.etcd.MemberProbe.class, asked),
-            gate.around(
-                dev.requorum.ports.etcd.Membership.class, new GuardedMembership(world, asked)),
-            gate.around(
-                dev.requorum.ports.kubernetes.Restoration.class, new RestoreActs(world, seat)),
-            gate.around(dev.requorum.ports.record.RecoveryRecords.class, world.records),
-            gate.around(
-                dev.requorum.ports.Announcer.class, (cluster, one) -> world.guard.announces(one)),
-            () -> world.now().plusSeconds(clockOff));
-    engine = new RecoveryEngine(ports, new Told());
+    Ports ports = world.ports(seat, () -> world.now().plusSeconds(seat.clockAheadSeconds));
+    Gate gate = new Gate(world, seat, () -> other.step());
+    engine = new RecoveryEngine(Interceptor.around(ports, gate), this);
   }
 
-  /** Two processes that stop for each other. */
-  static OperatorProcess[] pair(World world) {
-    OperatorProcess a = new OperatorProcess(world, world.seats.get(0));
-    OperatorProcess b = new OperatorProcess(world, world.seats.get(1));
-    a.gate.other = b;
-    b.gate.other = a;
-    return new OperatorProcess[] {a, b};
+  static List<OperatorProcess> pair(World world) {
+    OperatorProcess first = new OperatorProcess(world, world.seats.get(0));
+    first.other = new OperatorProcess(world, world.seats.get(1));
+    first.other.other = first;
+    return List.of(first, first.other);
   }
 
-  void interrupt(Interruption next) {
-    gate.next = Optional.of(next);
-  }
-
-  void leaveAlone() {
-    gate.next = Optional.empty();
-    staleness.end();
-  }
-
-  void jump(long seconds) {
-    clockOff += seconds;
-  }
-
-  /** What it decided at its last turn. */
-  Optional<Decision> last() {
-    return last;
-  }
-
-  /**
-   * One turn, if it is there.
-   *
-   * @return for how long it waits then
-   */
-  Duration turn() {
-    if (busy || !world.kube.machines.get(seat.place).on) {
-      return Duration.ofSeconds(1);
+  /** Returns the other process if this one could not renew its Lease. Until then both may turn. */
+  OperatorProcess orSuccessor() {
+    reschedule();
+    other.reschedule();
+    if (leaseRanOut() && !other.leaseRanOut()) {
+      world.report.count("turns of an operator that took over");
+      return other;
     }
+    return this;
+  }
+
+  private boolean leaseRanOut() {
+    return world.kube.silentFor(world.machine(seat.place)) >= LEASE_SECONDS;
+  }
+
+  /** Kubernetes creates another pod if the node is gone, or silent for too long. */
+  private void reschedule() {
+    Machine machine = world.machine(seat.place);
+    if (machine.on || (machine.exists && !world.kube.isEvicted(machine))) {
+      return;
+    }
+    for (Machine next : world.kube.machines) {
+      if (world.kube.takesPods(next) && next.place != other.seat.place) {
+        world.report.count("operators started on another machine");
+        seat.place = next.place;
+        return;
+      }
+    }
+  }
+
+  /** Takes a turn, and lets the time pass until the next. */
+  void step() {
+    world.pass(turn());
+  }
+
+  /** Takes a turn if it can, and returns for how long it waits then. */
+  Duration turn() {
+    if (busy || !world.machine(seat.place).on) {
+      return RETRY;
+    }
+    world.report.count("turns of operators");
+    Optional<Turn> before = leads ? continued : Optional.empty();
+    continued = Optional.empty();
+    leads = true;
+    other.leads = false;
     busy = true;
     try {
-      return unlessItDies();
+      Optional<Turn> turn =
+          before.isPresent()
+              ? engine.next(before.get(), Setup.POLICY)
+              : engine.turn(world.goal(), Setup.POLICY);
+      continued = turn.filter(one -> one.trouble().isEmpty() && acts(one.decision()));
+      turn.flatMap(Turn::trouble)
+          .ifPresent(trouble -> world.report.detail("%s: %s", seat.name, trouble.message()));
+      return turn.map(Turn::recheckAfter).orElse(Duration.ofMillis(10));
+    } catch (Gate.Death death) {
+      world.report.count("deaths of an operator");
+      world.report.detail("%s dies", seat.name);
+    } catch (PortFailure failure) {
+      world.report.detail("%s fails: %s", seat.name, failure.getMessage());
     } finally {
       busy = false;
     }
+    return RETRY;
   }
 
-  private Duration unlessItDies() {
-    world.coverage.turns++;
-    // a round of turns ends when another operator leads
-    boolean leads = world.leading == seat;
-    world.leading = seat;
-    try {
-      Optional<Turn> turn =
-          before
-              .filter(any -> leads)
-              .map(done -> engine.next(done, Setup.POLICY))
-              .orElseGet(() -> engine.turn(world.goal(), Setup.POLICY));
-      before = turn.filter(OperatorProcess::isFollowed);
-      turn.flatMap(Turn::trouble)
-          .ifPresent(trouble -> world.narrator.detail("%s: %s", seat.name, trouble.message()));
-      return turn.map(Turn::recheckAfter).orElse(Duration.ofMillis(10));
-    } catch (Death death) {
-      before = Optional.empty();
-      world.coverage.count("deaths of an operator");
-      world.narrator.detail("%s dies", seat.name);
-      return Duration.ofSeconds(1);
-    } catch (PortFailure failure) {
-      before = Optional.empty();
-      world.narrator.detail("%s fails: %s", seat.name, failure.getMessage());
-      return Duration.ofSeconds(1);
-    }
+  private static boolean acts(Decision decision) {
+    return !(decision.action() instanceof Action.None);
   }
 
-  /** Whatever happens between the two turns, as in the operator itself. */
-  private static boolean isFollowed(Turn turn) {
-    return turn.trouble().isEmpty() && !(turn.decision().action() instanceof Action.None);
-  }
-
-  /** Keeps what was decided, and tells it. */
-  private final class Told implements TurnListener {
-
-    @Override
-    public void decided(Observation observation, RecoveryRecord before, Decision decision) {
-      last = Optional.of(decision);
-      if (decision.message().length() > Words.LONGEST) {
-        world.ledger.disaster("a message that nobody reads to its end: " + decision.message());
-      }
-      if (world.narrator.tells()) {
-        Action action = decision.action();
-        world.narrator.detail(
-            "%s: %s%s: %s",
-            seat.name,
-            action instanceof Action.None ? "" : action.getClass().getSimpleName() + ", ",
-            decision.reason().word(),
-            decision.message());
-      }
+  @Override
+  public void decided(Observation observation, RecoveryRecord before, Decision decision) {
+    last = decision;
+    String message = decision.message();
+    world.forbid(message.length() > Words.LONGEST, "this message is too long: %s", message);
+    if (world.report.tells) {
+      String action = acts(decision) ? decision.action().getClass().getSimpleName() + ", " : "";
+      world.report.detail("%s: %s%s: %s", seat.name, action, decision.reason().word(), message);
     }
   }
 }

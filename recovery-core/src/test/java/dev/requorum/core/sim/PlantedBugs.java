@@ -1,19 +1,18 @@
 package dev.requorum.core.sim;
 
-import dev.requorum.core.sim.FoundTable.Found;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.OptionalInt;
-import java.util.function.Function;
-import java.util.stream.Stream;
+import java.util.Map;
+import java.util.Objects;
 
 /**
- * Plants one bug after another and counts the stories until the simulator finds it: until the first
- * that goes wrong with the bug and well without it. The shortest such story is kept, and {@code
- * make test} plays it.
+ * Plants one bug after another, and counts the stories until one goes wrong with the bug and well
+ * without it: {@code make sim-mutants}. Keeps that story, shortened, for {@code make test}.
  */
 public final class PlantedBugs {
 
@@ -21,68 +20,65 @@ public final class PlantedBugs {
 
   private PlantedBugs() {}
 
-  /**
-   * Prints a row for each bug as soon as it is known, and enters it in the page's table, so that a
-   * hunt that is cut short loses nothing. One argument: the root of the repository. The property
-   * {@code sim.only} names the bugs to hunt, with commas between them; without it all are.
-   */
+  /** Takes the root of the repository. The property {@code sim.only} can name bugs, with commas. */
   public static void main(String[] arguments) {
-    Path root = Path.of(arguments[0]);
-    FoundTable table = new FoundTable(root.resolve("docs/planted-bugs.md"), Catalogue.bugs());
-    List<Found> hunted = wanted().parallelStream().map(bug -> hunt(root, bug, table)).toList();
-    long missed = hunted.stream().filter(found -> found.stories().isEmpty()).count();
-    System.out.printf("sim: %d planted bugs, %d not found%n", hunted.size(), missed);
+    String only = System.getProperty("sim.only", "").strip();
+    List<String> known = Catalogue.bugs().stream().map(PlantedBug::name).toList();
+    List<String> names = only.isEmpty() ? known : List.of(only.split(" *, *"));
+    if (!known.containsAll(names)) {
+      throw new IllegalArgumentException(
+          "sim.only is %s, but the bugs are %s".formatted(names, known));
+    }
+    long missed =
+        Catalogue.bugs().parallelStream()
+            .filter(bug -> names.contains(bug.name()) && !hunt(Path.of(arguments[0]), bug))
+            .count();
+    System.out.printf("sim: %d planted bugs, %d not found%n", names.size(), missed);
     System.exit(missed == 0 ? 0 : 1);
   }
 
-  private static List<PlantedBug> wanted() {
-    List<String> names =
-        Stream.of(System.getProperty("sim.only", "").split(","))
-            .map(String::strip)
-            .filter(name -> !name.isEmpty())
-            .toList();
-    List<PlantedBug> all = Catalogue.bugs();
-    List<String> known = all.stream().map(PlantedBug::name).toList();
-    if (!known.containsAll(names)) {
-      throw new IllegalArgumentException(
-          "sim.only names a bug that is none, %s; there are %s".formatted(names, known));
-    }
-    return names.isEmpty() ? all : all.stream().filter(b -> names.contains(b.name())).toList();
-  }
-
-  private static Found hunt(Path root, PlantedBug bug, FoundTable table) {
-    Found found = hunt(root, bug);
-    System.out.println(found.row());
-    table.enter(found);
-    return found;
-  }
-
-  private static Found hunt(Path root, PlantedBug bug) {
-    Function<Story, String> player = onlyWith(Mutation.of(root, bug).player());
-    for (int seed = 1; seed <= SEEDS_AT_MOST; seed++) {
-      Story story = Storyteller.tell(seed);
-      String what = player.apply(story);
-      if (!what.isEmpty()) {
-        keep(bug.story(root), Shrinker.shortest(story, player));
-        return new Found(bug, OptionalInt.of(seed), SEEDS_AT_MOST, what);
-      }
-    }
-    return new Found(bug, OptionalInt.empty(), SEEDS_AT_MOST, "");
-  }
-
-  /** What is wrong with the bug, where nothing is without it. */
-  private static Function<Story, String> onlyWith(Function<Story, String> withBug) {
-    return story -> {
-      String what = withBug.apply(story);
-      return what.isEmpty() || !StoryPlayer.play(story).isEmpty() ? "" : what;
-    };
-  }
-
-  private static void keep(Path file, Story story) {
+  private static boolean hunt(Path root, PlantedBug bug) {
     try {
-      Files.write(file, StoryFile.write(story));
-    } catch (IOException unwritable) {
-      throw new UncheckedIOException(unwritable);
+      Mutation mutation = new Mutation(root, bug);
+      for (int seed = 1; seed <= SEEDS_AT_MOST; seed++) {
+        Story story = Storyteller.tell(seed);
+        String what = causedBy(mutation, story);
+        if (!what.isEmpty()) {
+          Story shortest = story.shortened(shorter -> causedBy(mutation, shorter));
+          Files.write(bug.story(root), StoryFile.write(shortest));
+          String after = seed == 1 ? "1 story" : "%,d stories".formatted(seed);
+          enter(root, bug, after + " | " + what.split(": ")[0].replace("|", "/"));
+          return true;
+        }
+      }
+      enter(root, bug, "NOT FOUND in %,d stories | ".formatted(SEEDS_AT_MOST));
+      return false;
+    } catch (IOException failure) {
+      throw new UncheckedIOException(failure);
     }
+  }
+
+  private static String causedBy(Mutation mutation, Story story) {
+    String what = mutation.firstWrong(story);
+    return what.isEmpty() || Simulation.firstWrong(story).isEmpty() ? what : "";
+  }
+
+  /** Writes the bug's row into the page at once, so that a hunt that is cut short loses nothing. */
+  private static synchronized void enter(Path root, PlantedBug bug, String result)
+      throws IOException {
+    Path page = root.resolve("docs/planted-bugs.md");
+    List<String> lines = new ArrayList<>(Files.readAllLines(page));
+    int belowHead = lines.indexOf("<!-- planted bugs: begin (make sim-mutants) -->") + 3;
+    List<String> table = lines.subList(belowHead, lines.indexOf("<!-- planted bugs: end -->"));
+    Map<String, String> rows = new HashMap<>();
+    table.forEach(row -> rows.put(row.split("\\|")[1].strip(), row));
+    rows.put(bug.name(), "| %s | %s | %s |".formatted(bug.name(), bug.mistake(), result));
+    System.out.println(rows.get(bug.name()));
+    table.clear();
+    Catalogue.bugs().stream()
+        .map(one -> rows.get(one.name()))
+        .filter(Objects::nonNull)
+        .forEach(table::add);
+    Files.write(page, lines);
   }
 }

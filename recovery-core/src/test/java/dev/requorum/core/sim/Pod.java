@@ -9,11 +9,7 @@ class Pod {
 
   /** The pod template as far as it matters; {@code number} is that of the rest of it. */
   record Template(boolean forceFlag, Serving serving, int number) {
-
-    /** Whether a pod of this template starts where one of the other does. */
-    boolean startsLike(Template other) {
-      return forceFlag == other.forceFlag && number == other.number;
-    }
+    static final Template FIRST = new Template(false, Serving.PLAIN_TEXT, 1);
   }
 
   final String name;
@@ -21,8 +17,8 @@ class Pod {
   final String uid;
   final String ip;
   final String claimUid;
-  final Template template;
-  final Optional<String> armedFor;
+  Template template = Template.FIRST;
+  Optional<String> armedFor = Optional.empty();
 
   /** The name of the node that it is bound to. */
   Optional<String> node = Optional.empty();
@@ -43,20 +39,16 @@ class Pod {
 
   int starts;
 
-  Pod(
-      String name,
-      int ordinal,
-      String uid,
-      String claimUid,
-      Template template,
-      Optional<String> armedFor) {
+  Pod(String name, int ordinal, String uid, String claimUid) {
     this.name = name;
     this.ordinal = ordinal;
     this.uid = uid;
     this.ip = "10.9.0." + uid.substring(uid.indexOf('-') + 1);
     this.claimUid = claimUid;
-    this.template = template;
-    this.armedFor = armedFor;
+  }
+
+  void delete() {
+    terminating = true;
   }
 
   PodView view(Template now) {
@@ -71,7 +63,7 @@ class Pod {
         terminating,
         template.forceFlag(),
         template.serving(),
-        !template.startsLike(now),
+        template.forceFlag != now.forceFlag || template.number != now.number,
         Math.max(0, starts - 1),
         running ? "" : detail);
   }

@@ -3,40 +3,29 @@ package dev.requorum.core.sim;
 import dev.requorum.ports.etcd.Member;
 import dev.requorum.ports.etcd.MemberId;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Elections, replication and commits among the running members, a second at a time. Followers learn
- * of a commit with the next message; who campaigns first is left to chance.
+ * of a commit with the next message. Chance decides who campaigns first.
  */
-final class Raft {
-
-  private final Members members;
-  private final Net net;
-  private final Ledger ledger;
-  private final SplittableRandom chance;
-  private final boolean preVote;
-
-  Raft(Members members, Net net, Ledger ledger, SplittableRandom chance, boolean preVote) {
-    this.members = members;
-    this.net = net;
-    this.ledger = ledger;
-    this.chance = chance;
-    this.preVote = preVote;
-  }
+record Raft(World world, SplittableRandom chance) {
 
   void second() {
-    List<Etcd> awake = awake();
+    List<Etcd> awake = awake().toList();
     for (Etcd one : awake) {
       if (!one.leads) {
-        one.leader = one.leader.filter(id -> hears(one, id, awake));
+        one.leader = one.leader.filter(id -> hears(one, id));
       }
     }
     for (Etcd one : awake) {
-      if (one.leads && !replicate(one)) {
-        one.followNobody();
+      if (one.leads) {
+        commits(one);
       }
     }
     List<Etcd> order = new ArrayList<>(awake);
@@ -44,224 +33,156 @@ final class Raft {
       campaign(order.remove(chance.nextInt(order.size())));
     }
     for (Etcd one : awake) {
-      tellIfRemoved(one);
+      exitIfRemoved(one);
       one.serves |= one.leader.isPresent();
     }
   }
 
-  private List<Etcd> awake() {
-    return members.running().stream().filter(one -> !one.hangs).toList();
+  private Stream<Etcd> awake() {
+    return world.running().filter(one -> !one.hangs);
   }
 
-  private boolean hears(Etcd one, MemberId leader, List<Etcd> awake) {
-    return awake.stream()
-        .anyMatch(
-            other ->
-                other.leads
-                    && other.store.id.equals(leader)
-                    && other.store.term == one.store.term
-                    && talk(one, other));
+  private boolean hears(Etcd one, MemberId leader) {
+    Stream<Etcd> leading = world.running(leader).filter(other -> other.leads && !other.hangs);
+    return leading.anyMatch(other -> other.store.term == one.store.term && talk(one, other));
+  }
+
+  private boolean connected(Etcd one, Etcd other) {
+    return one.store.cluster.equals(other.store.cluster)
+        && world.net.talk(one.machine.place, other.machine.place);
   }
 
   boolean talk(Etcd one, Etcd other) {
-    return one.store.cluster.equals(other.store.cluster)
-        && !members.expired
-        && net.talk(one.machine, other.machine)
-        && !one.store.removed.contains(other.store.id)
-        && !other.store.removed.contains(one.store.id);
+    boolean shunned =
+        one.store.removed.contains(other.store.id) || other.store.removed.contains(one.store.id);
+    return one == other || (connected(one, other) && !world.members.expired && !shunned);
   }
 
-  /**
-   * Sends what it has to all that it reaches, and commits what a majority has.
-   *
-   * @return false where it reaches no majority, and leads no longer
-   */
-  boolean replicate(Etcd leader) {
-    Store led = leader.store;
-    int known = led.commit;
-    List<Integer> matches = new ArrayList<>();
-    int reached = 0;
-    for (Etcd other : members.running()) {
-      boolean voter = led.votes(other.store.id);
-      if (other == leader) {
-        reached += voter ? 1 : 0;
-        matches.add(voter ? led.log.size() : 0);
-      } else if (!other.hangs && led.listed(other.store.id).isPresent() && talk(leader, other)) {
-        if (other.store.term > led.term) {
-          led.term = other.store.term;
-          return false;
-        }
-        if (other.leads && other.store.term == led.term) {
-          ledger.disaster(leader.pod + " and " + other.pod + " lead in one term");
-        }
-        int match = follow(other, leader, known);
-        reached += voter ? 1 : 0;
-        matches.add(voter ? match : 0);
-        publish(leader, other);
-      }
-    }
-    int majority = led.voters() / 2 + 1;
-    if (reached < majority) {
-      return false;
-    }
-    matches.sort((a, b) -> b - a);
-    commit(leader, matches.get(majority - 1));
-    return led.votes(led.id);
-  }
-
-  private int follow(Etcd other, Etcd leader, int known) {
-    Store store = other.store;
-    if (!store.follow(leader.store, other.pace)) {
-      ledger.disaster(
-          "%s was told by %s to undo what it had committed".formatted(other.pod, leader.pod));
-      store.crashes = true;
-      members.stop(other.podUid, false);
-      return 0;
-    }
-    other.leads = false;
-    other.leader = Optional.of(leader.store.id);
-    store.commitTo(Math.max(store.commit, Math.min(known, store.log.size())));
-    return store.log.size();
-  }
-
-  private void commit(Etcd leader, int size) {
-    Store led = leader.store;
-    if (size > led.commit && led.log.get(size - 1).term() == led.term) {
-      led.commitTo(size);
-      ledger.committed(led);
-    }
-  }
-
-  /** A member's name is learned from itself. */
-  private static void publish(Etcd leader, Etcd other) {
-    Store led = leader.store;
-    Optional<Member> nameless =
-        led.listed(other.store.id).filter(member -> member.name().isEmpty());
-    if (nameless.isPresent() && !led.changesMembership()) {
-      Member was = nameless.get();
-      List<Member> next = new ArrayList<>(led.members);
-      next.replaceAll(
-          one -> one == was ? new Member(was.id(), other.pod, was.peerUrls(), was.learner()) : one);
-      led.append(Entry.membership(led.term, next));
-    }
-  }
-
-  private void campaign(Etcd candidate) {
-    Store own = candidate.store;
-    boolean may =
-        candidate.leader.isEmpty()
-            && own.base.isPresent()
-            && own.votes(own.id)
-            && !own.removed.contains(own.id);
-    if (!may || members.process(candidate.podUid).isEmpty()) {
-      return;
-    }
-    List<Etcd> electorate =
-        awake().stream()
-            .filter(other -> other == candidate || own.votes(other.store.id))
-            .filter(other -> other == candidate || talk(candidate, other))
-            .toList();
-    long term = 1 + electorate.stream().mapToLong(other -> other.store.term).max().orElse(0);
-    List<Etcd> votes =
-        electorate.stream()
-            .filter(other -> other == candidate || other.leader.isEmpty())
-            .filter(other -> own.isUpToDateFor(other.store))
-            .toList();
-    boolean wins = 2 * votes.size() > own.voters();
-    if (wins || !preVote) {
-      votes.forEach(other -> other.store.term = term);
-      own.term = term;
-    }
-    if (wins) {
-      lead(candidate);
-    }
-  }
-
-  /**
-   * The leader has a voter that has all that it has campaign at once; false where that one is not
-   * reached, or is not elected.
-   */
-  boolean moveLeader(Etcd leader, MemberId successor) {
-    Optional<MemberId> former = leader.leader;
-    Optional<Etcd> next =
-        awake().stream()
-            .filter(one -> one.store.id.equals(successor) && talk(leader, one))
-            .filter(one -> one.store.log.size() == leader.store.log.size())
-            .findFirst();
-    next.ifPresent(
-        one -> {
-          awake().stream()
-              .filter(other -> other.store.cluster.equals(one.store.cluster) && talk(one, other))
-              .filter(other -> other.leader.equals(former))
-              .forEach(Etcd::followNobody);
-          campaign(one);
-        });
-    return next.filter(one -> one.leads).isPresent();
-  }
-
-  private void lead(Etcd winner) {
-    winner.leads = true;
-    winner.leader = Optional.of(winner.store.id);
-    winner.store.append(Entry.nothing(winner.store.term));
-    ledger.elected(winner);
-    if (!replicate(winner)) {
-      winner.followNobody();
-    }
-  }
-
-  private void tellIfRemoved(Etcd one) {
-    boolean told =
-        one.store.removed.contains(one.store.id)
-            || awake().stream()
-                .anyMatch(
-                    other ->
-                        other.store.cluster.equals(one.store.cluster)
-                            && other.store.removed.contains(one.store.id)
-                            && net.talk(one.machine, other.machine));
-    if (told) {
-      one.store.removed.add(one.store.id);
-      members.stop(one.podUid, false);
-    }
-  }
-
-  /** A client's write through this leader; true where it is acknowledged. */
-  boolean write(Etcd leader, int number) {
-    leader.store.append(Entry.write(leader.store.term, number));
-    int at = leader.store.log.size();
-    if (!replicate(leader)) {
-      leader.followNobody();
-      return false;
-    }
-    return leader.store.commit >= at;
+  /** Includes itself, if it votes. */
+  List<Etcd> votersReachedBy(Etcd one) {
+    return awake().filter(other -> one.store.votes(other.store.id) && talk(one, other)).toList();
   }
 
   /** Whether a majority follows this leader at this instant. */
   boolean isConfirmed(Etcd leader) {
-    if (!leader.leads || leader.hangs) {
-      return false;
-    }
-    int reached = 0;
-    for (Etcd other : members.running()) {
-      boolean counts =
-          leader.store.votes(other.store.id)
-              && (other == leader
-                  || !other.hangs
-                      && talk(leader, other)
-                      && other.store.term == leader.store.term
-                      && other.leader.equals(leader.leader));
-      reached += counts ? 1 : 0;
-    }
-    return reached > leader.store.voters() / 2;
+    Predicate<Etcd> follows =
+        one -> one.store.term == leader.store.term && one.leader.equals(leader.leader);
+    return leader.leads
+        && !leader.hangs
+        && 2 * votersReachedBy(leader).stream().filter(follows).count() > leader.store.voters();
   }
 
-  /** Changes the membership through this leader; false where that is not committed. */
-  boolean change(Etcd leader, List<Member> next) {
-    leader.store.append(Entry.membership(leader.store.term, next));
-    int at = leader.store.log.size();
-    boolean leads = replicate(leader);
-    if (!leads) {
+  /**
+   * Replicates the leader's log, and says whether it was all committed. It may have to step down.
+   */
+  boolean commits(Etcd leader) {
+    int size = leader.store.log.size();
+    if (!replicate(leader)) {
       leader.followNobody();
     }
-    return leads && leader.store.commit >= at;
+    return leader.leads && leader.store.commit >= size;
+  }
+
+  private boolean replicate(Etcd leader) {
+    Store led = leader.store;
+    List<Integer> logsOfVoters = new ArrayList<>();
+    for (Etcd other : world.members.running) {
+      if (other.hangs || led.listed(other.store.id).isEmpty() || !talk(leader, other)) {
+        continue;
+      }
+      if (other.store.term > led.term) {
+        led.term = other.store.term;
+        return false;
+      }
+      int size = other == leader ? led.log.size() : follow(other, leader);
+      if (led.votes(other.store.id)) {
+        logsOfVoters.add(size);
+      }
+      if (other != leader) {
+        learnName(led, other);
+      }
+    }
+    int majority = led.voters() / 2 + 1;
+    if (logsOfVoters.size() < majority) {
+      return false;
+    }
+    logsOfVoters.sort(Comparator.reverseOrder());
+    int common = logsOfVoters.get(majority - 1);
+    if (common > led.commit && led.log.get(common - 1).term() == led.term) {
+      led.commitTo(common);
+      led.epoch.committed = Math.max(led.epoch.committed, led.foreign ? 0 : led.revision);
+    }
+    return led.isVoter();
+  }
+
+  /** Returns how much of the leader's log the member has afterwards. */
+  private int follow(Etcd one, Etcd leader) {
+    Store store = one.store;
+    boolean rivals = one.leads && store.term == leader.store.term;
+    world.forbid(rivals, "%s and %s lead in one term", leader.name, one.name);
+    if (!store.follow(leader.store, one.machine.pace)) {
+      world.report.wrong("%s was told by %s to undo what it had committed", one.name, leader.name);
+      store.crashes = true;
+      world.members.stop(one.pod, false);
+      return 0;
+    }
+    one.leads = false;
+    one.leader = Optional.of(leader.store.id);
+    store.commitTo(Math.min(leader.store.commit, store.log.size()));
+    return store.log.size();
+  }
+
+  private static void learnName(Store led, Etcd one) {
+    MemberId id = one.store.id;
+    if (led.listed(id).orElseThrow().name().isEmpty() && !led.changesMembership()) {
+      led.propose(led.edited(id, was -> new Member(id, one.name, was.peerUrls(), was.learner())));
+    }
+  }
+
+  /** With pre-vote: a campaign that fails changes no term. */
+  private void campaign(Etcd candidate) {
+    Store own = candidate.store;
+    if (candidate.leader.isPresent()
+        || !own.canCampaign()
+        || !world.members.running.contains(candidate)) {
+      return;
+    }
+    List<Etcd> electorate = votersReachedBy(candidate);
+    List<Etcd> votes =
+        electorate.stream()
+            .filter(one -> one.leader.isEmpty() && own.isUpToDateFor(one.store))
+            .toList();
+    if (2 * votes.size() > own.voters()) {
+      long term = 1 + electorate.stream().mapToLong(one -> one.store.term).max().orElseThrow();
+      votes.forEach(one -> one.store.term = term);
+      candidate.leads = true;
+      candidate.leader = Optional.of(own.id);
+      own.write(Store.NO_WRITE);
+      world.ledger.elected(candidate);
+      commits(candidate);
+    }
+  }
+
+  /** Lets a voter that has the whole log campaign at once, and says whether it was elected. */
+  boolean moveLeader(Etcd leader, MemberId successor) {
+    Optional<MemberId> former = leader.leader;
+    for (Etcd next : votersReachedBy(leader)) {
+      if (next.store.id.equals(successor) && next.store.log.size() == leader.store.log.size()) {
+        awake()
+            .filter(one -> talk(next, one) && one.leader.equals(former))
+            .forEach(Etcd::followNobody);
+        campaign(next);
+        return next.leads;
+      }
+    }
+    return false;
+  }
+
+  private void exitIfRemoved(Etcd one) {
+    MemberId id = one.store.id;
+    if (awake().anyMatch(other -> other.store.removed.contains(id) && connected(one, other))) {
+      one.store.removed.add(id);
+      world.members.stop(one.pod, false);
+    }
   }
 }

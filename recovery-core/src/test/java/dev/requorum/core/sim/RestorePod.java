@@ -3,30 +3,18 @@ package dev.requorum.core.sim;
 import dev.requorum.ports.kubernetes.RestoreOrder;
 import dev.requorum.ports.kubernetes.RestoreView;
 import dev.requorum.ports.kubernetes.RestoreView.State;
-import dev.requorum.ports.kubernetes.Serving;
 import java.util.Optional;
 
 /** The pod of a restore: it runs once. */
 final class RestorePod extends Pod {
 
   final RestoreOrder order;
-
-  /** What it restores, unless that is on the volume. */
-  final Optional<Store> backup;
-
   int deletions;
   private State state = State.UNDER_WAY;
 
-  RestorePod(RestoreOrder order, String uid, String claimUid, Optional<Store> backup) {
-    super(
-        World.CLUSTER.name() + "-restore",
-        World.CLUSTER.ordinalOf(order.survivor()).orElseThrow(),
-        uid,
-        claimUid,
-        new Template(false, Serving.PLAIN_TEXT, 0),
-        Optional.empty());
+  RestorePod(RestoreOrder order, String uid, String claimUid) {
+    super(World.CLUSTER.name() + "-restore", World.ordinal(order.survivor()), uid, claimUid);
     this.order = order;
-    this.backup = backup;
   }
 
   boolean ended() {

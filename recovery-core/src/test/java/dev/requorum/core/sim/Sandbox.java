@@ -7,13 +7,8 @@ import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Fact;
 import dev.requorum.ports.RecoveryWish;
 import dev.requorum.ports.etcd.Alarm;
-import dev.requorum.ports.etcd.Member;
-import dev.requorum.ports.etcd.Membership;
 import dev.requorum.ports.kubernetes.InitialCluster;
-import dev.requorum.ports.kubernetes.Restoration;
 import dev.requorum.ports.kubernetes.StatefulSetView;
-import dev.requorum.ports.kubernetes.VolumeMarks;
-import dev.requorum.ports.kubernetes.Workload;
 import dev.requorum.ports.kubernetes.WorkloadPart;
 import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.Strategy;
@@ -33,7 +28,7 @@ public final class Sandbox {
   public static final ClusterRef CLUSTER = World.CLUSTER;
 
   /** A pod template with a typo: no pod that is made of it starts. */
-  public static final int MISTAKEN_TEMPLATE = Kubelets.MISTAKEN;
+  public static final int MISTAKEN_TEMPLATE = 13;
 
   final World world;
   private final ActLog log = new ActLog();
@@ -42,19 +37,7 @@ public final class Sandbox {
   private int island;
 
   Sandbox(int size, int template, Volume.Kind storage) {
-    Setup setup =
-        new Setup(
-            size,
-            Strategy.FORCE_NEW_CLUSTER,
-            RecoveryWish.Mode.AUTOMATIC,
-            true,
-            true,
-            0,
-            true,
-            Net.MACHINES,
-            Net.MACHINES - 2,
-            storage);
-    world = new World(setup, 1, new Narrator(false));
+    world = new World(Setup.quiet(size, storage), 1, new Report(false));
     world.commitments.clocksGoWithTheWorld = false;
     world.kubelets.showsExitsLate = false;
     world.kube.editTemplate(template);
@@ -77,15 +60,7 @@ public final class Sandbox {
   /** The ports of one more operator. */
   public Ports ports() {
     Seat seat = new Seat("operator", world.setup.place(0));
-    AskedMembers asked = new AskedMembers(world.members, world.raft, world.net, seat);
-    return new Ports(
-        log.noting(Workload.class, new Acts(world, seat, new Staleness())),
-        asked,
-        log.noting(Membership.class, new GuardedMembership(world, asked)),
-        log.noting(Restoration.class, new RestoreActs(world, seat)),
-        world.records,
-        (cluster, one) -> world.guard.announces(one),
-        () -> world.now().plus(clock));
+    return Interceptor.around(world.ports(seat, () -> world.now().plus(clock)), log);
   }
 
   public ClusterGoal goal() {
@@ -138,66 +113,62 @@ public final class Sandbox {
 
   /** A human deletes the pod of a restore. */
   public void deleteRestorePod() {
-    world.kube.restore.ifPresent(pod -> pod.terminating = true);
+    world.kube.restore.ifPresent(Pod::delete);
   }
 
   /** One write; false where nobody could acknowledge it. */
   public boolean write() {
-    int before = world.ledger.acknowledged();
-    world.write();
+    boolean acknowledged = world.write();
     world.raft.second();
-    return world.ledger.acknowledged() > before;
+    return acknowledged;
   }
 
   /** Deletes the member's pod by force, and its claim with the data. */
   public void loseVolume(int ordinal) {
-    world.kube.claims.remove(CLUSTER.memberName(ordinal));
+    world.member(ordinal).loseVolume();
     deletePodByForce(ordinal);
   }
 
   /** The same, but the PersistentVolume stays. */
   public void loseClaim(int ordinal) {
-    world.kube.volumeOf(CLUSTER.memberName(ordinal)).kept = true;
+    world.member(ordinal).keepVolume();
     loseVolume(ordinal);
   }
 
   /** Somebody has the volume that the member had bound to a new claim. */
   public void bringBack(int ordinal) {
-    new Deletions(world).happen(Event.of(Event.Kind.BRING_BACK, ordinal));
+    world.member(ordinal).unlessStartingAlone().ifPresent(MemberSlot::bringBack);
   }
 
   /** A backup is taken, if there is a quorum. */
   public void backUp() {
-    world.backups.take();
+    world.disks.backUp();
   }
 
   /** Its process ends at once where its kubelet hears of it. */
   public void deletePodByForce(int ordinal) {
-    world.kube.pod(CLUSTER.memberName(ordinal)).ifPresent(world.kube::remove);
-    process(ordinal)
-        .filter(one -> world.net.talk(one.machine, Net.API))
-        .ifPresent(one -> stop(one, true));
+    world.member(ordinal).deletePodByForce();
+    Optional<Etcd> process = world.member(ordinal).process();
+    if (process.isPresent() && world.net.talk(process.get().machine.place, Net.API)) {
+      world.members.stop(process.get().pod, true);
+      world.raft.second();
+    }
   }
 
   /** The member's process dies and does not start again with the data it has. */
   public void breakProcess(int ordinal) {
-    data(ordinal).ifPresent(store -> store.crashes = true);
-    process(ordinal).ifPresent(one -> stop(one, false));
+    world.member(ordinal).breakProcess();
+    world.raft.second();
   }
 
   public void mendProcess(int ordinal) {
-    data(ordinal).ifPresent(store -> store.crashes = false);
-  }
-
-  private void stop(Etcd process, boolean gracefully) {
-    world.members.stop(process.podUid, gracefully);
-    world.raft.second();
+    world.member(ordinal).mend();
   }
 
   /** Nobody but others that are cut off reaches the member's node; what runs there runs on. */
   public void cutOff(int ordinal) {
     island |= 1 << ordinal;
-    machine(ordinal).lastContact = world.kube.second - Kube.SILENCE_NOTICED_AFTER;
+    world.machine(ordinal).lastContact = world.kube.second - Kube.SILENCE_NOTICED_AFTER;
     rewire();
   }
 
@@ -209,14 +180,13 @@ public final class Sandbox {
 
   /** The node is there and reached again, whatever had become of it. */
   public void reconnectOrAddNode(int ordinal) {
-    world.kubelets.powerOn(machine(ordinal));
+    world.kubelets.powerOn(world.machine(ordinal));
     reconnect(ordinal);
   }
 
   /** The node is gone for good, with all that ran there. */
   public void deleteNode(int ordinal) {
-    world.kubelets.powerOff(machine(ordinal));
-    machine(ordinal).exists = false;
+    world.kubelets.deleteNode(world.machine(ordinal));
     world.raft.second();
   }
 
@@ -233,7 +203,7 @@ public final class Sandbox {
 
   private void rewire() {
     world.net.healAll();
-    world.net.partition(island);
+    world.net.partition(island, Net.PLACES);
     muted.forEach(one -> world.seats.forEach(seat -> world.net.cut(one, seat.place)));
     world.raft.second();
   }
@@ -244,21 +214,16 @@ public final class Sandbox {
   }
 
   public void lagBehind(int ordinal) {
-    pace(ordinal, 0);
+    world.machine(ordinal).pace = 0;
   }
 
   public void catchUp(int ordinal) {
-    pace(ordinal, Integer.MAX_VALUE);
-  }
-
-  private void pace(int ordinal, int entries) {
-    machine(ordinal).pace = entries;
-    process(ordinal).ifPresent(one -> one.pace = entries);
+    world.machine(ordinal).pace = Integer.MAX_VALUE;
   }
 
   public void memberListFails(boolean fails) {
     world.members.memberList =
-        Optional.of(Fact.<List<Member>>unknown("request timed out")).filter(any -> fails);
+        fails ? Optional.of(Fact.unknown("request timed out")) : Optional.empty();
   }
 
   public void memberListIsEmpty() {
@@ -291,11 +256,11 @@ public final class Sandbox {
   // What is true of it.
 
   public RecoveryRecord record() {
-    return world.records.newest();
+    return world.record();
   }
 
   public List<RecoveryRecord> recordsStored() {
-    return world.records.all();
+    return List.copyOf(world.records.all);
   }
 
   public StatefulSetView statefulSet() {
@@ -307,7 +272,7 @@ public final class Sandbox {
   }
 
   public List<Announcement> announcements() {
-    return List.copyOf(world.announced.values());
+    return List.copyOf(world.records.announced.values());
   }
 
   /** Every act that was asked for, in order, as a word or two. */
@@ -317,7 +282,7 @@ public final class Sandbox {
 
   /** What should never have been. */
   public List<String> wrongs() {
-    return List.copyOf(world.ledger.violations());
+    return List.copyOf(world.report.wrongs);
   }
 
   /** True where every member that is asked for is a voter, runs, and follows one leader. */
@@ -346,28 +311,13 @@ public final class Sandbox {
   }
 
   public String claimUid(int ordinal) {
-    return Optional.ofNullable(world.kube.claims.get(CLUSTER.memberName(ordinal)))
-        .map(Kube.Claim::uid)
-        .orElse("none");
+    return world.member(ordinal).claimUid().orElse("none");
   }
 
   /** Whether what was on this claim before the incident is there, and marked as to be kept. */
   public boolean keepsFormerData(String claimUid, String incident) {
-    return world.kube.marks.getOrDefault(claimUid, VolumeMarks.none()).kept().stream()
+    return world.kube.marksOf(claimUid).kept().stream()
         .filter(kept -> kept.incident().equals(incident))
-        .anyMatch(kept -> world.members.store(claimUid, kept.directory()).isPresent());
-  }
-
-  private Machine machine(int ordinal) {
-    return world.kube.machines.get(ordinal);
-  }
-
-  private Optional<Etcd> process(int ordinal) {
-    String pod = CLUSTER.memberName(ordinal);
-    return world.members.running().stream().filter(one -> one.pod.equals(pod)).findFirst();
-  }
-
-  private Optional<Store> data(int ordinal) {
-    return world.members.store(claimUid(ordinal), world.directory());
+        .anyMatch(kept -> world.disks.get(claimUid, kept.directory()).isPresent());
   }
 }

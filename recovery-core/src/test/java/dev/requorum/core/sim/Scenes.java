@@ -5,30 +5,11 @@ import dev.requorum.ports.record.Step;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/**
- * Sequences that real clusters go through and that chance alone would hardly ever put together, for
- * each step of them narrows down what may come next.
- */
-final class Scenes {
+/** Sequences that real clusters go through, and that chance alone would hardly put together. */
+record Scenes(Draft draft, Blows blows) {
 
-  /** What Kubernetes does not tell of, where operators lose sight of it: volumes or nodes. */
-  private static final int[] ACCOUNTS = {2, 3};
-
-  private static final Kind[] DELETIONS = {
-    Kind.DELETE_POD, Kind.FORCE_DELETE_POD, Kind.LOSE_VOLUME
-  };
-
-  private final Draft draft;
-  private final Blows blows;
-
-  Scenes(Draft draft, Blows blows) {
-    this.draft = draft;
-    this.blows = blows;
-  }
-
-  /** One of them. */
   void play() {
-    switch (draft.chance.nextInt(10)) {
+    switch (draft.below(10)) {
       case 0 -> behind();
       case 1 -> halves();
       case 2 -> apart();
@@ -46,83 +27,83 @@ final class Scenes {
   private void behind() {
     int stale = draft.onceIn(2) ? 0 : draft.member();
     draft.event(draft.onceIn(2) ? Kind.PARTITION : Kind.SPLIT, 1 << stale);
-    draft.turns(5 + draft.chance.nextInt(15), 3);
-    draft.others(stale, draft.fewest()).forEach(blows::harm);
+    draft.turns(5 + draft.below(15), 3);
+    draft.draw(draft.fewest(), List.of(stale)).forEach(blows::harm);
     draft.event(Kind.HEAL_ALL);
-    draft.turns(30 + draft.chance.nextInt(20), 3);
+    draft.turns(30 + draft.below(20), 3);
   }
 
   /** Operators are on the side of a minority, and Kubernetes does not tell them all. */
   private void halves() {
-    List<Integer> minority = draft.others(draft.member(), draft.size() - draft.fewest());
+    List<Integer> minority = draft.draw(draft.setup().size() / 2, List.of(draft.member()));
     draft.event(
-        Kind.SPLIT, Blows.set(minority) | 1 << draft.setup.place(0) | 1 << draft.setup.place(1));
+        Kind.SPLIT, Net.set(minority) | 1 << draft.setup().place(0) | 1 << draft.setup().place(1));
     if (draft.onceIn(2)) {
-      draft.event(Kind.HIDE, ACCOUNTS[draft.chance.nextInt(ACCOUNTS.length)]);
+      draft.event(Kind.HIDE, 2 + draft.below(2)); // Volumes or nodes.
     }
-    draft.turns(35 + draft.chance.nextInt(10), 2);
+    draft.turns(35 + draft.below(10), 2);
     draft.event(Kind.SHOW);
   }
 
   /** No member reaches another one, and operators reach one of them. */
   private void apart() {
-    IntStream.range(0, draft.size()).forEach(one -> draft.event(Kind.SPLIT, 1 << one));
+    draft.everybody().forEach(one -> draft.event(Kind.SPLIT, 1 << one));
     int seen = draft.member();
-    draft.event(Kind.HEAL, seen, draft.setup.place(0), 0);
-    draft.event(Kind.HEAL, seen, draft.setup.place(1), 0);
-    draft.turns(30 + draft.chance.nextInt(10), 2);
+    draft.event(Kind.HEAL, seen, draft.setup().place(0), 0);
+    draft.event(Kind.HEAL, seen, draft.setup().place(1), 0);
+    draft.turns(30 + draft.below(10), 2);
   }
 
   /** A majority's nodes fall silent, and somebody deletes the pods that were on them. */
   private void silent() {
-    List<Integer> victims = blows.victims();
-    int side = draft.onceIn(3) ? 1 << draft.setup.place(1) : 0;
-    draft.event(Kind.PARTITION, Blows.set(victims) | side);
+    List<Integer> victims = draft.victims();
+    int side = draft.onceIn(3) ? 1 << draft.setup().place(1) : 0;
+    draft.event(Kind.PARTITION, Net.set(victims) | side);
     draft.turns(10, 0);
     for (int victim : victims) {
-      draft.event(DELETIONS[draft.chance.nextInt(DELETIONS.length)], victim);
-      draft.turns(draft.chance.nextInt(2), 0);
+      draft.event(draft.oneOf(Kind.DELETE_POD, Kind.FORCE_DELETE_POD, Kind.LOSE_VOLUME), victim);
+      draft.turns(draft.below(2), 0);
     }
-    draft.turns(35 + draft.chance.nextInt(10), 2);
+    draft.turns(35 + draft.below(10), 2);
   }
 
   /** Nodes fall silent when a rebuild has just begun, and somebody deletes the pods on them. */
   private void silenced() {
-    List<Integer> victims = blows.victims();
-    victims.forEach(victim -> draft.event(Kind.BREAK, victim));
-    draft.event(Kind.UNTIL, 0, Step.FENCE.ordinal(), 45);
-    draft.event(Kind.PARTITION, Blows.set(victims));
+    List<Integer> victims = draft.victims();
+    draft.each(Kind.BREAK, victims);
+    draft.event(Kind.UNTIL, 0, List.of(Step.values()).indexOf(Step.FENCE), 45);
+    draft.event(Kind.PARTITION, Net.set(victims));
     draft.turns(10, 0);
-    victims.forEach(victim -> draft.event(Kind.FORCE_DELETE_POD, victim));
-    draft.turns(35 + draft.chance.nextInt(10), 2);
+    draft.each(Kind.FORCE_DELETE_POD, victims);
+    draft.turns(35 + draft.below(10), 2);
   }
 
   /** Members move to other machines, which fall silent; then somebody deletes their pods. */
   private void moved() {
-    List<Integer> victims = blows.victims();
+    List<Integer> victims = draft.victims();
     victims.forEach(victim -> draft.event(Kind.DRAIN, draft.machine(victim)));
-    pause(4 + draft.chance.nextInt(6));
-    draft.event(Kind.ISOLATE, Blows.set(victims));
+    pause(4 + draft.below(6));
+    draft.event(Kind.ISOLATE, Net.set(victims));
     pause(10);
-    victims.forEach(victim -> draft.event(Kind.FORCE_DELETE_POD, victim));
-    draft.turns(35 + draft.chance.nextInt(10), 2);
+    draft.each(Kind.FORCE_DELETE_POD, victims);
+    draft.turns(35 + draft.below(10), 2);
   }
 
   /** All zones but one lose their nodes. Others come there, and find the disks or not. */
   private void zones() {
-    int whole = draft.chance.nextInt(Machine.ZONES);
+    int whole = draft.below(Machine.ZONES);
     List<Integer> machines =
-        IntStream.range(0, draft.setup.nodes())
+        IntStream.range(0, draft.setup().nodes())
             .filter(machine -> machine % Machine.ZONES != whole)
             .boxed()
             .toList();
-    machines.forEach(machine -> draft.event(Kind.DELETE_NODE, machine));
-    draft.turns(draft.chance.nextInt(40), 2);
+    draft.each(Kind.DELETE_NODE, machines);
+    draft.turns(draft.below(40), 2);
     if (draft.onceIn(4)) {
       draft.event(Kind.LOSE_ZONE, whole + 1);
     }
-    machines.forEach(machine -> draft.event(Kind.POWER_ON, machine));
-    draft.turns(20 + draft.chance.nextInt(20), 2);
+    draft.each(Kind.POWER_ON, machines);
+    draft.turns(20 + draft.below(20), 2);
   }
 
   /** New pods are refused since before a loss, or since a step of the rebuild. */
@@ -131,14 +112,14 @@ final class Scenes {
     if (!late) {
       draft.event(Kind.REFUSE_PODS);
     }
-    blows.victims().forEach(victim -> draft.event(Kind.LOSE_VOLUME, victim));
+    draft.victims().forEach(victim -> draft.event(Kind.LOSE_VOLUME, victim));
     if (late) {
-      draft.event(Kind.UNTIL, 0, draft.chance.nextInt(Step.values().length), 45);
+      draft.event(Kind.UNTIL, 0, draft.below(Step.values().length), 45);
       draft.event(Kind.REFUSE_PODS);
     }
-    draft.turns(30 + draft.chance.nextInt(20), 2);
+    draft.turns(30 + draft.below(20), 2);
     draft.event(Kind.ACCEPT_PODS);
-    draft.turns(20 + draft.chance.nextInt(20), 2);
+    draft.turns(20 + draft.below(20), 2);
   }
 
   /** Operators may be looking meanwhile, or not. */
@@ -152,16 +133,16 @@ final class Scenes {
 
   /** Processes stand still; their pods are deleted, and do not end; after a while they go on. */
   private void stuck() {
-    List<Integer> victims = blows.victims();
+    List<Integer> victims = draft.victims();
     for (int victim : victims) {
       draft.event(Kind.HANG, victim);
       draft.event(Kind.STUCK, victim);
       draft.event(Kind.DELETE_POD, victim);
     }
-    draft.turns(30 + draft.chance.nextInt(15), 2);
-    victims.forEach(victim -> draft.event(Kind.WAKE, victim));
-    draft.turns(draft.chance.nextInt(10), 5);
-    victims.forEach(victim -> draft.event(Kind.FREE, victim));
+    draft.turns(30 + draft.below(15), 2);
+    draft.each(Kind.WAKE, victims);
+    draft.turns(draft.below(10), 5);
+    draft.each(Kind.FREE, victims);
   }
 
   /** A member is replaced and catches up slowly; meanwhile the others' quorum is lost. */
@@ -169,17 +150,17 @@ final class Scenes {
     int replaced = draft.member();
     draft.event(Kind.SLOW, replaced);
     draft.event(Kind.LOSE_VOLUME, replaced);
-    draft.turns(8 + draft.chance.nextInt(15), 3);
-    draft.others(replaced, draft.size() / 2).forEach(blows::harm);
-    draft.turns(30 + draft.chance.nextInt(20), 5);
+    draft.turns(8 + draft.below(15), 3);
+    draft.draw(draft.setup().size() / 2, List.of(replaced)).forEach(blows::harm);
+    draft.turns(30 + draft.below(20), 5);
   }
 
   /** Operators are let come to some step, and then something happens in this very moment. */
   void ambush() {
-    int operator = draft.onceIn(8) ? 1 : 0;
-    draft.event(Kind.UNTIL, operator, draft.chance.nextInt(Step.values().length + 1), 45);
+    int operator = draft.operator();
+    draft.event(Kind.UNTIL, operator, draft.below(Step.values().length + 1), 45);
     int m = draft.member();
-    switch (draft.chance.nextInt(10)) {
+    switch (draft.below(10)) {
       case 0, 1 -> draft.event(Kind.CUT, m, Net.API, 0);
       case 2 -> draft.event(Kind.PARTITION, 1 << m);
       case 3 -> draft.event(Kind.STUCK, m);
@@ -188,14 +169,14 @@ final class Scenes {
       case 8 -> draft.event(draft.onceIn(2) ? Kind.HEAL_ALL : Kind.POWER_ON, m);
       default -> blows.harm(m);
     }
-    draft.turns(5 + draft.chance.nextInt(25), 5);
+    draft.turns(5 + draft.below(25), 5);
   }
 
   /** It looks, or decides, or acts, and the other operator is far ahead before it goes on. */
   private void overtaken(int operator) {
-    int call = 1 + draft.chance.nextInt(4);
-    int turns = draft.chance.nextInt(12);
-    int how = 2 * Interruption.How.OTHER_TURNS.ordinal();
-    draft.event(Kind.INTERRUPT, operator, call, how + draft.chance.nextInt(2) + 16 * turns);
+    int call = 1 + draft.below(4);
+    int turns = draft.below(12);
+    int how = 2 * List.of(Interruption.How.values()).indexOf(Interruption.How.OTHER_TURNS);
+    draft.event(Kind.INTERRUPT, operator, call, how + draft.below(2) + 16 * turns);
   }
 }

@@ -3,7 +3,6 @@ package dev.requorum.core.sim;
 import dev.requorum.core.AttemptLimits;
 import dev.requorum.core.RecoveryPolicy;
 import dev.requorum.ports.RecoveryWish;
-import dev.requorum.ports.etcd.ProbeLimits;
 import dev.requorum.ports.record.Strategy;
 import java.time.Duration;
 
@@ -20,7 +19,6 @@ record Setup(
     int size,
     Strategy strategy,
     RecoveryWish.Mode mode,
-    boolean preVote,
     boolean openEarly,
     int busy,
     boolean mended,
@@ -30,36 +28,26 @@ record Setup(
 
   /** The longest that the API server does not notice a silent node is shorter than any window. */
   static final RecoveryPolicy POLICY =
-      new RecoveryPolicy(
-          Duration.ofSeconds(12),
-          Duration.ofSeconds(24),
-          Duration.ofSeconds(1),
-          Duration.ofSeconds(3),
-          Duration.ofSeconds(5),
-          Duration.ofSeconds(5),
-          Duration.ofMinutes(10),
-          Duration.ofSeconds(60),
-          new ProbeLimits(Duration.ofSeconds(2), Duration.ofSeconds(30)),
-          new AttemptLimits(10, Duration.ofSeconds(60), Duration.ofSeconds(10)),
-          1000);
+      RecoveryPolicy.builder()
+          .gracePeriod(Duration.ofSeconds(12))
+          .downGracePeriod(Duration.ofSeconds(24))
+          .calmInterval(Duration.ofSeconds(3))
+          .lastKnownInterval(Duration.ofSeconds(5))
+          .stepLimit(Duration.ofSeconds(60))
+          .attempts(new AttemptLimits(10, Duration.ofSeconds(60), Duration.ofSeconds(10)))
+          .revisionBump(1000)
+          .build();
+
+  /** Nobody writes, and each member and operator has its own machine. */
+  static Setup quiet(int size, Volume.Kind storage) {
+    var mode = RecoveryWish.Mode.AUTOMATIC;
+    int nodes = Net.MACHINES;
+    return new Setup(
+        size, Strategy.FORCE_NEW_CLUSTER, mode, true, 0, true, nodes, nodes - 2, storage);
+  }
 
   /** The machine that the first or the second operator runs on. */
   int place(int number) {
     return (operator + number) % nodes;
-  }
-
-  String inWords() {
-    return "%d members on %d machines, operators on %d and %d, %s volumes, %s, %s, %s, %s, writes in %d of 100 seconds"
-        .formatted(
-            size,
-            nodes,
-            place(0),
-            place(1),
-            storage.inWords(),
-            strategy.word(),
-            mode.word(),
-            preVote ? "pre-vote" : "no pre-vote",
-            openEarly ? "clients' port opens at once" : "clients' port waits for a leader",
-            busy);
   }
 }

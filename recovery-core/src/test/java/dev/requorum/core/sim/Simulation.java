@@ -1,6 +1,6 @@
 package dev.requorum.core.sim;
 
-import java.util.ArrayList;
+import dev.requorum.core.sim.Event.Kind;
 import java.util.List;
 
 /** Plays one story: a healthy cluster, all that happens to it, and what becomes of it then. */
@@ -8,71 +8,52 @@ final class Simulation {
 
   private static final int TURNS_TO_BEGIN = 60;
 
-  /**
-   * What came of a story.
-   *
-   * @param violations what must never be, the first one first; empty where all went well
-   */
-  record Outcome(List<String> violations, Coverage coverage, List<String> told) {
+  private Simulation() {}
 
-    boolean failed() {
-      return !violations.isEmpty();
+  static Report play(Story story, boolean tells) {
+    Report report = new Report(tells);
+    World world = new World(story.setup(), story.seed(), report);
+    world.keepsLooks = story.events().stream().anyMatch(one -> one.kind() == Kind.STALE_LOOKS);
+    List<OperatorProcess> operators = OperatorProcess.pair(world);
+    report.tell("%s", story.setup());
+    begin(world, operators.get(0));
+    for (int i = 0; i < story.events().size() && !report.failed(); i++) {
+      report.tell("%4d %s", i + 1, story.events().get(i));
+      new Happenings(world, operators).happen(story.events().get(i));
+    }
+    if (!report.failed()) {
+      new Finale(world, operators).play();
+    }
+    report.count("stories");
+    report.count("simulated seconds", world.kube.second);
+    report.count("members that went on on another machine", world.kube.moves);
+    report.wrongs.forEach(what -> report.tell("WRONG: %s", what));
+    return report;
+  }
+
+  private static void begin(World world, OperatorProcess operator) {
+    for (int turn = 0; turn < TURNS_TO_BEGIN && !isSteady(world); turn++) {
+      operator.step();
+    }
+    operator.turn();
+    world.forbid(!isSteady(world), "a new cluster was not steady after %d turns", TURNS_TO_BEGIN);
+  }
+
+  private static boolean isSteady(World world) {
+    return world.isWhole() && world.record().lastKnown().bootstrapped();
+  }
+
+  /** Returns what goes wrong first, or an empty text. */
+  static String firstWrong(Story story) {
+    try {
+      return play(story, false).firstWrong();
+    } catch (RuntimeException bug) {
+      return "it throws " + bug;
     }
   }
 
-  private final Story story;
-  private final World world;
-  private final OperatorProcess[] operators;
-  private final Happenings happenings;
-
-  private Simulation(Story story, boolean tells) {
-    this.story = story;
-    this.world = new World(story.setup(), story.seed(), new Narrator(tells));
-    this.operators = OperatorProcess.pair(world);
-    this.happenings = new Happenings(world, operators);
-    this.world.keepsLooks =
-        story.events().stream().anyMatch(event -> event.kind() == Event.Kind.STALE_LOOKS);
-  }
-
-  static Outcome play(Story story, boolean tells) {
-    return new Simulation(story, tells).play();
-  }
-
-  private Outcome play() {
-    world.coverage.stories = 1;
-    begin();
-    int number = 0;
-    for (Event event : story.events()) {
-      if (!world.ledger.violations().isEmpty()) {
-        break;
-      }
-      world.narrator.line("%4d %s", ++number, event.inWords());
-      happenings.happen(event);
-    }
-    if (world.ledger.violations().isEmpty()) {
-      new Finale(world, operators, happenings).play();
-    }
-    world.coverage.count("members that went on on another machine", world.kube.moves);
-    world.coverage.acknowledged = world.ledger.acknowledged();
-    List<String> violations = new ArrayList<>(world.ledger.violations());
-    violations.forEach(what -> world.narrator.line("WRONG: %s", what));
-    return new Outcome(violations, world.coverage, world.narrator.lines());
-  }
-
-  private void begin() {
-    Narrator narrator = world.narrator;
-    narrator.line("%s", story.setup().inWords());
-    for (int turn = 0; turn < TURNS_TO_BEGIN && !isSteady(); turn++) {
-      world.pass(operators[0].turn().toMillis());
-    }
-    operators[0].turn();
-    if (!isSteady()) {
-      world.ledger.disaster(
-          "a new cluster was not steady after %d turns".formatted(TURNS_TO_BEGIN));
-    }
-  }
-
-  private boolean isSteady() {
-    return world.isWhole() && world.records.newest().lastKnown().bootstrapped();
+  /** The same for the lines of a {@link StoryFile}, which can come from another class loader. */
+  static String firstWrong(List<String> lines) {
+    return firstWrong(StoryFile.read(lines));
   }
 }

@@ -3,12 +3,15 @@ package dev.requorum.core.sim;
 import dev.requorum.ports.etcd.ClusterId;
 import dev.requorum.ports.etcd.Member;
 import dev.requorum.ports.etcd.MemberId;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * What a member has in its data directory: the log with its hard state, and the database as far as
@@ -19,9 +22,14 @@ final class Store {
   /** Where a log begins: an empty cluster, or what was restored. */
   record Base(long revision, List<Member> members, BitSet writes) {}
 
+  /** A client's write, the whole membership from here on, or neither. */
+  record Entry(long term, int write, Optional<List<Member>> members) {}
+
+  static final int NO_WRITE = -1;
+
   final MemberId id;
   final ClusterId cluster;
-  final Set<MemberId> removed = new TreeSet<>();
+  final Set<MemberId> removed = new HashSet<>();
   final List<Entry> log = new ArrayList<>();
 
   /** The numbers of all writes in base and log. */
@@ -49,11 +57,10 @@ final class Store {
     this.epoch = epoch;
   }
 
-  static Store beginning(MemberId id, ClusterId cluster, Base base, Epoch epoch) {
-    Store store = new Store(id, cluster, base.members(), epoch);
-    store.install(base);
-    store.term = 1;
-    return store;
+  Store(MemberId id, ClusterId cluster, Base base, Epoch epoch) {
+    this(id, cluster, base.members(), epoch);
+    install(base);
+    term = 1;
   }
 
   Store copy() {
@@ -94,12 +101,29 @@ final class Store {
     return listed(member).filter(one -> !one.learner()).isPresent();
   }
 
+  boolean isVoter() {
+    return votes(id);
+  }
+
+  boolean isRemoved() {
+    return removed.contains(id);
+  }
+
+  boolean canCampaign() {
+    return base.isPresent() && isVoter() && !isRemoved();
+  }
+
+  Set<URI> peerUrls() {
+    return members.stream().flatMap(one -> one.peerUrls().stream()).collect(Collectors.toSet());
+  }
+
+  /** Returns its members, with one of them changed. */
+  List<Member> edited(MemberId member, UnaryOperator<Member> change) {
+    return members.stream().map(one -> one.id().equals(member) ? change.apply(one) : one).toList();
+  }
+
   int voters() {
-    int count = 0;
-    for (Member one : members) {
-      count += one.learner() ? 0 : 1;
-    }
-    return count;
+    return (int) members.stream().filter(one -> !one.learner()).count();
   }
 
   /** As etcd counts it: a cluster begins with an entry for each member. */
@@ -113,10 +137,18 @@ final class Store {
 
   boolean isUpToDateFor(Store voter) {
     return lastTerm() > voter.lastTerm()
-        || lastTerm() == voter.lastTerm() && log.size() >= voter.log.size();
+        || (lastTerm() == voter.lastTerm() && log.size() >= voter.log.size());
   }
 
-  void append(Entry entry) {
+  void write(int number) {
+    append(new Entry(term, number, Optional.empty()));
+  }
+
+  void propose(List<Member> next) {
+    append(new Entry(term, NO_WRITE, Optional.of(List.copyOf(next))));
+  }
+
+  private void append(Entry entry) {
     log.add(entry);
     if (entry.write() >= 0) {
       writes.set(entry.write());
@@ -132,12 +164,8 @@ final class Store {
     }
   }
 
-  /**
-   * Takes over the leader's log.
-   *
-   * @param most how many entries at most
-   * @return false where that would undo what is committed here
-   */
+  /** Takes over so many entries of the leader's log. False if that would undo a commit. */
+  @SuppressWarnings("ReferenceEquality") // Two logs agree only where they hold the same object.
   boolean follow(Store leader, int most) {
     if (base.isEmpty()) {
       install(leader.base.orElseThrow());
@@ -153,9 +181,7 @@ final class Store {
     }
     truncate(common);
     int until = common + Math.min(most, leader.log.size() - common);
-    for (int i = common; i < until; i++) {
-      append(leader.log.get(i));
-    }
+    leader.log.subList(common, until).forEach(this::append);
     term = leader.term;
     epoch = leader.epoch;
     return true;
@@ -187,20 +213,17 @@ final class Store {
   BitSet flushedWrites() {
     BitSet all = new BitSet();
     base.ifPresent(from -> all.or(from.writes()));
-    for (int i = 0; i < flushed; i++) {
-      if (log.get(i).write() >= 0) {
-        all.set(log.get(i).write());
-      }
-    }
+    log.stream().limit(flushed).mapToInt(Entry::write).filter(one -> one >= 0).forEach(all::set);
     return all;
   }
 
   boolean changesMembership() {
-    for (int i = commit; i < log.size(); i++) {
-      if (log.get(i).members().isPresent()) {
-        return true;
-      }
-    }
-    return false;
+    return log.subList(commit, log.size()).stream().anyMatch(one -> one.members().isPresent());
+  }
+
+  @Override
+  public String toString() {
+    return "%s in %s, term %d, log %d, committed %d, revision %d, members %s"
+        .formatted(id, epoch, term, log.size(), commit, revision, members);
   }
 }

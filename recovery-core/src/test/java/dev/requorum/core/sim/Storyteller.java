@@ -4,7 +4,6 @@ import dev.requorum.core.sim.Event.Kind;
 import dev.requorum.ports.RecoveryWish;
 import dev.requorum.ports.record.Strategy;
 import java.util.ArrayList;
-import java.util.List;
 import java.util.SplittableRandom;
 
 /** Makes a story of a seed: calm, blows that cost the quorum, and meddling while it comes back. */
@@ -12,63 +11,55 @@ final class Storyteller {
 
   private static final int[] SIZES = {1, 2, 3, 3, 3, 3, 3, 3, 4, 5, 5, 5};
 
-  private final SplittableRandom chance;
-  private final Draft draft;
-  private final Blows blows;
-  private final Scenes scenes;
-
-  private Storyteller(long seed) {
-    chance = new SplittableRandom(seed);
-    int size = SIZES[chance.nextInt(SIZES.length)];
-    int nodes = new int[] {3, Math.max(2, size), size + 2, Net.MACHINES}[chance.nextInt(4)];
-    Setup setup =
-        new Setup(
-            size,
-            Strategy.values()[chance.nextInt(2)],
-            chance.nextInt(10) == 0 ? RecoveryWish.Mode.APPROVE : RecoveryWish.Mode.AUTOMATIC,
-            true,
-            chance.nextBoolean(),
-            new int[] {5, 40, 100}[chance.nextInt(3)],
-            chance.nextInt(4) > 0,
-            nodes,
-            chance.nextInt(nodes),
-            Volume.Kind.values()[chance.nextInt(3)]);
-    draft = new Draft(chance, setup);
-    blows = new Blows(draft);
-    scenes = new Scenes(draft, blows);
-  }
+  private Storyteller() {}
 
   static Story tell(long seed) {
-    Storyteller teller = new Storyteller(seed);
-    int acts = 1 + teller.chance.nextInt(3);
-    for (int act = 0; act < acts; act++) {
-      teller.act();
-    }
-    Draft backups = new Draft(new SplittableRandom(~seed), teller.draft.setup);
-    List<Event> events = new ArrayList<>();
+    SplittableRandom chance = new SplittableRandom(seed);
+    Draft draft = new Draft(chance, setup(chance), new ArrayList<>());
+    // Backups have their own chance, so that they do not change the rest of a seed's story.
+    Draft backups = new Draft(new SplittableRandom(~seed), draft.setup(), draft.events());
     if (backups.onceIn(2)) {
-      events.add(Event.of(Kind.BACK_UP));
+      backups.event(Kind.BACK_UP);
     }
-    events.addAll(teller.draft.events());
-    new TotalLoss(backups).play();
-    events.addAll(backups.events());
-    return new Story(seed, teller.draft.setup, events);
+    for (int acts = 1 + draft.below(3); acts > 0; acts--) {
+      act(draft);
+    }
+    if (backups.onceIn(4)) {
+      new Blows(backups).loseAllVolumes();
+    }
+    return new Story(seed, draft.setup(), draft.events());
   }
 
-  private void act() {
-    draft.turns(chance.nextInt(6), 20);
-    if (draft.size() > 1 && draft.onceIn(3)) {
-      scenes.play();
+  private static Setup setup(SplittableRandom chance) {
+    int size = SIZES[chance.nextInt(SIZES.length)];
+    int nodes = new int[] {3, Math.max(2, size), size + 2, Net.MACHINES}[chance.nextInt(4)];
+    return new Setup(
+        size,
+        Event.pick(Strategy.values(), chance.nextInt(2)),
+        chance.nextInt(10) == 0 ? RecoveryWish.Mode.APPROVE : RecoveryWish.Mode.AUTOMATIC,
+        chance.nextBoolean(),
+        new int[] {5, 40, 100}[chance.nextInt(3)],
+        chance.nextInt(4) > 0,
+        nodes,
+        chance.nextInt(nodes),
+        Event.pick(Volume.Kind.values(), chance.nextInt(3)));
+  }
+
+  private static void act(Draft draft) {
+    Blows blows = new Blows(draft);
+    draft.turns(draft.below(6), 20);
+    if (draft.setup().size() > 1 && draft.onceIn(3)) {
+      new Scenes(draft, blows).play();
     } else {
-      blows.blow();
+      blows.loseMajority();
     }
     if (draft.onceIn(3)) {
-      scenes.ambush();
+      new Scenes(draft, blows).ambush();
     }
-    draft.turns(10 + chance.nextInt(50), draft.onceIn(3) ? 0 : 10);
-    if (chance.nextBoolean()) {
+    draft.turns(10 + draft.below(50), draft.onceIn(3) ? 0 : 10);
+    if (draft.chance().nextBoolean()) {
       draft.event(Kind.HEAL_ALL);
     }
-    draft.turns(chance.nextInt(40), 10);
+    draft.turns(draft.below(40), 10);
   }
 }

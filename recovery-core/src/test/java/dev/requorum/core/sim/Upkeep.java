@@ -1,59 +1,46 @@
 package dev.requorum.core.sim;
 
 import dev.requorum.ports.kubernetes.VolumeMarks;
-import dev.requorum.ports.kubernetes.VolumeMarks.KeptDirectory;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.RecoveryRecord;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
-/**
- * What the operator does beside its engine: at peace, directories that were kept until a loss was
- * acknowledged are removed from the claims.
- */
-final class Upkeep {
-
-  private final World world;
-
-  Upkeep(World world) {
-    this.world = world;
-  }
+/** What the operator does beside its engine: it removes the directories of acknowledged losses. */
+record Upkeep(World world) {
 
   void second() {
-    RecoveryRecord record = world.records.newest();
+    RecoveryRecord record = world.record();
     boolean atPeace = record.lastKnown().bootstrapped() && record.ongoing().isEmpty();
     boolean agreed = world.directory().equals(record.lastKnown().dataDirectory());
     if (atPeace && agreed && !world.kube.marks.isEmpty() && !world.leaders().isEmpty()) {
-      Set<String> acknowledged =
+      List<String> acknowledged =
           record
               .incidents()
-              .filter(incident -> incident.acknowledgedAt().isPresent())
+              .filter(one -> one.acknowledgedAt().isPresent())
               .map(Incident::id)
-              .collect(Collectors.toSet());
+              .toList();
       world.kube.claims.values().stream()
           .filter(claim -> !claim.terminating() && !record.volumesToKeep().contains(claim.uid()))
           .forEach(claim -> remove(claim.uid(), acknowledged));
     }
   }
 
-  private void remove(String claim, Set<String> acknowledged) {
-    VolumeMarks marks = world.kube.marks.getOrDefault(claim, VolumeMarks.none());
-    Set<Optional<String>> needed =
-        marks.kept().stream()
-            .filter(kept -> !acknowledged.contains(kept.incident()))
-            .map(KeptDirectory::directory)
-            .collect(Collectors.toSet());
-    List<KeptDirectory> still =
-        marks.kept().stream().filter(kept -> needed.contains(kept.directory())).toList();
-    if (still.size() < marks.kept().size()) {
-      world.coverage.count("former directories removed");
-      marks.kept().stream()
-          .map(KeptDirectory::directory)
-          .filter(directory -> !needed.contains(directory) && !directory.equals(world.directory()))
-          .forEach(directory -> world.members.remove(claim, directory));
+  private void remove(String claim, List<String> acknowledged) {
+    VolumeMarks marks = world.kube.marksOf(claim);
+    Set<Optional<String>> unneeded = new HashSet<>();
+    marks.kept().forEach(kept -> unneeded.add(kept.directory()));
+    marks.kept().stream()
+        .filter(kept -> !acknowledged.contains(kept.incident()))
+        .forEach(kept -> unneeded.remove(kept.directory()));
+    if (!unneeded.isEmpty()) {
+      world.report.count("former directories removed");
+      var still = marks.kept().stream().filter(one -> !unneeded.contains(one.directory())).toList();
       world.kube.marks.put(claim, new VolumeMarks(marks.directory(), marks.member(), still));
+      unneeded.remove(world.directory());
+      unneeded.forEach(directory -> world.disks.remove(claim, directory));
     }
   }
 }

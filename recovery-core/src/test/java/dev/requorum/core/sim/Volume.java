@@ -1,6 +1,5 @@
 package dev.requorum.core.sim;
 
-import java.util.Locale;
 import java.util.Optional;
 
 /** The volume behind a claim. */
@@ -13,20 +12,13 @@ final class Volume {
     /** It can be attached to any node of its zone, one at a time. */
     ZONAL,
     /** It can be attached to any node, one at a time. */
-    NETWORK;
-
-    String inWords() {
-      return name().toLowerCase(Locale.ROOT);
-    }
+    NETWORK
   }
 
   final Kind kind;
 
   /** Of the PersistentVolume, as provisioners choose it. */
   final String name;
-
-  /** Whose claim it was made for. */
-  final String member;
 
   /** The node that has it; empty for a new volume, and for one that was detached. */
   Optional<String> node = Optional.empty();
@@ -40,12 +32,8 @@ final class Volume {
   /** The PersistentVolume outlives its claim. */
   boolean kept;
 
-  /**
-   * @param claimUid the claim that it is made for
-   */
-  Volume(Kind kind, String member, String claimUid) {
+  Volume(Kind kind, String claimUid) {
     this.kind = kind;
-    this.member = member;
     this.name = "pvc-" + claimUid;
   }
 

@@ -1,22 +1,33 @@
 package dev.requorum.core.sim;
 
-import dev.requorum.ports.Announcement;
+import dev.requorum.core.engine.Ports;
 import dev.requorum.ports.ClusterGoal;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.RecoveryWish;
+import dev.requorum.ports.etcd.Member;
+import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.ports.kubernetes.InitialCluster;
 import dev.requorum.ports.kubernetes.WorkloadView;
+import dev.requorum.ports.record.Incident;
+import dev.requorum.ports.record.Phase;
+import dev.requorum.ports.record.RecoveryPlan;
+import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.Strategy;
+import dev.requorum.ports.record.Survivor;
+import java.net.URI;
+import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.LinkedHashMap;
+import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** Everything but the operators: machines, network, etcd, API server, clients, and the time. */
 final class World {
@@ -26,45 +37,41 @@ final class World {
   /** How old a look may be that an API server answers, in seconds. */
   static final int STALEST = 3;
 
-  /** What Kubernetes showed at some second, and what was so then for each operator. */
+  /** What Kubernetes showed at some second, and what was true then for each operator. */
   record Look(WorkloadView view, Map<Seat, Truth> truths) {}
 
   final Setup setup;
-  final Net net = new Net();
-  final Ledger ledger = new Ledger();
+  final Report report;
   final Kube kube;
-  final Members members;
   final Raft raft;
   final Kubelets kubelets;
-  final Records records;
-  final Guard guard = new Guard(this);
-  final CommitmentGuard commitments = new CommitmentGuard(this);
-  final Backups backups = new Backups(this);
-  final Upkeep upkeep = new Upkeep(this);
-  final GrowthGuard growthGuard = new GrowthGuard(this);
-  final Coverage coverage = new Coverage();
-  final Narrator narrator;
-  final Map<String, Announcement> announced = new LinkedHashMap<>();
-  final Deque<Look> looks = new ArrayDeque<>();
   final List<Seat> seats;
-  final SplittableRandom chance;
+  final Net net = new Net();
+  final Disks disks = new Disks(this);
+  final Members members = new Members(this);
+  final Ledger ledger = new Ledger(this);
+  final AuditedRecords records = new AuditedRecords(this);
+  final CommitmentGuard commitments = new CommitmentGuard(this);
+  final RebuildGuard rebuildGuard = new RebuildGuard(this);
+  final GrowthGuard growthGuard = new GrowthGuard(this);
+  final List<Look> looks = new ArrayList<>();
   boolean keepsLooks;
+  boolean openEarly;
+
+  // What the owner of the cluster asks for.
   int size;
+  RecoveryWish.Mode mode;
+  Strategy strategy;
   Optional<String> acknowledged = Optional.empty();
   Optional<String> approved = Optional.empty();
 
-  /** Who took the last turn; null before the first. */
-  Seat leading;
+  private final SplittableRandom chance;
+  private Instant now = Instant.parse("2026-01-31T12:00:00Z");
+  private int writes;
 
-  RecoveryWish.Mode mode;
-  Strategy strategy;
-  boolean openEarly;
-  private long now = Instant.parse("2026-01-31T12:00:00Z").toEpochMilli();
-  private long untilNextSecond = 1000;
-
-  World(Setup setup, long seed, Narrator narrator) {
+  World(Setup setup, long seed, Report report) {
     this.setup = setup;
-    this.narrator = narrator;
+    this.report = report;
     size = setup.size();
     mode = setup.mode();
     strategy = setup.strategy();
@@ -72,130 +79,198 @@ final class World {
     chance = new SplittableRandom(seed);
     seats = List.of(new Seat("operator A", setup.place(0)), new Seat("operator B", setup.place(1)));
     kube = new Kube(setup);
-    members = new Members(net, ledger, guard);
-    raft = new Raft(members, net, ledger, chance.split(), setup.preVote());
-    kubelets = new Kubelets(kube, members, net);
-    records = new Records(this);
-    kube.initialCluster =
-        Optional.of(
-            new InitialCluster(
-                InitialCluster.State.NEW,
-                IntStream.range(0, size)
-                    .boxed()
-                    .collect(Collectors.toMap(CLUSTER::memberName, o -> goal().peerUrl(o)))));
+    raft = new Raft(this, chance.split());
+    kubelets = new Kubelets(this);
+    Map<String, URI> all = new TreeMap<>();
+    kube.window.ordinals().forEach(one -> all.put(CLUSTER.memberName(one), goal().peerUrl(one)));
+    kube.initialCluster = Optional.of(new InitialCluster(InitialCluster.State.NEW, all));
+  }
+
+  /** Returns -1 for a name that is no member's. */
+  static int ordinal(String name) {
+    return CLUSTER.ordinalOf(name).orElse(-1);
+  }
+
+  Ports ports(Seat seat, InstantSource clock) {
+    AskedMembers etcd = new AskedMembers(this, seat);
+    return new Ports(
+        new Acts(this, kube, seat),
+        etcd,
+        etcd,
+        new RestoreActs(this, kube, seat),
+        records,
+        records,
+        clock);
   }
 
   ClusterGoal goal() {
-    return new ClusterGoal(
-        CLUSTER,
-        size,
-        ClusterGoal.Scheme.HTTP,
-        acknowledged,
-        new RecoveryWish(mode, Optional.of(strategy), approved));
+    RecoveryWish wish = new RecoveryWish(mode, Optional.of(strategy), approved);
+    return new ClusterGoal(CLUSTER, size, ClusterGoal.Scheme.HTTP, acknowledged, wish);
+  }
+
+  void acknowledgeLoss() {
+    acknowledged = unacknowledged().findFirst().or(() -> acknowledged);
+  }
+
+  void approvePlan() {
+    approved =
+        record().ongoing().flatMap(Incident::plan).map(RecoveryPlan::hash).or(() -> approved);
+  }
+
+  /** Fails the story if this happened. */
+  void forbid(boolean happened, String format, Object... arguments) {
+    if (happened) {
+      report.wrong(format, arguments);
+    }
   }
 
   Instant now() {
-    return Instant.ofEpochMilli(now);
+    return now;
   }
 
-  /** Time goes on, and with each whole second the world. */
-  void pass(long millis) {
-    long left = millis;
-    while (left >= untilNextSecond) {
-      left -= untilNextSecond;
-      now += untilNextSecond;
-      untilNextSecond = 1000;
-      second();
-    }
-    now += left;
-    untilNextSecond -= left;
+  /** Lets time pass. The world moves with each whole second. */
+  void pass(Duration time) {
+    long from = now.getEpochSecond();
+    now = now.plusMillis(time.toMillis());
+    LongStream.range(from, now.getEpochSecond()).forEach(each -> second());
   }
 
   void second() {
-    coverage.seconds++;
-    members.running().forEach(one -> one.store.flush());
+    members.running.forEach(one -> one.store.flush());
     kube.control();
     kubelets.second();
-    upkeep.second();
+    new Upkeep(this).second();
     raft.second();
-    if (openEarly) {
-      members.running().forEach(one -> one.serves = true);
-    }
+    members.running.forEach(one -> one.serves |= openEarly);
     if (chance.nextInt(100) < setup.busy()) {
       write();
     }
-    guard.everySecond();
+    List<Etcd> leaders = leaders();
+    forbid(leaders.size() > 1, "two clusters take writes: %s", leaders);
+    for (Etcd leader : leaders) {
+      ledger.mustHaveAllWrites(leader);
+      commitments.quorumLastThere = kube.second;
+    }
     if (keepsLooks) {
-      looks.addFirst(
-          new Look(
-              kube.view(),
-              seats.stream().collect(Collectors.toMap(seat -> seat, s -> Truth.of(this, s)))));
-      if (looks.size() > STALEST) {
-        looks.removeLast();
-      }
+      var truths = seats.stream().collect(Collectors.toMap(one -> one, one -> Truth.of(this, one)));
+      looks.add(new Look(kube.view(), truths));
     }
   }
 
-  /** A write through everybody who takes himself for the leader. */
-  void write() {
-    for (Etcd one : members.running()) {
+  /** Writes through each member that takes itself for the leader. True if any acknowledges it. */
+  boolean write() {
+    boolean taken = false;
+    for (Etcd one : members.running) {
       if (one.leads && !one.hangs) {
-        int number = ledger.nextWrite();
-        if (raft.write(one, number)) {
+        int number = writes++;
+        one.store.write(number);
+        if (raft.commits(one)) {
+          taken = true;
           ledger.acknowledged(one.store, number);
-          narrator.detail("write %d is acknowledged by %s", number, one.pod);
+          report.detail("write %d is acknowledged by %s", number, one.name);
         }
       }
     }
+    return taken;
   }
 
-  /** True where the API server knows of every member's machine that it does not hear. */
-  boolean silenceIsNoticed() {
-    return members.running().stream()
-        .filter(one -> !net.talk(one.machine, Net.API))
-        .noneMatch(one -> kube.reports(kube.machines.get(one.machine)));
+  RecoveryRecord record() {
+    return records.all.get(records.all.size() - 1);
+  }
+
+  Stream<String> unacknowledged() {
+    return record().incidents().filter(Incident::unacknowledged).map(Incident::id);
+  }
+
+  Optional<Incident> rebuilding() {
+    return record().incident().filter(incident -> incident.phase() == Phase.REBUILDING);
+  }
+
+  boolean isSurvivor(String name) {
+    return rebuilding().flatMap(Incident::survivor).map(Survivor::name).equals(Optional.of(name));
+  }
+
+  Machine machine(int place) {
+    return kube.machines.get(place);
+  }
+
+  MemberSlot member(int ordinal) {
+    return member(CLUSTER.memberName(ordinal));
+  }
+
+  MemberSlot member(String name) {
+    return new MemberSlot(this, name);
+  }
+
+  Stream<Etcd> running() {
+    return members.running.stream();
+  }
+
+  Stream<Etcd> running(MemberId id) {
+    return running().filter(one -> one.store.id.equals(id));
   }
 
   List<Etcd> leaders() {
-    return members.running().stream()
-        .filter(one -> !one.store.foreign && raft.isConfirmed(one))
-        .toList();
+    return running().filter(one -> !one.store.foreign && raft.isConfirmed(one)).toList();
   }
 
-  /** True where every member that is asked for is a voter, runs, and follows one leader. */
+  /** Whether each member that is asked for is a voter, runs, and follows one leader. */
   boolean isWhole() {
     List<Etcd> leaders = leaders();
-    return leaders.size() == 1
-        && members.alarms.stream()
-            .allMatch(alarm -> leaders.get(0).store.listed(alarm.member()).isPresent())
-        && leaders.get(0).store.members.size() == size
-        && leaders.get(0).store.voters() == size
-        && members.running().stream()
-                .filter(one -> one.leader.equals(leaders.get(0).leader))
-                .filter(one -> one.store.log.size() == leaders.get(0).store.log.size())
-                .count()
-            == size;
+    if (leaders.size() != 1) {
+      return false;
+    }
+    Store led = leaders.get(0).store;
+    Stream<Etcd> followers = running().filter(one -> one.leader.equals(Optional.of(led.id)));
+    return members.alarms.stream().allMatch(alarm -> led.listed(alarm.member()).isPresent())
+        && led.members.size() == size
+        && led.voters() == size
+        && followers.filter(one -> one.store.log.size() == led.log.size()).count() == size;
   }
 
-  /** The directory that whoever starts now finds its data in. */
+  /** Whether it serves and votes, with sound data of the newest life on its claim. */
+  boolean couldSurvive(Etcd one) {
+    Store store = one.store;
+    return one.serves && isCurrent(store) && store.isVoter() && !store.corrupt && hasClaim(one);
+  }
+
+  boolean hasClaim(Etcd one) {
+    return member(one.name).data().equals(Optional.of(one.store));
+  }
+
+  /** The directory in which a member that starts now looks for its data. */
   Optional<String> directory() {
     return kube.initialCluster.flatMap(InitialCluster::directory);
   }
 
-  /** True for data that a process works on, or that is on a claim that is there. */
-  boolean isReachableData(Store store) {
-    return members.running().stream().anyMatch(one -> one.store == store)
-        || kube.claims.values().stream()
-            .anyMatch(
-                claim ->
-                    members.store(claim.uid(), directory()).filter(s -> s == store).isPresent());
+  Optional<Store> dataOn(String claimUid) {
+    return disks.get(claimUid, directory());
   }
 
-  /** True where the process works on the claim that is its member's by now. */
-  boolean hasItsClaim(Etcd one) {
-    return Optional.ofNullable(kube.claims.get(one.pod))
-        .flatMap(claim -> members.store(claim.uid(), directory()))
-        .filter(store -> store == one.store)
-        .isPresent();
+  /** Is empty unless the claim of this member has the data of its id. */
+  Optional<Store> dataOf(Member member) {
+    return member(member.podName()).data().filter(store -> store.id.equals(member.id()));
+  }
+
+  Stream<Store> claimedData() {
+    return kube.claims.values().stream().flatMap(claim -> dataOn(claim.uid()).stream());
+  }
+
+  Set<Store> reachableData() {
+    return Stream.concat(claimedData(), running().map(one -> one.store))
+        .collect(Collectors.toSet());
+  }
+
+  boolean isCurrent(Store store) {
+    return store.epoch == ledger.newest;
+  }
+
+  /** All data of the newest life, even if it was lost. */
+  Stream<Store> currentData() {
+    return disks.all().filter(this::isCurrent);
+  }
+
+  Set<MemberId> removedMembers() {
+    return currentData().flatMap(store -> store.removed.stream()).collect(Collectors.toSet());
   }
 }

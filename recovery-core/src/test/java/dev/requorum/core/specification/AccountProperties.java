@@ -3,159 +3,119 @@ package dev.requorum.core.specification;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.core.model.Loss;
-import dev.requorum.core.model.Losses;
-import dev.requorum.core.model.Operator;
-import dev.requorum.core.sim.Sandbox;
+import dev.requorum.ports.Announcement;
 import dev.requorum.ports.Reason;
-import dev.requorum.ports.record.DataLoss;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.Phase;
 import dev.requorum.ports.record.RecoveryRecord;
-import dev.requorum.ports.record.Survivor;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import net.jqwik.api.Arbitraries;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
-import net.jqwik.api.From;
 import net.jqwik.api.Label;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
-import net.jqwik.api.constraints.Size;
 
 @Label("The record and the Events")
-class AccountProperties {
+class AccountProperties extends OperatedCluster {
 
-  @Property(tries = 60)
+  @Property
   @Tag("S22")
   @Label("Attempts never decrease, and count each rebuild that began")
-  void attempts(@ForAll @Size(min = 1, max = 4) List<@From("losses") Loss> losses) {
-    Sandbox world = recoveredFrom(losses);
-    List<RecoveryRecord> records = world.recordsStored();
-    int commits = 0;
-    for (int i = 1; i < records.size(); i++) {
-      boolean committed =
-          phase(records.get(i)).equals(Optional.of(Phase.REBUILDING))
-              && !phase(records.get(i - 1)).equals(Optional.of(Phase.REBUILDING));
-      commits += committed ? 1 : 0;
-      assertThat(records.get(i).attempts()).isEqualTo(commits);
+  void attempts(@ForAll("series") List<Loss> losses) {
+    recoveredFrom(losses);
+
+    for (RecoveryRecord record : world.recordsStored()) {
+      assertThat(record.incidents())
+          .filteredOn(one -> one.phase() != Phase.DETECTING)
+          .hasSize(record.attempts());
     }
-    assertThat(commits).isEqualTo(losses.size());
+    assertThat(world.recordsStored())
+        .map(RecoveryRecord::attempts)
+        .isSorted()
+        .endsWith(losses.size());
   }
 
-  @Property(tries = 60)
+  @Property
   @Tag("S20")
   @Label("The data loss, the survivor and the time of the start are written once and never change")
-  void writtenOnce(@ForAll @Size(min = 1, max = 4) List<@From("losses") Loss> losses) {
-    Sandbox world = recoveredFrom(losses);
-    Map<String, DataLoss> dataLosses = new TreeMap<>();
-    Map<String, Survivor> survivors = new TreeMap<>();
-    for (RecoveryRecord record : world.recordsStored()) {
-      for (Incident incident : allOf(record)) {
-        incident
-            .dataLoss()
-            .ifPresent(
-                loss ->
-                    assertThat(loss)
-                        .isEqualTo(dataLosses.computeIfAbsent(incident.id(), id -> loss)));
-        incident
-            .survivor()
-            .ifPresent(
-                survivor ->
-                    assertThat(survivor)
-                        .isEqualTo(survivors.computeIfAbsent(incident.id(), id -> survivor)));
-        assertThat(dataLosses.containsKey(incident.id()))
-            .isEqualTo(incident.dataLoss().isPresent());
-      }
+  void writtenOnce(@ForAll("series") List<Loss> losses) {
+    recoveredFrom(losses);
+
+    for (Incident last : world.record().incidents().toList()) {
+      List<Incident> versions = everRecorded().filter(one -> one.id().equals(last.id())).toList();
+      assertWrittenOnce(versions.stream().map(Incident::dataLoss));
+      assertWrittenOnce(versions.stream().map(Incident::survivor));
+      assertWrittenOnce(versions.stream().map(Incident::startedAt));
     }
-    assertThat(dataLosses).hasSize(losses.size());
   }
 
-  @Property(tries = 60)
+  @Property
   @Tag("S20")
   @Label(
       "The data loss names the survivor, its revision and its raft index, and how many revisions"
           + " are lost at least")
-  void whatIsLost(@ForAll @IntRange(min = 0, max = 5) int writesItMissed) {
-    Sandbox world = Sandbox.of(5);
-    Operator operator = new Operator(world);
-    operator.untilSteady();
-    world.breakProcess(4);
-    world.tick();
-    for (int i = 0; i < writesItMissed; i++) {
-      world.write();
-    }
+  void whatIsLost(@ForAll @IntRange(max = 5) int missed) {
+    givenHealthy(5).breakProcess(4);
+    IntStream.range(0, missed).forEach(write -> world.write());
     operator.steps(15);
-    new Loss(5, java.util.Set.of(0, 1, 2, 3), java.util.Set.of(), java.util.Set.of(4)).hit(world);
-    operator.step();
-    operator.untilSteady();
+    new Loss(5, Set.of(0, 1, 2, 3), Set.of(), Set.of(4)).hit(world);
+    endsWellAfterAttempts(1);
 
-    Incident incident = world.record().incident().orElseThrow();
-    DataLoss loss = incident.dataLoss().orElseThrow();
-    assertThat(loss.survivor()).isEqualTo(incident.survivor().orElseThrow().id());
-    assertThat(loss.retainedRevision()).isEqualTo(2);
-    assertThat(loss.raftIndex()).isEqualTo(incident.survivor().orElseThrow().raftIndex());
-    assertThat(loss.message())
-        .contains("demo-4", "revision 2")
-        .contains(
-            writesItMissed == 0
-                ? "no member was seen at a later revision"
-                : "at least %d revisions are lost".formatted(writesItMissed));
+    assertThat(dataLoss().survivor()).isEqualTo(survivor().id());
+    assertThat(dataLoss().retainedRevision()).isEqualTo(2);
+    assertThat(dataLoss().raftIndex()).isEqualTo(survivor().raftIndex());
+    String lost =
+        missed == 0 ? "no member was seen at a later revision" : "at least %d revisions are lost";
+    assertThat(dataLoss().message()).contains("demo-4", "revision 2", lost.formatted(missed));
   }
 
-  @Property(tries = 30)
+  @Property
   @Tag("S21")
   @Label("A possible data loss stays on record until a human acknowledges that incident")
-  void untilAcknowledged(
-      @ForAll @Size(min = 1, max = 3) List<@From("losses") Loss> losses,
-      @ForAll @IntRange(min = 0, max = 2) int which) {
-    Sandbox world = recoveredFrom(losses);
-    Operator operator = new Operator(world);
+  void untilAcknowledged(@ForAll("series") List<Loss> losses, @ForAll @IntRange(max = 3) int any) {
+    recoveredFrom(losses);
     world.acknowledge("another-incident");
     operator.steps(3);
-    List<Incident> all = allOf(world.record());
-    assertThat(all).hasSize(losses.size()).allMatch(Incident::unacknowledged);
+    List<Incident> all = world.record().incidents().toList();
+    assertThat(all).hasSameSizeAs(losses).allMatch(Incident::unacknowledged);
 
-    String id = all.get(which % all.size()).id();
+    String id = all.get(any % all.size()).id();
     world.acknowledge(id);
     operator.steps(3);
-
-    assertThat(allOf(world.record()))
-        .allMatch(incident -> incident.unacknowledged() != incident.id().equals(id));
+    assertThat(world.record().incidents())
+        .allMatch(one -> one.unacknowledged() != one.id().equals(id));
   }
 
-  @Property(tries = 30)
+  @Property
   @Tag("S07")
   @Tag("S08")
   @Label(
       "A recovery goes through Detecting, Rebuilding, ScalingOut and Completed, in this order, and"
           + " records when")
   void phasesInOrder(@ForAll("losses") Loss loss) {
-    Sandbox world = recoveredFrom(List.of(loss));
-    List<Phase> phases =
-        world.recordsStored().stream().flatMap(record -> phase(record).stream()).toList();
+    recoveredFrom(List.of(loss));
 
-    assertThat(phases).isSorted().contains(Phase.values());
-    Incident incident = world.record().incident().orElseThrow();
-    assertThat(world.record().ongoing()).isEmpty();
-    assertThat(incident.detectedAt()).isBefore(incident.startedAt().orElseThrow());
-    assertThat(incident.startedAt().orElseThrow()).isBefore(incident.completedAt().orElseThrow());
-    assertThat(incident.newDirectory()).isPresent();
+    assertThat(everRecorded()).map(Incident::phase).isSorted().contains(Phase.values());
+    assertThat(incident().startedAt().orElseThrow())
+        .isStrictlyBetween(incident().detectedAt(), incident().completedAt().orElseThrow());
+    assertThat(incident().newDirectory()).isPresent();
   }
 
-  @Property(tries = 30)
+  @Property
   @Tag("S09")
   @Label(
       "There is one Event for each: the loss, the start with a warning of data loss, the possible"
           + " data loss, the scaling out, and the completion")
   void told(@ForAll("losses") Loss loss) {
-    Sandbox world = recoveredFrom(List.of(loss));
+    recoveredFrom(List.of(loss));
 
-    assertThat(world.announcements().stream().map(a -> a.reason()))
+    assertThat(world.announcements().stream().map(Announcement::reason))
         .containsExactly(
             Reason.QUORUM_LOST,
             Reason.RECOVERY_STARTED,
@@ -167,31 +127,21 @@ class AccountProperties {
   }
 
   @Provide
-  Arbitrary<Loss> losses() {
-    return Arbitraries.of(Losses.ofTwoOutOfThree());
+  Arbitrary<List<Loss>> series() {
+    return losses().list().ofMinSize(1).ofMaxSize(4);
   }
 
-  private static Sandbox recoveredFrom(List<Loss> losses) {
-    Sandbox world = Sandbox.of(3);
-    Operator operator = new Operator(world);
+  private void recoveredFrom(List<Loss> losses) {
+    givenHealthy(3);
     for (Loss loss : losses) {
-      operator.untilSteady();
       world.write();
       operator.steps(2);
       loss.hit(world);
-      operator.step();
+      endsWellAfterAttempts(world.record().attempts() + 1);
     }
-    operator.untilSteady();
-    return world;
   }
 
-  private static Optional<Phase> phase(RecoveryRecord record) {
-    return record.incident().map(Incident::phase);
-  }
-
-  private static List<Incident> allOf(RecoveryRecord record) {
-    List<Incident> all = new java.util.ArrayList<>(record.history());
-    record.incident().ifPresent(all::add);
-    return all;
+  private static <T> void assertWrittenOnce(Stream<Optional<T>> versions) {
+    assertThat(versions.dropWhile(Optional::isEmpty).distinct()).hasSize(1);
   }
 }

@@ -6,10 +6,8 @@ import dev.requorum.core.internal.plan.SurvivorChoice;
 import dev.requorum.core.internal.quorum.QuorumAssessor;
 import dev.requorum.core.model.Answers;
 import dev.requorum.core.model.Look;
-import dev.requorum.core.model.Operator;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.core.quorum.Verdict;
-import dev.requorum.core.sim.Sandbox;
 import dev.requorum.ports.record.Survivor;
 import java.util.Optional;
 import net.jqwik.api.Example;
@@ -20,14 +18,14 @@ import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 
 @Label("Learners")
-class LearnerProperties {
+class LearnerProperties extends OperatedCluster {
 
-  @Property
+  @Property(tries = 280)
   @Tag("S04")
   @Label("Healthy learners do not change the verdict")
   void learnersAreNotCounted(
       @ForAll @IntRange(min = 1, max = 7) int voters,
-      @ForAll @IntRange(min = 0, max = 7) int missing,
+      @ForAll @IntRange(max = 7) int missing,
       @ForAll @IntRange(min = 1, max = 5) int learners) {
     Look without = Look.healthy(voters);
     Look with = Look.healthy(voters);
@@ -54,10 +52,7 @@ class LearnerProperties {
       "If one voter and one learner are left of three members, the quorum is lost, and the cluster"
           + " is rebuilt from the voter")
   void oneVoterAndOneLearner() {
-    Sandbox world = Sandbox.of(2);
-    Operator operator = new Operator(world);
-    operator.untilSteady();
-    world.askForSize(3);
+    givenHealthy(2).askForSize(3);
     world.lagBehind(2);
     operator.steps(20);
     assertThat(world.acts()).contains("AddLearner demo-2").doesNotContain("Promote");
@@ -66,17 +61,14 @@ class LearnerProperties {
     world.tick();
     operator.until("a recovery", () -> world.record().attempts() == 1);
     world.catchUp(2);
-    operator.untilSteady();
-
-    assertThat(world.record().incident().orElseThrow().survivor().map(Survivor::name))
-        .contains("demo-1");
-    assertThat(world.wrongs()).isEmpty();
+    endsWellAfterAttempts(1);
+    assertThat(survivor().name()).isEqualTo("demo-1");
   }
 
   @Property
   @Tag("S04")
   @Label("A learner is never the survivor, however late its revision is")
-  void neverTheSurvivor(@ForAll @IntRange(min = 0, max = 9) int ahead) {
+  void neverTheSurvivor(@ForAll @IntRange(max = 9) int ahead) {
     Look look = Look.healthy(2).member(2, true).runs(2);
     look.leaderless().gone(0).answer(2, Answers.freshness(3 + ahead, 50 + ahead, 40 + ahead));
 

@@ -3,10 +3,9 @@ package dev.requorum.core.specification;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.core.Decision;
-import dev.requorum.core.engine.Turn;
-import dev.requorum.core.model.Operator;
 import dev.requorum.core.sim.Sandbox;
 import dev.requorum.ports.Reason;
+import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Label;
 import net.jqwik.api.Property;
@@ -14,75 +13,48 @@ import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 
 @Label("What never starts a recovery")
-class NeverTriggersProperties {
+class NeverTriggersProperties extends OperatedCluster {
 
-  @Property(tries = 20)
+  @Property
   @Tag("S03")
   @Label("A cluster of one member: no other member has its data")
-  void singleMember(@ForAll boolean volumeGone, @ForAll @IntRange(min = 20, max = 80) int seconds) {
-    Sandbox world = Sandbox.of(1);
-    Operator operator = new Operator(world);
-    operator.untilSteady();
-    int actsBefore = world.acts().size();
+  void singleMember(@ForAll boolean volumeGone) {
+    givenHealthy(1).breakProcess(0);
     if (volumeGone) {
       world.loseVolume(0);
-    } else {
-      world.breakProcess(0);
     }
-    world.tick();
-    operator.steps(seconds);
-    Decision decision = operator.step().decision();
+    pass(1);
 
-    assertThat(decision.reason()).isEqualTo(Reason.SINGLE_MEMBER);
-    assertThat(decision.blocked()).isTrue();
-    assertThat(world.record().incident()).isEmpty();
-    assertThat(world.record().attempts()).isZero();
-    assertThat(world.acts()).hasSize(actsBefore);
+    assertThat(doesNothingFor(80))
+        .matches(Decision::blocked)
+        .returns(Reason.SINGLE_MEMBER, Decision::reason);
+    assertThat(everRecorded()).isEmpty();
   }
 
-  @Property(tries = 40)
+  @Property
   @Tag("S03")
   @Label("A cluster whose members were never all healthy, whatever it loses (2 to 9 members)")
-  void neverBootstrapped(
-      @ForAll @IntRange(min = 2, max = 9) int size,
-      @ForAll @IntRange(min = 20, max = 60) int seconds) {
-    Sandbox world = Sandbox.of(size);
-    world.breakProcess(0);
-    world.tick();
-    Operator operator = new Operator(world);
-    operator.steps(5);
-    for (int lost = 1; lost < size; lost++) {
-      world.breakProcess(lost);
-    }
-    world.tick();
-    operator.steps(seconds);
-    Turn turn = operator.step();
+  void neverBootstrapped(@ForAll @IntRange(min = 2, max = 9) int size) {
+    given(Sandbox.of(size)).breakProcess(0);
+    pass(1);
+    doesNothingFor(5);
+    IntStream.range(1, size).forEach(world::breakProcess);
 
-    assertThat(turn.decision().reason()).isEqualTo(Reason.NEVER_BOOTSTRAPPED);
-    assertThat(world.record().incident()).isEmpty();
-    assertThat(world.record().attempts()).isZero();
-    assertThat(world.acts()).isEmpty();
+    assertThat(doesNothingFor(60).reason()).isEqualTo(Reason.NEVER_BOOTSTRAPPED);
+    assertThat(everRecorded()).isEmpty();
   }
 
-  @Property(tries = 40)
+  @Property
   @Tag("S02")
   @Label(
       "A cluster whose StatefulSet somebody scales down, even to 0: its members are run again (1 to 5"
           + " members)")
   void scaledDown(
       @ForAll @IntRange(min = 1, max = 5) int size,
-      @ForAll @IntRange(min = 0, max = 4) int replicas,
+      @ForAll @IntRange(max = 4) int replicas,
       @ForAll @IntRange(min = 1, max = 60) int secondsUnseen) {
-    Sandbox world = Sandbox.of(size);
-    Operator operator = new Operator(world);
-    operator.untilSteady();
-    world.scale(Math.min(replicas, size - 1));
-    for (int i = 0; i < secondsUnseen; i++) {
-      world.tick();
-    }
-    operator.untilSteady();
-
-    assertThat(world.isWhole()).isTrue();
-    assertThat(world.record().attempts()).isZero();
+    givenHealthy(size).scale(Math.min(replicas, size - 1));
+    pass(secondsUnseen);
+    endsWellAfterAttempts(0);
   }
 }

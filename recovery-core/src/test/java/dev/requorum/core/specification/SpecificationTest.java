@@ -3,75 +3,99 @@ package dev.requorum.core.specification;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.lang.reflect.AnnotatedElement;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
-import java.util.List;
-import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.Comparator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import net.jqwik.api.Example;
 import net.jqwik.api.Label;
 import net.jqwik.api.Property;
 import net.jqwik.api.Tag;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.platform.commons.support.ReflectionSupport;
 
-@DisplayName("The specification is what the properties say")
+/** Writes the specification from the labels and tags of the properties. */
 class SpecificationTest {
 
-  /** What the core carries; events that land, logs, whole clusters and the operator are others'. */
-  private static final List<String> REQUIREMENTS_OF_THE_CORE =
-      List.of(
-          "S01", "S02", "S03", "S04", "S05", "S06", "S07", "S08", "S09", "S11", "S12", "S13", "S14",
-          "S15", "S16", "S17", "S18", "S19", "S20", "S21", "S22", "S26", "S27", "O03");
+  private static final Path PAGE = Path.of("../docs/specification.md");
+  private static final Path REQUIREMENTS =
+      Path.of("src/test/resources/dev/requorum/core/specification/requirements.md");
+  private static final String HEAD =
+      """
+      # Specification
 
-  private static final Path FILE =
-      Path.of(System.getProperty("basedir", ".")).resolve("../docs/specification.md").normalize();
+      What recovery-core guarantees. Each line is a property that every build checks, with the tags of the
+      [requirements](#requirements) that it proves. Do not edit this page. This command writes it from the names of the properties:
+
+          ./mvnw -q -pl recovery-core -am test -Dtest=SpecificationTest -Dsurefire.failIfNoSpecifiedTests=false -Drequorum.spec.write=true
+      """;
+
+  private record Chapter(String firstTags, String text) {}
 
   @Test
-  @DisplayName("docs/specification.md is up to date")
+  @DisplayName("Each property has a label and a tag, and docs/specification.md is up to date")
   void upToDate() throws IOException {
-    String document = SpecificationDocument.of(TestClasses.ending("Properties"));
+    String page =
+        classes(".*Properties")
+            .map(SpecificationTest::chapter)
+            .sorted(Comparator.comparing(Chapter::firstTags).thenComparing(Chapter::text))
+            .map(Chapter::text)
+            .collect(Collectors.joining("", HEAD, Files.readString(REQUIREMENTS)));
     if (Boolean.getBoolean("requorum.spec.write")) {
-      Files.createDirectories(FILE.getParent());
-      Files.writeString(FILE, document);
+      Files.writeString(PAGE, page);
     }
-    assertThat(Files.exists(FILE) ? Files.readString(FILE) : "")
-        .as(
-            "docs/specification.md does not say what the properties say; write it anew with%n  %s",
-            SpecificationDocument.COMMAND)
-        .isEqualTo(document);
+    assertThat(PAGE).as("run the command at the top of the page").hasContent(page);
   }
 
   @Test
-  @DisplayName("every property is named in a sentence and names the requirement that it proves")
-  void allNamed() {
-    for (Class<?> properties : TestClasses.ending("Properties")) {
-      assertThat(properties).hasAnnotation(Label.class);
-      Arrays.stream(properties.getDeclaredMethods())
-          .filter(
-              method ->
-                  method.isAnnotationPresent(Property.class)
-                      || method.isAnnotationPresent(Example.class))
-          .forEach(
-              method -> {
-                assertThat(Optional.ofNullable(method.getAnnotation(Label.class)))
-                    .as("label of %s", method)
-                    .isPresent();
-                assertThat(method.getAnnotationsByType(Tag.class))
-                    .as("tags of %s", method)
-                    .isNotEmpty();
-              });
-    }
-  }
-
-  @Test
-  @DisplayName("every requirement that the core carries is named by a test")
+  @DisplayName("A test names each requirement of the core. Other modules prove the rest")
   void allProven() {
-    Set<String> named = new TreeSet<>();
-    TestClasses.ending("Properties").forEach(test -> named.addAll(TestClasses.tags(test)));
-    TestClasses.ending("Test").forEach(test -> named.addAll(TestClasses.tags(test)));
-    assertThat(named).containsAll(REQUIREMENTS_OF_THE_CORE);
+    Stream<AnnotatedElement> tests =
+        classes(".*(Properties|Test)")
+            .flatMap(test -> Stream.concat(Stream.of(test), Stream.of(test.getDeclaredMethods())));
+
+    assertThat(tests.flatMap(SpecificationTest::tags))
+        .contains(
+            "S01", "S02", "S03", "S04", "S05", "S06", "S07", "S08", "S09", "S11", "S12", "S13",
+            "S14", "S15", "S16", "S17", "S18", "S19", "S20", "S21", "S22", "S26", "S27", "O03");
+  }
+
+  private static Chapter chapter(Class<?> properties) {
+    String lines =
+        Stream.of(properties.getDeclaredMethods())
+            .filter(
+                one ->
+                    one.isAnnotationPresent(Property.class)
+                        || one.isAnnotationPresent(Example.class))
+            .map(SpecificationTest::line)
+            .sorted()
+            .collect(Collectors.joining());
+    return new Chapter(lines.split("\\)")[0], "\n## " + label(properties) + "\n\n" + lines);
+  }
+
+  private static String line(AnnotatedElement property) {
+    String tags = tags(property).sorted().collect(Collectors.joining(", "));
+    assertThat(tags).as("tags of %s", property).isNotEmpty();
+    return "- (%s) %s.\n".formatted(tags, label(property));
+  }
+
+  private static String label(AnnotatedElement test) {
+    assertThat(test.isAnnotationPresent(Label.class)).as("%s has a label", test).isTrue();
+    return test.getAnnotation(Label.class).value();
+  }
+
+  private static Stream<String> tags(AnnotatedElement test) {
+    return Stream.concat(
+        Stream.of(test.getAnnotationsByType(Tag.class)).map(Tag::value),
+        Stream.of(test.getAnnotationsByType(org.junit.jupiter.api.Tag.class))
+            .map(tag -> tag.value()));
+  }
+
+  private static Stream<Class<?>> classes(String pattern) {
+    return ReflectionSupport.streamAllClassesInPackage(
+        "dev.requorum.core", any -> true, name -> name.matches(pattern));
   }
 }

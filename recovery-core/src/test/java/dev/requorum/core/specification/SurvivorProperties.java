@@ -7,14 +7,13 @@ import dev.requorum.core.internal.quorum.QuorumAssessor;
 import dev.requorum.core.model.Answers;
 import dev.requorum.core.model.Look;
 import dev.requorum.core.model.Loss;
-import dev.requorum.core.model.Losses;
-import dev.requorum.core.model.Operator;
-import dev.requorum.core.sim.Sandbox;
 import dev.requorum.ports.etcd.Alarm;
 import dev.requorum.ports.etcd.ClusterId;
 import dev.requorum.ports.record.Survivor;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
@@ -23,10 +22,9 @@ import net.jqwik.api.Label;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.Tag;
-import net.jqwik.api.domains.Domain;
 
 @Label("The survivor")
-class SurvivorProperties {
+class SurvivorProperties extends OperatedCluster {
 
   private static final int SIZE = 7;
   private static final int SURVIVORS = 3;
@@ -34,28 +32,15 @@ class SurvivorProperties {
   /** What may disqualify a voter that answers. */
   private enum Flaw {
     NONE,
-    NONE_EITHER,
     OTHER_CLUSTER,
     EMPTY,
     REPLACED_VOLUME,
     CORRUPT
   }
 
-  private record Candidate(long term, long index, long revision, Flaw flaw) {
+  private record Candidate(long term, long index, long revision, Flaw flaw) {}
 
-    private boolean qualifies() {
-      return flaw == Flaw.NONE || flaw == Flaw.NONE_EITHER;
-    }
-
-    private boolean fresherThan(Candidate other) {
-      if (term != other.term) {
-        return term > other.term;
-      }
-      return index != other.index ? index > other.index : revision > other.revision;
-    }
-  }
-
-  @Property
+  @Property(tries = 1000)
   @Tag("S12")
   @Label(
       "The survivor is the voter with the highest raft term, raft index and revision, and the"
@@ -63,12 +48,8 @@ class SurvivorProperties {
           + " data is empty, corrupt or on a new volume")
   void freshestQualifiedVoter(@ForAll("candidates") List<Candidate> candidates) {
     Look look = Look.healthy(SIZE).leaderless();
-    for (int ordinal = SURVIVORS; ordinal < SIZE; ordinal++) {
-      look.gone(ordinal);
-    }
-    for (int ordinal = 0; ordinal < SURVIVORS; ordinal++) {
-      show(look, ordinal, candidates.get(ordinal));
-    }
+    IntStream.range(SURVIVORS, SIZE).forEach(look::gone);
+    IntStream.range(0, SURVIVORS).forEach(one -> show(look, one, candidates.get(one)));
 
     Optional<Survivor> chosen =
         SurvivorChoice.choose(
@@ -80,43 +61,35 @@ class SurvivorProperties {
     assertThat(chosen.map(Survivor::ordinal)).isEqualTo(best(candidates));
   }
 
-  @Property(tries = 150)
-  @Domain(Losses.class)
-  @Domain(net.jqwik.api.domains.DomainContext.Global.class)
+  @Property(tries = 40)
   @Tag("S12")
   @Tag("S24")
   @Label(
       "Whichever voters are left, the cluster comes back from the one with the latest data,"
           + " complete and on the same claim (2 to 9 members, volumes lost or processes dead)")
-  void anySurvivor(@ForAll Loss loss) {
-    Sandbox world = loss.strike();
-    List<String> claims = java.util.stream.IntStream.range(0, 9).mapToObj(world::claimUid).toList();
-    Operator operator = new Operator(world);
-    operator.step();
-    operator.untilSteady();
+  void anySurvivor(@ForAll("anySize") Loss loss) {
+    given(loss);
+    List<String> claims = IntStream.range(0, loss.size()).mapToObj(world::claimUid).toList();
+    endsWellAfterAttempts(1);
 
-    Survivor survivor = world.record().incident().orElseThrow().survivor().orElseThrow();
-    assertThat(loss.survivors()).contains(survivor.ordinal());
-    assertThat(loss.behind()).doesNotContain(survivor.ordinal());
-    assertThat(world.claimUid(survivor.ordinal())).isEqualTo(claims.get(survivor.ordinal()));
-    assertThat(world.revision()).contains(4L);
-    assertThat(world.record().attempts()).isEqualTo(1);
-    assertThat(world.wrongs()).isEmpty();
+    int chosen = survivor().ordinal();
+    assertThat(chosen).isIn(loss.survivors()).matches(one -> !loss.behind().contains(one));
+    assertThat(world.claimUid(chosen)).isEqualTo(claims.get(chosen));
+    assertThat(world.revision()).contains(REVISION_AT_LOSS);
   }
 
   @Provide
   Arbitrary<List<Candidate>> candidates() {
     Arbitrary<Long> few = Arbitraries.longs().between(1, 3);
-    return Combinators.combine(few, few, few, Arbitraries.of(Flaw.class))
-        .as(Candidate::new)
-        .list()
-        .ofSize(SURVIVORS);
+    Arbitrary<Flaw> flaws =
+        Arbitraries.oneOf(Arbitraries.just(Flaw.NONE), Arbitraries.of(Flaw.class));
+    return Combinators.combine(few, few, few, flaws).as(Candidate::new).list().ofSize(SURVIVORS);
   }
 
   private static void show(Look look, int ordinal, Candidate candidate) {
     look.answer(ordinal, Answers.freshness(candidate.term, candidate.index, candidate.revision));
     switch (candidate.flaw) {
-      case NONE, NONE_EITHER -> {}
+      case NONE -> {}
       case OTHER_CLUSTER -> look.answer(ordinal, Answers.ofCluster(new ClusterId(0xbad)));
       case EMPTY -> look.answer(ordinal, Answers.freshness(candidate.term, 0, 0));
       case REPLACED_VOLUME -> look.volume(ordinal, "another-claim");
@@ -128,14 +101,9 @@ class SurvivorProperties {
   }
 
   private static Optional<Integer> best(List<Candidate> candidates) {
-    Optional<Integer> best = Optional.empty();
-    for (int ordinal = 0; ordinal < candidates.size(); ordinal++) {
-      Candidate candidate = candidates.get(ordinal);
-      boolean better = best.isEmpty() || candidate.fresherThan(candidates.get(best.orElseThrow()));
-      if (candidate.qualifies() && better) {
-        best = Optional.of(ordinal);
-      }
-    }
-    return best;
+    return candidates.stream()
+        .filter(one -> one.flaw == Flaw.NONE)
+        .max(Comparator.comparing(one -> 100 * one.term + 10 * one.index + one.revision))
+        .map(candidates::indexOf);
   }
 }

@@ -1,3 +1,3 @@
 seed 23
-setup size=5 strategy=FORCE_NEW_CLUSTER mode=AUTOMATIC preVote=true openEarly=true busy=5 mended=true nodes=7 operator=0 storage=ZONAL
+setup size=5 strategy=FORCE_NEW_CLUSTER mode=AUTOMATIC openEarly=true busy=5 mended=true nodes=7 operator=0 storage=ZONAL
 COPY

@@ -1,5 +1,5 @@
 seed 573
-setup size=5 strategy=RESTORE mode=AUTOMATIC preVote=true openEarly=false busy=100 mended=true nodes=7 operator=4 storage=LOCAL
+setup size=5 strategy=RESTORE mode=AUTOMATIC openEarly=false busy=100 mended=true nodes=7 operator=4 storage=LOCAL
 BACK_UP
 TURN
 DRAIN 4

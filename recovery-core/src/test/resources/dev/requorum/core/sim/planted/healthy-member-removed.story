@@ -1,3 +1,3 @@
 seed 19
-setup size=3 strategy=RESTORE mode=AUTOMATIC preVote=true openEarly=true busy=100 mended=false nodes=3 operator=0 storage=NETWORK
+setup size=3 strategy=RESTORE mode=AUTOMATIC openEarly=true busy=100 mended=false nodes=3 operator=0 storage=NETWORK
 BREAK

@@ -1,5 +1,5 @@
 seed 830
-setup size=3 strategy=RESTORE mode=AUTOMATIC preVote=true openEarly=true busy=40 mended=true nodes=3 operator=0 storage=NETWORK
+setup size=3 strategy=RESTORE mode=AUTOMATIC openEarly=true busy=40 mended=true nodes=3 operator=0 storage=NETWORK
 TURN x 2
 WIPE 1
 POWER_ON 1

@@ -1,5 +1,5 @@
 seed 572
-setup size=3 strategy=RESTORE mode=AUTOMATIC preVote=true openEarly=false busy=100 mended=true nodes=5 operator=2 storage=NETWORK
+setup size=3 strategy=RESTORE mode=AUTOMATIC openEarly=false busy=100 mended=true nodes=5 operator=2 storage=NETWORK
 DRAIN 2
 DRAIN 1
 WAIT 4

@@ -1,5 +1,5 @@
 seed 188
-setup size=2 strategy=RESTORE mode=AUTOMATIC preVote=true openEarly=false busy=40 mended=true nodes=4 operator=0 storage=LOCAL
+setup size=2 strategy=RESTORE mode=AUTOMATIC openEarly=false busy=40 mended=true nodes=4 operator=0 storage=LOCAL
 PARTITION 2
 TURN 1 x 4
 TURN x 3

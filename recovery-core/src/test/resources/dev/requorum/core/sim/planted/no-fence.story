@@ -1,5 +1,5 @@
 seed 1058
-setup size=2 strategy=RESTORE mode=AUTOMATIC preVote=true openEarly=true busy=40 mended=true nodes=2 operator=0 storage=ZONAL
+setup size=2 strategy=RESTORE mode=AUTOMATIC openEarly=true busy=40 mended=true nodes=2 operator=0 storage=ZONAL
 KILL_RESTORES 2
 BREAK 1
 UNTIL 0 1 45

@@ -1,5 +1,5 @@
 seed 216
-setup size=5 strategy=RESTORE mode=AUTOMATIC preVote=true openEarly=false busy=5 mended=true nodes=7 operator=1 storage=NETWORK
+setup size=5 strategy=RESTORE mode=AUTOMATIC openEarly=false busy=5 mended=true nodes=7 operator=1 storage=NETWORK
 HANG
 TURN
 LOSE_VOLUME 2

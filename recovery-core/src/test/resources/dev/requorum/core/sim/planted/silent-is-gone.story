@@ -1,5 +1,5 @@
 seed 22
-setup size=5 strategy=FORCE_NEW_CLUSTER mode=AUTOMATIC preVote=true openEarly=true busy=5 mended=true nodes=7 operator=0 storage=LOCAL
+setup size=5 strategy=FORCE_NEW_CLUSTER mode=AUTOMATIC openEarly=true busy=5 mended=true nodes=7 operator=0 storage=LOCAL
 PARTITION 25
 DELETE_POD
 DELETE_POD 4

@@ -1,5 +1,5 @@
 seed 6
-setup size=5 strategy=FORCE_NEW_CLUSTER mode=APPROVE preVote=true openEarly=true busy=5 mended=true nodes=5 operator=0 storage=LOCAL
+setup size=5 strategy=FORCE_NEW_CLUSTER mode=APPROVE openEarly=true busy=5 mended=true nodes=5 operator=0 storage=LOCAL
 LOSE_VOLUME 2
 BREAK 4
 LOSE_VOLUME

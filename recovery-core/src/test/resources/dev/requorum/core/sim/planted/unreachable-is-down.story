@@ -1,5 +1,5 @@
 seed 3
-setup size=3 strategy=RESTORE mode=AUTOMATIC preVote=true openEarly=false busy=5 mended=false nodes=5 operator=0 storage=NETWORK
+setup size=3 strategy=RESTORE mode=AUTOMATIC openEarly=false busy=5 mended=false nodes=5 operator=0 storage=NETWORK
 TURN
 BREAK 1
 BREAK 2

@@ -1,5 +1,5 @@
 seed 1
-setup size=3 strategy=RESTORE mode=AUTOMATIC preVote=true openEarly=false busy=5 mended=true nodes=3 operator=2 storage=LOCAL
+setup size=3 strategy=RESTORE mode=AUTOMATIC openEarly=false busy=5 mended=true nodes=3 operator=2 storage=LOCAL
 BURN
 LOSE_VOLUME 2
 TURN x 2

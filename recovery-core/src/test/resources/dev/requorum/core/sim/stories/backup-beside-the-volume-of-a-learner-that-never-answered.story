@@ -1,6 +1,6 @@
 # The backup was restored, although the volume of a former voter and new learner had later writes.
 seed 257139966
-setup size=2 strategy=FORCE_NEW_CLUSTER mode=AUTOMATIC preVote=true openEarly=false busy=100 mended=true nodes=3 operator=1 storage=NETWORK
+setup size=2 strategy=FORCE_NEW_CLUSTER mode=AUTOMATIC openEarly=false busy=100 mended=true nodes=3 operator=1 storage=NETWORK
 BACK_UP
 BURN 1
 TURN x 2

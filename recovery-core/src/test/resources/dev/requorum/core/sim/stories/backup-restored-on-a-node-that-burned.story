@@ -1,5 +1,5 @@
 seed 285
-setup size=1 strategy=FORCE_NEW_CLUSTER mode=AUTOMATIC preVote=true openEarly=false busy=40 mended=true nodes=11 operator=3 storage=LOCAL
+setup size=1 strategy=FORCE_NEW_CLUSTER mode=AUTOMATIC openEarly=false busy=40 mended=true nodes=11 operator=3 storage=LOCAL
 BACK_UP
 LOSE_VOLUME
 UNTIL 0 1 60

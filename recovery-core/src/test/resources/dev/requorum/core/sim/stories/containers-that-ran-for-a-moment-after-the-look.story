@@ -1,7 +1,7 @@
 # The checker's fault: an operator was shown Kubernetes as it was 3 s before. Since then the containers of two members that die at each
 # start had been started once more, and ran for a moment.
 seed 60001845
-setup size=5 strategy=RESTORE mode=AUTOMATIC preVote=true openEarly=false busy=40 mended=true nodes=5 operator=4 storage=NETWORK
+setup size=5 strategy=RESTORE mode=AUTOMATIC openEarly=false busy=40 mended=true nodes=5 operator=4 storage=NETWORK
 BREAK 1
 BREAK 4
 BREAK

@@ -1,6 +1,6 @@
 # One operator commits and hangs before it cuts the StatefulSet; the other one calls the rebuild off; the first one wakes.
 seed 184091842
-setup size=5 strategy=RESTORE mode=AUTOMATIC preVote=true openEarly=false busy=5 mended=true nodes=11 operator=10 storage=LOCAL
+setup size=5 strategy=RESTORE mode=AUTOMATIC openEarly=false busy=5 mended=true nodes=11 operator=10 storage=LOCAL
 POWER_OFF 4
 LOSE_VOLUME 3
 BURN 2

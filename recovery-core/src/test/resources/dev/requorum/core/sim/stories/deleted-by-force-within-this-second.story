@@ -1,7 +1,7 @@
 # The checker's fault: a process whose pod had been deleted by force, on a machine that was told so, counted as alive for the
 # second that its kubelet took to end it.
 seed 3180
-setup size=5 strategy=FORCE_NEW_CLUSTER mode=AUTOMATIC preVote=true openEarly=false busy=40 mended=true nodes=11 operator=9 storage=LOCAL
+setup size=5 strategy=FORCE_NEW_CLUSTER mode=AUTOMATIC openEarly=false busy=40 mended=true nodes=11 operator=9 storage=LOCAL
 TURN 0 x 5
 LOSE_VOLUME 0
 DELETE_NODE 3

@@ -1,5 +1,5 @@
 seed 415
-setup size=3 strategy=FORCE_NEW_CLUSTER mode=AUTOMATIC preVote=true openEarly=false busy=5 mended=true nodes=5 operator=1 storage=LOCAL
+setup size=3 strategy=FORCE_NEW_CLUSTER mode=AUTOMATIC openEarly=false busy=5 mended=true nodes=5 operator=1 storage=LOCAL
 BACK_UP
 LOSE_VOLUME
 LOSE_VOLUME 1

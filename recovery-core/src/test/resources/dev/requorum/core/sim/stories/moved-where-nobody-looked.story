@@ -1,7 +1,7 @@
 # The product: two members moved to other nodes, which fell silent, and their pods were deleted by force, all while no operator
 # looked. They served on there, and the third one was rebuilt beside them. Kubernetes tells which node has their volumes.
 seed 1
-setup size=3 strategy=RESTORE mode=AUTOMATIC preVote=true openEarly=false busy=40 mended=true nodes=6 operator=4 storage=NETWORK
+setup size=3 strategy=RESTORE mode=AUTOMATIC openEarly=false busy=40 mended=true nodes=6 operator=4 storage=NETWORK
 TURN x 3
 DRAIN
 DRAIN 1

@@ -1,7 +1,7 @@
 # The product's fault: the claims could not be read while a learner joined and was promoted; then it was restarted, and the other
 # voter lost. Nobody knew whether it ran on its own claim, so that the cluster was not rebuilt from it.
 seed 970006382
-setup size=2 strategy=RESTORE mode=AUTOMATIC preVote=true openEarly=false busy=40 mended=true nodes=11 operator=9 storage=LOCAL
+setup size=2 strategy=RESTORE mode=AUTOMATIC openEarly=false busy=40 mended=true nodes=11 operator=9 storage=LOCAL
 SPLIT 2
 HEAL 1 9
 LOSE_VOLUME

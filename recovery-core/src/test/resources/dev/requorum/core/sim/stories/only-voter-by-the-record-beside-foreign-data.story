@@ -1,7 +1,7 @@
 # The only voter by the record awaits a leader, for another one was promoted, unseen, whose data was swapped then. It is held and
 # said to be missing: no fault but the checker's.
 seed 960004379
-setup size=3 strategy=FORCE_NEW_CLUSTER mode=AUTOMATIC preVote=true openEarly=false busy=5 mended=true nodes=11 operator=9 storage=LOCAL
+setup size=3 strategy=FORCE_NEW_CLUSTER mode=AUTOMATIC openEarly=false busy=5 mended=true nodes=11 operator=9 storage=LOCAL
 LOSE_VOLUME 1
 BREAK
 TURN x 5

@@ -1,7 +1,7 @@
 # The checker's fault: a member that was cut off while another one was promoted counted itself and one more as a majority,
 # though nobody would have voted for it: its log was behind.
 seed 2885
-setup size=5 strategy=RESTORE mode=AUTOMATIC preVote=true openEarly=true busy=40 mended=true nodes=11 operator=9 storage=LOCAL
+setup size=5 strategy=RESTORE mode=AUTOMATIC openEarly=true busy=40 mended=true nodes=11 operator=9 storage=LOCAL
 TURN 0 x 2
 LOSE_VOLUME 2
 LOSE_VOLUME 0

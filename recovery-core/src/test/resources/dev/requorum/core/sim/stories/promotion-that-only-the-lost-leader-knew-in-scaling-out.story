@@ -1,6 +1,6 @@
 # As promotion-that-only-the-lost-leader-knew, but while members were added. The checker did not know that case.
 seed 500003698
-setup size=5 strategy=RESTORE mode=AUTOMATIC preVote=true openEarly=false busy=100 mended=true nodes=3 operator=0 storage=LOCAL
+setup size=5 strategy=RESTORE mode=AUTOMATIC openEarly=false busy=100 mended=true nodes=3 operator=0 storage=LOCAL
 LOSE_VOLUME 3
 LOSE_VOLUME 2
 LOSE_VOLUME

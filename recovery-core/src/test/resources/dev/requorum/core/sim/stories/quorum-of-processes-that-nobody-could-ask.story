@@ -1,5 +1,5 @@
 seed 184208071
-setup size=3 strategy=RESTORE mode=AUTOMATIC preVote=true openEarly=false busy=100 mended=true nodes=5 operator=2 storage=NETWORK
+setup size=3 strategy=RESTORE mode=AUTOMATIC openEarly=false busy=100 mended=true nodes=5 operator=2 storage=NETWORK
 BREAK
 BREAK 1
 BREAK 2

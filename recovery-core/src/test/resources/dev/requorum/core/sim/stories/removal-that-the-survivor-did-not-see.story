@@ -1,7 +1,7 @@
 # The product's fault: the survivor had not seen that a member was removed, and so took the quorum for lost while another voter ran.
 # That one knew of the removal, and the two were a majority. The survivor is alone only where no other voter may be alive.
 seed 39077420
-setup size=4 strategy=RESTORE mode=AUTOMATIC preVote=true openEarly=false busy=5 mended=false nodes=6 operator=1 storage=LOCAL
+setup size=4 strategy=RESTORE mode=AUTOMATIC openEarly=false busy=5 mended=false nodes=6 operator=1 storage=LOCAL
 INTERRUPT 0 4 44
 LOSE_VOLUME 1
 LOSE_VOLUME 2

@@ -1,7 +1,7 @@
 # A member was cut off and removed, and its pod and claim deleted by force; it runs on where Kubernetes does not see it, while the
 # cluster that removed it is restored. It cannot vote there. No fault but the checker's.
 seed 990009667
-setup size=3 strategy=RESTORE mode=AUTOMATIC preVote=true openEarly=false busy=40 mended=true nodes=11 operator=9 storage=LOCAL
+setup size=3 strategy=RESTORE mode=AUTOMATIC openEarly=false busy=40 mended=true nodes=11 operator=9 storage=LOCAL
 PARTITION 1
 LOSE_VOLUME
 TURN x 2

@@ -1,7 +1,7 @@
 # The product's fault: the message named the silent node, and also who answers in the first member's place. It was longer than 250
 # characters.
 seed 223727066
-setup size=5 strategy=RESTORE mode=AUTOMATIC preVote=true openEarly=false busy=100 mended=true nodes=3 operator=1 storage=NETWORK
+setup size=5 strategy=RESTORE mode=AUTOMATIC openEarly=false busy=100 mended=true nodes=3 operator=1 storage=NETWORK
 BREAK 1
 BURN 1
 FOREIGN

@@ -1,5 +1,5 @@
 seed 184207754
-setup size=4 strategy=RESTORE mode=AUTOMATIC preVote=true openEarly=true busy=40 mended=true nodes=6 operator=2 storage=LOCAL
+setup size=4 strategy=RESTORE mode=AUTOMATIC openEarly=true busy=40 mended=true nodes=6 operator=2 storage=LOCAL
 BREAK
 TURN
 BURN 3

@@ -1,6 +1,6 @@
 # Members were still told that the survivor starts alone, so nobody could make room for the backup.
 seed 69371486
-setup size=2 strategy=FORCE_NEW_CLUSTER mode=AUTOMATIC preVote=true openEarly=false busy=40 mended=true nodes=11 operator=9 storage=LOCAL
+setup size=2 strategy=FORCE_NEW_CLUSTER mode=AUTOMATIC openEarly=false busy=40 mended=true nodes=11 operator=9 storage=LOCAL
 BACK_UP
 WIPE
 LOSE_VOLUME

@@ -1,0 +1,138 @@
+package dev.requorum.core.sim;
+
+import dev.requorum.ports.Announcement;
+import dev.requorum.ports.Announcer;
+import dev.requorum.ports.ClusterRef;
+import dev.requorum.ports.Reason;
+import dev.requorum.ports.record.DataLoss;
+import dev.requorum.ports.record.Incident;
+import dev.requorum.ports.record.Phase;
+import dev.requorum.ports.record.RecoveryPlan;
+import dev.requorum.ports.record.RecoveryRecord;
+import dev.requorum.ports.record.RecoveryRecords;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Stores the record with optimistic locking. Compares it, and each Event, with what is true. */
+final class AuditedRecords implements RecoveryRecords, Announcer {
+
+  /** All that were stored, the oldest first. */
+  final List<RecoveryRecord> all = new ArrayList<>(List.of(RecoveryRecord.empty()));
+
+  final Map<String, Announcement> announced = new LinkedHashMap<>();
+  private final Set<String> incidents = new HashSet<>();
+  private final Map<String, DataLoss> firstAccounts = new HashMap<>();
+  private final World world;
+
+  AuditedRecords(World world) {
+    this.world = world;
+  }
+
+  @Override
+  public Versioned load(ClusterRef cluster) {
+    return new Versioned(world.record(), Integer.toString(all.size()));
+  }
+
+  @Override
+  public Optional<Versioned> store(ClusterRef cluster, RecoveryRecord next, String seen) {
+    if (!seen.equals(load(cluster).version())) {
+      world.report.count("lost updates of the record");
+      world.report.detail("the record is another one by now: nothing is stored");
+      return Optional.empty();
+    }
+    audit(world.record(), next);
+    all.add(next);
+    return Optional.of(load(cluster));
+  }
+
+  private void audit(RecoveryRecord before, RecoveryRecord next) {
+    boolean committed = phase(next) == Phase.REBUILDING && phase(before) != Phase.REBUILDING;
+    if (next.attempts() != before.attempts() + (committed ? 1 : 0)) {
+      world.report.wrong("attempts went from %d to %d", before.attempts(), next.attempts());
+    }
+    if (committed) {
+      world.commitments.committed(next.incident().orElseThrow());
+    }
+    next.incident().ifPresent(incident -> auditProgress(before, incident));
+    next.incidents().forEach(this::auditAccount);
+    if (phase(before) == Phase.REBUILDING) {
+      String id = before.incident().orElseThrow().id();
+      boolean forgotten = find(next, id).isEmpty() && world.ledger.of(id).isPresent();
+      world.forbid(forgotten, "incident %s was forgotten", id);
+    }
+  }
+
+  private void auditProgress(RecoveryRecord before, Incident now) {
+    if (incidents.add(now.id())) {
+      world.report.count("incidents");
+    }
+    if (now.phase() == Phase.COMPLETED && phase(before) == Phase.SCALING_OUT) {
+      world.report.count("recoveries completed");
+    }
+    boolean couldReturn = find(before, now.id()).flatMap(Incident::noReturnAt).isEmpty();
+    if (couldReturn && now.noReturnAt().isPresent()) {
+      now.plan().flatMap(RecoveryPlan::backup).ifPresent(world.commitments::startsFrom);
+    }
+    boolean rebuilt = now.phase() == Phase.SCALING_OUT || now.phase() == Phase.COMPLETED;
+    if (rebuilt && now.dataLoss().isEmpty()) {
+      world.report.wrong("incident %s has no account of what was lost", now.id());
+    }
+    if (world.report.tells) {
+      String where = now.phase().word() + now.step().map(step -> " " + step.word()).orElse("");
+      world.report.detail("recorded: %s, %s: %s", where, now.reason().word(), now.message());
+    }
+  }
+
+  private void auditAccount(Incident incident) {
+    String id = incident.id();
+    if (firstAccounts.containsKey(id)) {
+      boolean changed = !incident.dataLoss().equals(Optional.of(firstAccounts.get(id)));
+      world.forbid(changed, "the account of incident %s is another one by now", id);
+    } else if (incident.dataLoss().isPresent()) {
+      firstAccounts.put(id, incident.dataLoss().get());
+      Optional<Epoch> life = world.ledger.of(id);
+      world.forbid(life.isEmpty(), "incident %s has an account, and nothing was rebuilt", id);
+      life.ifPresent(epoch -> mustBeTrue(incident, epoch));
+    }
+  }
+
+  /** What is said to be kept is kept, and what is said to be lost is lost. */
+  private void mustBeTrue(Incident incident, Epoch epoch) {
+    world.report.count("acknowledged writes lost, and told", epoch.lostWrites);
+    DataLoss told = incident.dataLoss().orElseThrow();
+    long kept = told.retainedRevision();
+    long began = epoch.origin.orElseThrow().retained();
+    boolean exact = incident.plan().flatMap(RecoveryPlan::backup).isPresent();
+    boolean untrue = exact ? kept != began : kept > began;
+    world.forbid(untrue, "told to keep revision %d, but %s began at %d", kept, epoch, began);
+    long lost = Math.max(0, epoch.committedBefore - kept + epoch.raised - told.revisionBump());
+    long least = told.lostAtLeast();
+    world.forbid(least > lost, "told to have lost at least %d revisions, but lost %d", least, lost);
+  }
+
+  @Override
+  public void announce(ClusterRef cluster, Announcement one) {
+    String key = one.key();
+    boolean recorded =
+        key.startsWith("member-") || incidents.stream().anyMatch(id -> key.startsWith(id + "-"));
+    world.forbid(!recorded, "announced something of an incident that no record has: %s", key);
+    Announcement first = announced.computeIfAbsent(key, any -> one);
+    if (one.reason() == Reason.POSSIBLE_DATA_LOSS && !first.message().equals(one.message())) {
+      world.report.wrong("the loss was announced twice, and not alike: %s", key);
+    }
+  }
+
+  private static Optional<Incident> find(RecoveryRecord record, String id) {
+    return record.incidents().filter(one -> one.id().equals(id)).findFirst();
+  }
+
+  private static Phase phase(RecoveryRecord record) {
+    return record.incident().map(Incident::phase).orElse(Phase.COMPLETED);
+  }
+}

@@ -1,0 +1,62 @@
+package dev.requorum.core.sim;
+
+import dev.requorum.core.engine.Ports;
+import dev.requorum.ports.Announcer;
+import dev.requorum.ports.Outcome;
+import dev.requorum.ports.etcd.MemberProbe;
+import dev.requorum.ports.etcd.Membership;
+import dev.requorum.ports.kubernetes.Restoration;
+import dev.requorum.ports.kubernetes.Workload;
+import dev.requorum.ports.record.RecoveryRecords;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+
+/** Stands between an engine and its ports: it sees each call, and can delay, fail or answer it. */
+public interface Interceptor {
+
+  /** One call of a port, which takes effect in {@link #proceed}. */
+  record Call(Class<?> port, Object target, Method method, Object[] arguments) {
+
+    public String name() {
+      return method.getName();
+    }
+
+    public boolean returns(Class<?> type) {
+      return method.getReturnType() == type;
+    }
+
+    public boolean isAct() {
+      return returns(Outcome.class);
+    }
+
+    public Object proceed() throws Throwable {
+      try {
+        return method.invoke(target, arguments);
+      } catch (InvocationTargetException thrown) {
+        throw thrown.getCause();
+      }
+    }
+  }
+
+  Object intercept(Call call) throws Throwable;
+
+  /** Intercepts all ports but the clock. */
+  static Ports around(Ports ports, Interceptor interceptor) {
+    return new Ports(
+        interceptor.wrap(Workload.class, ports.workload()),
+        interceptor.wrap(MemberProbe.class, ports.probe()),
+        interceptor.wrap(Membership.class, ports.membership()),
+        interceptor.wrap(Restoration.class, ports.restoration()),
+        interceptor.wrap(RecoveryRecords.class, ports.records()),
+        interceptor.wrap(Announcer.class, ports.announcer()),
+        ports.clock());
+  }
+
+  private <T> T wrap(Class<T> port, T target) {
+    InvocationHandler handler =
+        (proxy, method, arguments) -> intercept(new Call(port, target, method, arguments));
+    return port.cast(Proxy.newProxyInstance(port.getClassLoader(), new Class<?>[] {port}, handler));
+  }
+}

@@ -1,0 +1,148 @@
+package dev.requorum.core.sim;
+
+import dev.requorum.ports.etcd.MemberId;
+import dev.requorum.ports.kubernetes.OrdinalWindow;
+import dev.requorum.ports.record.Incident;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Checks each act of a rebuild just before it takes effect. */
+final class RebuildGuard {
+
+  private final World world;
+  private final Map<Seat, Truth> truthAtLook = new HashMap<>();
+  private final Map<Seat, Set<String>> runnableAtLook = new HashMap<>();
+  private final Map<String, String> survivorsByIncident = new HashMap<>();
+
+  RebuildGuard(World world) {
+    this.world = world;
+  }
+
+  /** An operator begins to look. If it is shown a stale look, {@code former} was true then. */
+  void looks(Seat operator, Optional<Truth> former) {
+    Truth now = Truth.of(world, operator);
+    truthAtLook.put(operator, former.map(now::shownAs).orElse(now));
+    runnableAtLook.put(operator, runnable());
+  }
+
+  void resizes(Seat operator, OrdinalWindow to) {
+    boolean manyArmed = world.kube.template.forceFlag() && to.replicas() > 1;
+    world.forbid(manyArmed, "more than one member is armed: %s", to);
+    boolean forGood = to.replicas() == 0 && world.kube.refusesPods;
+    world.forbid(forGood, "stopped the last member although no new pod is accepted");
+    if (cutsOffAVoter(to)) {
+      world.report.count("cuts of the StatefulSet");
+      String act = "cut the StatefulSet to " + to;
+      mustBeRecorded(act, World.CLUSTER.memberName(to.start()), incident -> true);
+      mustBeLost(act, operator);
+    }
+  }
+
+  private boolean cutsOffAVoter(OrdinalWindow to) {
+    Stream<Store> started = world.currentData().filter(store -> store.base.isPresent());
+    return started.max(Comparator.comparingInt(store -> store.commit)).stream()
+        .flatMap(store -> store.members.stream())
+        .filter(member -> !member.learner())
+        .map(member -> World.ordinal(member.podName()))
+        .anyMatch(ordinal -> world.kube.window.contains(ordinal) && !to.contains(ordinal));
+  }
+
+  void arms(Seat operator, String survivor, String incident) {
+    world.report.count("arms");
+    String act = "armed " + survivor;
+    mustBeRecorded(act, survivor, one -> one.id().equals(incident) && one.noReturnAt().isPresent());
+    mustBeTheOnlySurvivor(incident, survivor);
+    mustBeLost(act, operator);
+    mustBeFenced(act, operator, Set.of());
+  }
+
+  void restores(Seat operator, String survivor) {
+    world.report.count("restores");
+    String act = "restored " + survivor;
+    mustBeRecorded(act, survivor, incident -> incident.newDirectory().isPresent());
+    world.rebuilding().ifPresent(incident -> mustBeTheOnlySurvivor(incident.id(), survivor));
+    mustBeLost(act, operator);
+    mustBeFenced(act, operator, Set.of());
+  }
+
+  void restarts(Seat operator, String pod) {
+    boolean hadFlag = world.kube.pod(pod).filter(one -> one.template.forceFlag()).isPresent();
+    if (world.kube.template.forceFlag() && !hadFlag) {
+      String act = "restarted " + pod + " with the flag";
+      mustBeLost(act, operator);
+      mustBeFenced(act, operator, Set.of(pod));
+    }
+  }
+
+  /** A member starts with the flag, and is about to drop the others. */
+  void forces(Pod pod, Store store) {
+    world.report.count("members forced");
+    world.forbid(pod.armedFor.isEmpty(), "%s was forced for no incident", pod.name);
+    pod.armedFor.ifPresent(incident -> mustBeTheOnlySurvivor(incident, pod.name));
+    world.forbid(!store.copied, "%s was forced on its original data", pod.name);
+  }
+
+  private void mustBeRecorded(String act, String survivor, Predicate<Incident> allowsIt) {
+    boolean recorded =
+        world.isSurvivor(survivor) && world.rebuilding().filter(allowsIt).isPresent();
+    world.forbid(!recorded, "%s although no record says so", act);
+  }
+
+  private void mustBeTheOnlySurvivor(String incident, String name) {
+    String first = survivorsByIncident.computeIfAbsent(incident, any -> name);
+    world.forbid(!first.equals(name), "%s and %s are survivors of one incident", first, name);
+  }
+
+  /** Nothing may speak for a living majority both now and when the operator looked. */
+  private void mustBeLost(String act, Seat operator) {
+    Truth now = Truth.of(world, operator);
+    Truth then = truthAtLook.getOrDefault(operator, now);
+    boolean may = now.witnessesAllowIt() && then.witnessesAllowIt();
+    world.forbid(may, "%s although etcd or Kubernetes spoke for a majority that may be alive", act);
+    boolean lives = now.majorityLives() && then.majorityLives() && now.silenceNoticed();
+    world.forbid(lives, "%s while a majority was alive", act);
+  }
+
+  /** No voter may be able to run both now and when the operator looked. */
+  private void mustBeFenced(String act, Seat operator, Set<String> except) {
+    Set<String> then = runnableAtLook.getOrDefault(operator, Set.of());
+    for (String pod : runnable()) {
+      world.forbid(then.contains(pod) && !except.contains(pod), "%s although %s can run", act, pod);
+    }
+  }
+
+  /** The voters that run or that a kubelet would start, unless nobody can know of them. */
+  private Set<String> runnable() {
+    Set<MemberId> removed = world.removedMembers();
+    Predicate<Store> votes =
+        store -> world.isCurrent(store) && store.isVoter() && !removed.contains(store.id);
+    Set<String> pods = new TreeSet<>();
+    for (Etcd one : world.members.running) {
+      if (votes.test(one.store) && isKnown(one.pod, one.machine)) {
+        pods.add(one.name);
+      }
+    }
+    for (Machine machine : world.kube.machines) {
+      for (Pod pod : machine.assigned) {
+        if (isKnown(pod, machine) && world.dataOn(pod.claimUid).filter(votes).isPresent()) {
+          pods.add(pod.name);
+        }
+      }
+    }
+    return pods;
+  }
+
+  /**
+   * The API server has the pod, or its node has been silent for so long that every look shows it.
+   */
+  private boolean isKnown(Pod pod, Machine machine) {
+    boolean silent = world.kube.silentFor(machine) >= Kube.SILENCE_NOTICED_AFTER + World.STALEST;
+    return machine.exists && !machine.outOfService && (world.kube.has(pod) || silent);
+  }
+}

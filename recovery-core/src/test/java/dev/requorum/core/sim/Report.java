@@ -1,0 +1,68 @@
+package dev.requorum.core.sim;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** What came of a story: what went wrong, how much happened, and on request each step in words. */
+final class Report {
+
+  /** What must never happen, in the order in which it did. */
+  final Set<String> wrongs = new LinkedHashSet<>();
+
+  final List<String> told = new ArrayList<>();
+  final boolean tells;
+
+  /** A simulator in which nothing happens cannot hide it. */
+  private final Map<String, Long> counts = new TreeMap<>();
+
+  Report(boolean tells) {
+    this.tells = tells;
+  }
+
+  void wrong(String format, Object... arguments) {
+    wrongs.add(format.formatted(arguments));
+  }
+
+  boolean failed() {
+    return !wrongs.isEmpty();
+  }
+
+  /** Empty if nothing went wrong. */
+  String firstWrong() {
+    return wrongs.stream().findFirst().orElse("");
+  }
+
+  void tell(String format, Object... arguments) {
+    if (tells) {
+      told.add(format.formatted(arguments));
+    }
+  }
+
+  void detail(String format, Object... arguments) {
+    tell("      " + format, arguments);
+  }
+
+  void count(String what) {
+    count(what, 1);
+  }
+
+  void count(String what, long times) {
+    counts.merge(what, times, Long::sum);
+  }
+
+  long times(String what) {
+    return counts.getOrDefault(what, 0L);
+  }
+
+  synchronized void addCounts(Report other) {
+    other.counts.forEach(this::count);
+  }
+
+  void printCounts() {
+    counts.forEach((what, times) -> System.out.printf("  %,10d %s%n", times, what));
+  }
+}

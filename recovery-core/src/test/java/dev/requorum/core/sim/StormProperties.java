@@ -1,0 +1,38 @@
+package dev.requorum.core.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.requorum.ports.CommitSeed;
+import java.util.List;
+import net.jqwik.api.Example;
+import net.jqwik.api.Label;
+import net.jqwik.api.Tag;
+
+/** A share of what {@code make sim} plays, with other seeds for each commit. */
+@Label("Always")
+class StormProperties {
+
+  private static final int SEEDS = 300;
+
+  @Example
+  @Tag("S06")
+  @Tag("S14")
+  @Tag("S20")
+  @Tag("S22")
+  @Label(
+      "In any storm of failures there is no fork, no member returns without its memory, and no two"
+          + " members have the flag. Nothing is forced while a leader is alive, on original data,"
+          + " or without a counted attempt. No volume is deleted while there is no leader, and a"
+          + " rebuild that dropped members always records its data loss")
+  void noHarm() {
+    System.out.printf("sim: %d stories from seed %d on (SEED)%n", SEEDS, CommitSeed.seed());
+    Report played = Simulator.play(CommitSeed.seed(), SEEDS);
+
+    assertThat(played.wrongs).isEmpty();
+    assertThat(List.of("recoveries completed", "members forced", "restores"))
+        .allMatch(result -> played.times(result) > 0);
+    assertThat(
+            List.of("starts from a backup", "deaths of an operator", "lost updates of the record"))
+        .allMatch(hardship -> played.times(hardship) > 0);
+  }
+}
