@@ -128,7 +128,7 @@ final class Store {
 
   /** As etcd counts it: a cluster begins with an entry for each member. */
   long raftIndex() {
-    return commit + base.map(from -> from.members().size()).orElse(0);
+    return (long) commit + base.map(from -> from.members().size()).orElse(0);
   }
 
   long lastTerm() {

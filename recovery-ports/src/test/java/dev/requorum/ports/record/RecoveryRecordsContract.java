@@ -112,6 +112,6 @@ public abstract class RecoveryRecordsContract {
   }
 
   private void store(RecoveryRecord next) {
-    records.store(cluster, next, records.load(cluster).version()).orElseThrow();
+    assertThat(records.store(cluster, next, records.load(cluster).version())).isPresent();
   }
 }
