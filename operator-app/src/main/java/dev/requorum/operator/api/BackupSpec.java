@@ -6,12 +6,11 @@ import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 
-/** {@code spec.backup} of an EtcdCluster. Wire format. */
+/** {@code spec.backup} of an EtcdCluster. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public class BackupSpec {
 
-  private static final String DURATION =
-      "^([0-9]{1,4}d)?([0-9]{1,5}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?$";
+  static final String DURATION = "^([0-9]{1,4}d)?([0-9]{1,5}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?$";
 
   @JsonPropertyDescription("How often a backup is made. From 1m to 30d.")
   @Pattern(DURATION)

@@ -3,7 +3,7 @@ package dev.requorum.operator.api;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 
-/** {@code status.backup} of an EtcdCluster. Wire format. */
+/** {@code status.backup} of an EtcdCluster. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public class BackupStatus {
 

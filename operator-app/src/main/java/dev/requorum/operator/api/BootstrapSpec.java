@@ -8,7 +8,7 @@ import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import java.util.List;
 
-/** {@code spec.bootstrap} of an EtcdCluster. Wire format. */
+/** {@code spec.bootstrap} of an EtcdCluster. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
     value =
@@ -30,7 +30,6 @@ public class BootstrapSpec {
       "The data on the claims of this cluster, which are copies of another one's.")
   public FromVolumes volumes;
 
-  /** A backup. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public static class FromBackup {
 
@@ -52,7 +51,6 @@ public class BootstrapSpec {
     public DestinationSpec destination;
   }
 
-  /** A file. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public static class FromSnapshot {
 
@@ -65,7 +63,6 @@ public class BootstrapSpec {
     public DestinationSpec destination;
   }
 
-  /** A live etcd. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public static class FromEtcd {
 
@@ -80,7 +77,6 @@ public class BootstrapSpec {
     public LocalObjectReference secretRef;
   }
 
-  /** Copies of volumes. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public static class FromVolumes {
 

@@ -8,7 +8,7 @@ import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 
-/** Where backups are kept, such as {@code spec.backup.destination}. Wire format. */
+/** Where backups are kept, such as {@code spec.backup.destination}. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
     value =
@@ -90,7 +90,6 @@ public class DestinationSpec {
     public String caSecret;
   }
 
-  /** A bucket of Google Cloud Storage. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public static class GoogleBucket {
 
@@ -99,7 +98,6 @@ public class DestinationSpec {
     public String bucket;
   }
 
-  /** A container of Azure Blob Storage. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public static class AzureContainer {
 
@@ -113,7 +111,6 @@ public class DestinationSpec {
     public String account;
   }
 
-  /** A directory on a volume. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public static class ClaimDirectory {
 

@@ -2,6 +2,7 @@ package dev.requorum.operator.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
+import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn.Type;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.api.model.Namespaced;
 import io.fabric8.kubernetes.client.CustomResource;
@@ -12,45 +13,22 @@ import io.fabric8.kubernetes.model.annotation.Version;
 @Group(EtcdCluster.GROUP)
 @Version("v1alpha1")
 @JsonInclude(JsonInclude.Include.NON_NULL)
-@AdditionalPrinterColumn(
-    name = "Cluster",
-    jsonPath = ".spec.clusterRef",
-    type = AdditionalPrinterColumn.Type.STRING)
-@AdditionalPrinterColumn(
-    name = "Phase",
-    jsonPath = ".status.phase",
-    type = AdditionalPrinterColumn.Type.STRING)
-@AdditionalPrinterColumn(
-    name = "Taken",
-    jsonPath = ".status.stored.takenAt",
-    type = AdditionalPrinterColumn.Type.STRING)
+@AdditionalPrinterColumn(name = "Cluster", jsonPath = ".spec.clusterRef")
+@AdditionalPrinterColumn(name = "Phase", jsonPath = ".status.phase")
+@AdditionalPrinterColumn(name = "Taken", jsonPath = ".status.stored.takenAt")
 @AdditionalPrinterColumn(
     name = "Revision",
     jsonPath = ".status.stored.revision",
-    type = AdditionalPrinterColumn.Type.INTEGER)
-@AdditionalPrinterColumn(
-    name = "Age",
-    jsonPath = ".metadata.creationTimestamp",
-    type = AdditionalPrinterColumn.Type.DATE)
-@AdditionalPrinterColumn(
-    name = "Message",
-    jsonPath = ".status.message",
-    type = AdditionalPrinterColumn.Type.STRING)
-@AdditionalPrinterColumn(
-    name = "Etcd",
-    jsonPath = ".status.stored.etcdVersion",
-    type = AdditionalPrinterColumn.Type.STRING,
-    priority = 1)
+    type = Type.INTEGER)
+@AdditionalPrinterColumn(name = "Age", jsonPath = ".metadata.creationTimestamp", type = Type.DATE)
+@AdditionalPrinterColumn(name = "Message", jsonPath = ".status.message")
+@AdditionalPrinterColumn(name = "Etcd", jsonPath = ".status.stored.etcdVersion", priority = 1)
 @AdditionalPrinterColumn(
     name = "Bytes",
     jsonPath = ".status.stored.bytes",
-    type = AdditionalPrinterColumn.Type.INTEGER,
+    type = Type.INTEGER,
     priority = 1)
-@AdditionalPrinterColumn(
-    name = "File",
-    jsonPath = ".status.stored.file",
-    type = AdditionalPrinterColumn.Type.STRING,
-    priority = 1)
+@AdditionalPrinterColumn(name = "File", jsonPath = ".status.stored.file", priority = 1)
 @ValidationRule(value = "has(self.spec)", message = "spec is required, such as {clusterRef: demo}")
 public class EtcdBackup extends CustomResource<EtcdBackupSpec, EtcdBackupStatus>
     implements Namespaced {

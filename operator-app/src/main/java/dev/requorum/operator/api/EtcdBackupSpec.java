@@ -7,7 +7,7 @@ import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 
-/** {@code spec} of an EtcdBackup. Wire format. */
+/** {@code spec} of an EtcdBackup. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
     value = "self.clusterRef == oldSelf.clusterRef",

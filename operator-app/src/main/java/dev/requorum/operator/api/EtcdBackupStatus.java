@@ -3,7 +3,7 @@ package dev.requorum.operator.api;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 
-/** {@code status} of an EtcdBackup. Wire format. */
+/** {@code status} of an EtcdBackup. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public class EtcdBackupStatus {
 

@@ -5,6 +5,7 @@ import dev.requorum.ports.ClusterGoal;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.RecoveryWish;
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
+import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn.Type;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Namespaced;
@@ -17,30 +18,16 @@ import java.util.Optional;
 @Group(EtcdCluster.GROUP)
 @Version("v1alpha1")
 @JsonInclude(JsonInclude.Include.NON_NULL)
-@AdditionalPrinterColumn(
-    name = "Size",
-    jsonPath = ".spec.size",
-    type = AdditionalPrinterColumn.Type.INTEGER)
-@AdditionalPrinterColumn(
-    name = "Ready",
-    jsonPath = ".status.readyReplicas",
-    type = AdditionalPrinterColumn.Type.INTEGER)
+@AdditionalPrinterColumn(name = "Size", jsonPath = ".spec.size", type = Type.INTEGER)
+@AdditionalPrinterColumn(name = "Ready", jsonPath = ".status.readyReplicas", type = Type.INTEGER)
 @AdditionalPrinterColumn(
     name = "Available",
-    jsonPath = ".status.conditions[?(@.type==\"Available\")].status",
-    type = AdditionalPrinterColumn.Type.STRING)
+    jsonPath = ".status.conditions[?(@.type==\"Available\")].status")
 @AdditionalPrinterColumn(
     name = "Status",
-    jsonPath = ".status.conditions[?(@.type==\"Progressing\")].reason",
-    type = AdditionalPrinterColumn.Type.STRING)
-@AdditionalPrinterColumn(
-    name = "Version",
-    jsonPath = ".status.currentVersion",
-    type = AdditionalPrinterColumn.Type.STRING)
-@AdditionalPrinterColumn(
-    name = "Age",
-    jsonPath = ".metadata.creationTimestamp",
-    type = AdditionalPrinterColumn.Type.DATE)
+    jsonPath = ".status.conditions[?(@.type==\"Progressing\")].reason")
+@AdditionalPrinterColumn(name = "Version", jsonPath = ".status.currentVersion")
+@AdditionalPrinterColumn(name = "Age", jsonPath = ".metadata.creationTimestamp", type = Type.DATE)
 @ValidationRule(
     value =
         "self.metadata.name.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$') && size(self.metadata.name) <="
@@ -56,7 +43,6 @@ public class EtcdCluster extends CustomResource<EtcdClusterSpec, EtcdClusterStat
 
   private static final long serialVersionUID = 1L;
 
-  /** The API group. */
   public static final String GROUP = "operator.etcd.io";
 
   /**

@@ -11,7 +11,7 @@ import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import java.util.List;
 
-/** {@code spec} of an EtcdCluster. Wire format. */
+/** {@code spec} of an EtcdCluster. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
     value = "has(self.storageSpec) == has(oldSelf.storageSpec)",

@@ -7,8 +7,8 @@ import io.fabric8.kubernetes.api.model.Condition;
 import java.util.List;
 
 /**
- * {@code status} of an EtcdCluster. Wire format. {@code recovery} belongs to the recovery engine;
- * everything else to the reconciler.
+ * {@code status} of an EtcdCluster. {@code recovery} belongs to the recovery engine; everything
+ * else to the reconciler.
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public class EtcdClusterStatus {

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Required;
 
-/** One element of {@code status.members} of an EtcdCluster. Wire format. */
+/** One element of {@code status.members} of an EtcdCluster. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public class EtcdMemberStatus {
 

@@ -13,7 +13,7 @@ import io.fabric8.kubernetes.api.model.TopologySpreadConstraint;
 import java.util.List;
 import java.util.Map;
 
-/** {@code spec.podTemplate} of an EtcdCluster. Wire format. */
+/** {@code spec.podTemplate} of an EtcdCluster. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public class PodTemplate {
 
@@ -25,7 +25,6 @@ public class PodTemplate {
           + " operator.")
   public Spec spec;
 
-  /** Labels and annotations. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public static class Metadata {
     public Map<String, String> annotations;

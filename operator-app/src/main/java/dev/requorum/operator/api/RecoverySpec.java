@@ -9,7 +9,7 @@ import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 
-/** {@code spec.recovery} of an EtcdCluster. Wire format. */
+/** {@code spec.recovery} of an EtcdCluster. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
     value =
@@ -96,7 +96,7 @@ public class RecoverySpec {
   @JsonPropertyDescription(
       "How old a backup may be when all volumes are lost, so that the cluster is rebuilt from it"
           + " without an approval. From 1m to 365d. The default is twice spec.backup.every.")
-  @Pattern("^([0-9]{1,4}d)?([0-9]{1,5}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?$")
+  @Pattern(BackupSpec.DURATION)
   public String maxBackupAge;
 
   @JsonPropertyDescription(

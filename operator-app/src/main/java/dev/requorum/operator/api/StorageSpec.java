@@ -7,7 +7,7 @@ import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.api.model.Quantity;
 
-/** {@code spec.storageSpec} of an EtcdCluster. Wire format. */
+/** {@code spec.storageSpec} of an EtcdCluster. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
     value =
@@ -38,7 +38,6 @@ public class StorageSpec {
   /** A value of {@link #accessModes}: one claim for all members. */
   public static final String READ_WRITE_MANY = "ReadWriteMany";
 
-  /** A value of {@link #volumeRetention}. */
   public static final String DELETE = "Delete";
 
   @JsonPropertyDescription(

@@ -7,7 +7,7 @@ import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import java.util.List;
 
-/** {@code spec.tls} of an EtcdCluster. Wire format. */
+/** {@code spec.tls} of an EtcdCluster. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
     value =
@@ -18,7 +18,6 @@ import java.util.List;
             + " as {issuerKind: Issuer, issuerName: etcd-ca}")
 public class TlsSpec {
 
-  /** A value of {@link #provider}. */
   public static final String CERT_MANAGER = "cert-manager";
 
   @JsonPropertyDescription(
@@ -30,14 +29,12 @@ public class TlsSpec {
   @JsonPropertyDescription("What the certificates say. Give only the part of the provider.")
   public ProviderConfig providerCfg;
 
-  /** The configuration of one provider. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public static class ProviderConfig {
     public CertificateConfig autoCfg;
     public CertManagerConfig certManagerCfg;
   }
 
-  /** What a certificate says. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public static class CertificateConfig {
 
@@ -55,7 +52,7 @@ public class TlsSpec {
     @JsonPropertyDescription(
         "How long a certificate is valid, such as 365d (the default) or 2160h. It is renewed"
             + " when a third of that is left.")
-    @Pattern("^([0-9]{1,4}d)?([0-9]{1,5}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?$")
+    @Pattern(BackupSpec.DURATION)
     public String validityDuration;
 
     @JsonPropertyDescription(
@@ -85,7 +82,6 @@ public class TlsSpec {
     public String issuerName;
   }
 
-  /** Subject alternative names. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public static class AltNames {
     public List<String> dnsNames;

@@ -6,7 +6,7 @@ import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 
-/** {@code spec.upkeep} of an EtcdCluster. Wire format. */
+/** {@code spec.upkeep} of an EtcdCluster. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public class UpkeepSpec {
 

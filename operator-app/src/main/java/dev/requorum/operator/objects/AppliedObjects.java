@@ -17,17 +17,14 @@ final class AppliedObjects {
 
   /** Whether exactly this was applied to the live object, which nobody changed since. */
   boolean matches(HasMetadata wanted, Optional<? extends HasMetadata> live) {
-    return live.filter(found -> mark(wanted, found).equals(applied.getIfPresent(name(wanted))))
-        .isPresent();
+    String known = applied.getIfPresent(Ownership.describe(wanted));
+    return live.isPresent() && mark(wanted, live.get()).equals(known);
   }
 
-  void remember(HasMetadata wanted, HasMetadata stored) {
-    applied.put(name(wanted), mark(wanted, stored));
-  }
-
-  private static String name(HasMetadata object) {
-    ObjectMeta metadata = object.getMetadata();
-    return String.join("/", object.getKind(), metadata.getNamespace(), metadata.getName());
+  void apply(ClusterApi api, HasMetadata wanted) {
+    var request = api.resource(wanted).fieldManager(ClusterObjects.FIELD_MANAGER).forceConflicts();
+    HasMetadata stored = ApplyFailedException.write(wanted, request::serverSideApply);
+    applied.put(Ownership.describe(wanted), mark(wanted, stored));
   }
 
   /** Only objects with a generation can change their status without a change of their spec. */

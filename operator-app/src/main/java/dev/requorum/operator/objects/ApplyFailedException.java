@@ -2,11 +2,9 @@ package dev.requorum.operator.objects;
 
 import dev.requorum.fabric8.internal.ApiFailure;
 import dev.requorum.ports.PortFailure;
-import dev.requorum.ports.Reason;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
-import java.util.Optional;
 import java.util.function.Supplier;
 
 /** The API server did not take an object, or a change of it. */
@@ -17,7 +15,7 @@ final class ApplyFailedException extends RuntimeException {
   private final String object;
   private final KubernetesClientException answer;
 
-  private ApplyFailedException(HasMetadata object, KubernetesClientException answer) {
+  ApplyFailedException(HasMetadata object, KubernetesClientException answer) {
     super(
         "%s was refused: %s".formatted(Ownership.describe(object), ApiFailure.inWords(answer)),
         answer);
@@ -25,11 +23,6 @@ final class ApplyFailedException extends RuntimeException {
     this.answer = answer;
   }
 
-  /**
-   * Writes the object.
-   *
-   * @throws ApplyFailedException if that failed
-   */
   static <T> T write(HasMetadata object, Supplier<T> request) {
     try {
       return request.get();
@@ -38,32 +31,15 @@ final class ApplyFailedException extends RuntimeException {
     }
   }
 
-  /**
-   * What the answer means.
-   *
-   * @throws PortFailure if it says nothing about the object
-   */
+  /** What the answer means. Throws {@link PortFailure} if it says nothing about the object. */
   Ensured meaning() {
     int code = answer.getCode();
     if (code == HttpURLConnection.HTTP_CONFLICT) {
       return new Ensured.Overtaken();
     }
-    if (code >= HttpURLConnection.HTTP_BAD_REQUEST
-        && code < HttpURLConnection.HTTP_INTERNAL_ERROR
-        && !ApiFailure.isTooBusy(answer)) {
+    if (code >= 400 && code < 500 && !ApiFailure.isTooBusy(answer)) {
       return new Ensured.Rejected(getMessage());
     }
     throw new PortFailure("apply " + object, answer);
-  }
-
-  /**
-   * Why the API server refused; empty if another client was only quicker.
-   *
-   * @throws PortFailure if it did neither
-   */
-  Optional<Refusal> refusal() {
-    return meaning() instanceof Ensured.Rejected rejected
-        ? Optional.of(new Refusal(Reason.ACT_REFUSED, rejected.why()))
-        : Optional.empty();
   }
 }

@@ -39,7 +39,7 @@ public record ClusterApi(ApiServer server, EtcdCluster cluster) {
   }
 
   Optional<ConfigMap> state() {
-    return find(ConfigMap.class, cluster.name() + "-state");
+    return find(ConfigMap.class, SupportingObjects.stateName(cluster));
   }
 
   /** The pods of the StatefulSet, whatever their ordinal. */
@@ -55,7 +55,7 @@ public record ClusterApi(ApiServer server, EtcdCluster cluster) {
   /** The etcd of each pod that a deleted StatefulSet left. */
   Stream<EtcdContainer> leftBehind() {
     return pods(cluster.name(), new LabelSelector(List.of(), Ownership.selector(cluster))).stream()
-        .map(pod -> EtcdContainer.of(pod.getSpec().getContainers()));
+        .map(EtcdContainer::of);
   }
 
   /** The claims that are named after a member, by its ordinal. Anybody may have made them. */
@@ -74,7 +74,7 @@ public record ClusterApi(ApiServer server, EtcdCluster cluster) {
   }
 
   public Map<Integer, PersistentVolumeClaim> claimsWithData() {
-    return Maps.filterValues(claims(), NewClaims::hadVolume);
+    return Maps.filterValues(claims(), MemberClaims::hadVolume);
   }
 
   public void create(HasMetadata object) {
@@ -83,8 +83,7 @@ public record ClusterApi(ApiServer server, EtcdCluster cluster) {
 
   /** Patches exactly the version that was read. */
   public <T extends HasMetadata> T patch(T live, JsonPatch patch) {
-    return ApplyFailedException.write(
-        live, () -> resource(live).patch(JsonPatch.CONTEXT, patch.lockedTo(live)));
+    return ApplyFailedException.write(live, () -> patch.applyTo(server.client(), live));
   }
 
   public void deleteAtOnce(Pod pod) {

@@ -3,6 +3,7 @@ package dev.requorum.operator.objects;
 
 import dev.requorum.core.engine.Turn;
 import dev.requorum.core.growth.FirstMembers;
+import dev.requorum.fabric8.InitialClusterData;
 import dev.requorum.fabric8.internal.ApiServer;
 import dev.requorum.fabric8.internal.EtcdContainer;
 import dev.requorum.fabric8.internal.JsonPatch;
@@ -16,21 +17,15 @@ import dev.requorum.ports.kubernetes.Serving;
 import dev.requorum.ports.record.Phase;
 import dev.requorum.ports.record.RecoveryRecord;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
-import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.Comparator;
-import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * Creates the Service, ConfigMap, StatefulSet and PodDisruptionBudgets of a cluster, and changes
@@ -40,33 +35,40 @@ import java.util.stream.Stream;
  * {@code <name>-state} once it exists, and the ordinals and the force flag of the StatefulSet. It
  * writes the pod template only if the manifest changed ({@link TemplateHash}). While the cluster is
  * rebuilt, it creates no StatefulSet and changes nothing but a lost owner reference.
+ *
+ * <p>All methods throw {@link PortFailure} if the API server could not be asked.
  */
 public final class ClusterObjects {
 
   /** The field manager of all server-side applies. */
   public static final String FIELD_MANAGER = "requorum";
 
-  private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
-
-  private final ApiServer api;
+  private final ApiServer server;
   private final InstantSource clock;
   private final Duration overlap;
-  private final String operatorImage;
+  private final OperatorImage image;
   private final Function<HasMetadata, Optional<? extends HasMetadata>> watched;
   private final AppliedObjects applied = new AppliedObjects();
 
-  /**
-   * Without watches, and for clusters without former volumes.
-   *
-   * @param overlap for how long clients can still use plain text when members begin to serve over
-   *     TLS
-   */
+  // Former signatures
   public ClusterObjects(KubernetesClient client, InstantSource clock, Duration overlap) {
-    this(client, clock, overlap, "", wanted -> Optional.empty());
+    this(
+        client,
+        clock,
+        overlap,
+        new OperatorImage("", (any, pod) -> pod),
+        wanted -> Optional.empty());
   }
 
+  public Ensured ensure(
+      EtcdCluster cluster, ClusterRequest request, RecoveryRecord record, BooleanSupplier waits) {
+    return ensure(request, record, waits);
+  }
+
+  // End of former signatures
+
   /**
-   * @param operatorImage its pods read whose data is on former volumes
+   * @param overlap for how long clients can still use plain text when members serve over TLS too
    * @param watched what the watches know of the object of that kind and name: at least its owners
    *     and version. An object that has not changed since it was applied is not read again
    */
@@ -74,293 +76,198 @@ public final class ClusterObjects {
       KubernetesClient client,
       InstantSource clock,
       Duration overlap,
-      String operatorImage,
+      OperatorImage image,
       Function<HasMetadata, Optional<? extends HasMetadata>> watched) {
-    this.api = new ApiServer(client);
+    this.server = new ApiServer(client);
     this.clock = clock;
     this.overlap = overlap;
-    this.operatorImage = operatorImage;
+    this.image = image;
     this.watched = watched;
   }
 
   /**
    * Creates missing objects and changes outdated ones.
    *
-   * @param record the recovery record as it is stored
-   * @param waits whether members may not be started in another way now. It is asked only if the
-   *     manifest wants that
-   * @throws PortFailure if the API server could not be asked
+   * @param waits whether members must keep starting as they do. Asked only if the manifest changed
    */
-  public Ensured ensure(
-      EtcdCluster cluster, ClusterRequest request, RecoveryRecord record, BooleanSupplier waits) {
+  public Ensured ensure(ClusterRequest request, RecoveryRecord record, BooleanSupplier waits) {
+    EtcdCluster cluster = request.cluster();
+    ClusterApi api = api(cluster);
+    SupportingObjects wanted = new SupportingObjects(cluster);
+    Optional<Service> service = Optional.of(wanted.service()).filter(one -> !isAsApplied(api, one));
     try {
-      Optional<Service> service =
-          Optional.of(HeadlessService.of(cluster)).filter(wanted -> !isAsApplied(cluster, wanted));
-      LiveObjects live = read(cluster, service);
-      if (live.statefulSet()
-          .filter(set -> StatefulSetRenewal.isGoing(set, clock.instant()))
-          .isPresent()) {
-        return new Ensured.Overtaken();
+      LiveObjects live = read(api, service);
+      InheritedVolumes former = InheritedVolumes.find(api, live);
+      Optional<Ensured> obstacle = obstacle(request, record, live, former);
+      if (obstacle.isPresent()) {
+        return obstacle.get();
       }
-      Optional<HasMetadata> foreign =
-          live.all().filter(object -> !isOurs(cluster, object, record)).findFirst();
-      if (foreign.isPresent()) {
-        return new Ensured.LeftAlone(Reason.NAME_TAKEN, Ownership.nameTaken(foreign.get()));
+      if (Ownership.adopt(api, live.all())) {
+        live = read(api, service);
+        former = InheritedVolumes.find(api, live);
       }
-      Optional<String> refusal = new Refusals(cluster, request, live).first();
-      if (refusal.isPresent()) {
-        return new Ensured.LeftAlone(Reason.INVALID_SPEC, refusal.get());
+      boolean frozen = isRebuilding(record) && live.service().isPresent();
+      if (service.isPresent() && !frozen && !applied.matches(service.get(), live.service())) {
+        applied.apply(api, service.get());
       }
-      if (live.state().isEmpty() && live.statefulSet().isEmpty()) {
-        LiveObjects found = live;
-        Optional<Ensured> obstacle =
-            new FirstData(api, cluster, request, operatorImage)
-                .obstacle(hasLived(record), clock.instant())
-                .or(
-                    () ->
-                        new FormerData(
-                                api, cluster, new DataPod(operatorImage, members(cluster, request)))
-                            .obstacle(found.inheritedVolumes().directory()));
-        if (obstacle.isPresent()) {
-          return obstacle.get();
-        }
+      var first = new FirstMembers(request.goal(), record, former.ordinals(), former.directory());
+      Optional<StatefulSet> set = live.statefulSet();
+      OrdinalWindow window = set.map(StatefulSets::window).orElseGet(first::window);
+      if (live.state().isEmpty()) {
+        applied.apply(api, wanted.state(InitialClusterData.render(first.initialCluster(window))));
       }
-      if (adopt(cluster, live)) {
-        live = read(cluster, service);
+      set.ifPresent(found -> EtcdStatefulSet.deleteSurplusPods(api, found));
+      if (!isRebuilding(record)) { // last, because its pods need the other objects to start
+        set.ifPresentOrElse(found -> change(request, found, waits), () -> create(request, window));
       }
-      write(cluster, request, record, service, live, waits);
       return new Ensured.Done(
-          live.statefulSet()
-              .flatMap(set -> new MoveToTls(set, cluster.getSpec().tls != null).account()));
+          set.flatMap(found -> new MoveToTls(found, cluster.getSpec().tls != null).account()));
     } catch (ApplyFailedException e) {
       return e.meaning();
     }
   }
 
-  /**
-   * Limits evictions of the members, and in a rebuild of the restore pod, to what the cluster can
-   * spare now.
-   *
-   * @param turn the turn of the recovery engine that just ended
-   * @return why the API server refused; empty if it did not
-   * @throws PortFailure if the API server could not be asked
-   */
+  /** Limits evictions to what the cluster can spare after this turn, or says why it cannot. */
   public Optional<Refusal> protect(EtcdCluster cluster, Turn turn) {
+    ClusterApi api = api(cluster);
     try {
-      for (PodDisruptionBudget budget : DisruptionBudgets.of(cluster, turn)) {
-        if (isAsApplied(cluster, budget)) {
+      for (HasMetadata budget : new SupportingObjects(cluster).budgets(turn)) {
+        if (isAsApplied(api, budget)) {
           continue;
         }
-        Optional<PodDisruptionBudget> live =
-            api.find(Ownership.describe(budget), api.client().resource(budget));
+        Optional<HasMetadata> live = api.find(budget);
         if (live.isPresent() && !Ownership.isOwned(cluster, live.get())) {
           return Optional.of(new Refusal(Reason.ACT_REFUSED, Ownership.nameTaken(live.get())));
         }
         if (!applied.matches(budget, live)) {
-          apply(budget);
+          applied.apply(api, budget);
         }
       }
       return Optional.empty();
     } catch (ApplyFailedException e) {
-      return e.refusal();
+      return e.meaning().refusal();
     }
   }
 
-  /**
-   * Expands the members' claims to the size in the manifest, and has new ones made as it asks.
-   *
-   * @param turn the turn of the recovery engine that just ended
-   * @return why they do not get that size or storage class; empty if they do
-   * @throws PortFailure if the API server could not be asked
-   */
+  /** Gives the members' claims the size and class in the manifest, or says why it cannot. */
   public Optional<Refusal> growClaims(EtcdCluster cluster, Turn turn) {
-    return correctNewClaims(cluster, turn)
-        .or(
-            () ->
-                ClaimGrowth.grow(
-                    api,
-                    cluster,
-                    turn.observation().workload().volumes().value().orElseGet(List::of)));
+    MemberClaims claims = new MemberClaims(api(cluster), turn);
+    return claims.correctNewOnes(clock.instant()).or(claims::expand);
   }
 
-  private Optional<Refusal> correctNewClaims(EtcdCluster cluster, Turn turn) {
-    try {
-      return new NewClaims(api, cluster, turn).correct(clock.instant());
-    } catch (ApplyFailedException e) {
-      return e.refusal();
-    }
-  }
-
-  /**
-   * Whether the recovery engine can work on this cluster: it has lived, and neither its StatefulSet
-   * nor {@code <name>-state} belongs to another controller.
-   *
-   * @throws PortFailure if the API server could not be asked
-   */
+  /** Whether the cluster has lived, and no other controller has its StatefulSet or its state. */
   public boolean canBeRecovered(EtcdCluster cluster, RecoveryRecord record) {
-    if (!hasLived(record)) {
-      return false;
-    }
-    LiveObjects live = read(cluster, Optional.empty());
-    return Stream.of(live.state(), live.statefulSet())
-        .flatMap(Optional::stream)
-        .allMatch(object -> isOurs(cluster, object, record));
+    return hasLived(record)
+        && foreign(cluster, read(api(cluster), Optional.empty()), record).isEmpty();
   }
 
   /** What the manifest asks of the StatefulSet that is not so yet, in words. */
   public Optional<String> pending(EtcdCluster cluster) {
-    Optional<StatefulSet> live = EtcdStatefulSet.find(api, cluster);
+    Optional<StatefulSet> live = api(cluster).statefulSet();
     if (live.isEmpty()) {
       return Optional.of("Creating the StatefulSet");
     }
-    return EtcdStatefulSet.isOutdated(cluster, live.get())
+    return TemplateHash.isOutdated(live.get(), cluster.getSpec())
         ? Optional.of("Restarting the members with the changed manifest")
         : Optional.empty();
   }
 
   /**
-   * Whether the StatefulSet says that its pods need these CAs. Then each pod that does not know
-   * them {@linkplain dev.requorum.ports.kubernetes.WorkloadView#isToRestart is to be restarted}.
-   *
-   * @throws PortFailure if the API server could not be asked
+   * Whether the StatefulSet asks for these CAs. Then each pod without them is marked to restart.
    */
   public boolean needs(EtcdCluster cluster, String trust) {
-    return EtcdStatefulSet.find(api, cluster)
-        .filter(live -> trust.equals(EtcdStatefulSet.trustOf(live)))
-        .isPresent();
+    return api(cluster).statefulSet().flatMap(EtcdStatefulSet::trustOf).equals(Optional.of(trust));
   }
 
-  /**
-   * Whether the members have no use for certificates yet.
-   *
-   * @throws PortFailure if the API server could not be asked
-   */
+  /** Whether the members have no use for certificates yet. */
   public boolean servesPlainText(EtcdCluster cluster) {
-    return EtcdStatefulSet.find(api, cluster)
-        .filter(live -> MoveToTls.serving(live) == Serving.PLAIN_TEXT)
-        .isPresent();
+    return api(cluster).statefulSet().stream()
+        .anyMatch(live -> EtcdContainer.of(live).serving() == Serving.PLAIN_TEXT);
   }
 
-  private static boolean isOurs(EtcdCluster cluster, HasMetadata object, RecoveryRecord record) {
-    return Ownership.isOwned(cluster, object)
-        || (hasLived(record) && Ownership.isOrphan(cluster, object));
-  }
-
-  private static boolean hasLived(RecoveryRecord record) {
+  static boolean hasLived(RecoveryRecord record) {
     return record.lastKnown().bootstrapped() || record.ongoing().isPresent();
   }
 
-  /** Restores lost owner references. Returns whether there were any. */
-  private boolean adopt(EtcdCluster cluster, LiveObjects live) {
-    List<HasMetadata> orphans =
-        live.all().filter(object -> !Ownership.isOwned(cluster, object)).toList();
-    for (HasMetadata orphan : orphans) {
-      ApplyFailedException.write(
-          orphan,
-          () -> api.client().resource(orphan).patch(MERGE, Ownership.adoption(cluster, orphan)));
-    }
-    return !orphans.isEmpty();
+  static boolean isRebuilding(RecoveryRecord record) {
+    return record.ongoing().filter(incident -> incident.phase() == Phase.REBUILDING).isPresent();
   }
 
-  /** The StatefulSet comes last, because its pods need the other objects to start. */
-  private void write(
-      EtcdCluster cluster,
-      ClusterRequest request,
-      RecoveryRecord record,
-      Optional<Service> service,
-      LiveObjects live,
-      BooleanSupplier waits) {
-    boolean rebuilding =
-        record.ongoing().filter(incident -> incident.phase() == Phase.REBUILDING).isPresent();
-    service
-        .filter(
-            wanted ->
-                live.service().isEmpty()
-                    || (!rebuilding && !applied.matches(wanted, live.service())))
-        .ifPresent(this::apply);
-    FirstMembers first =
-        new FirstMembers(
-            request.goal(),
-            record,
-            live.inheritedVolumes().ordinals(),
-            live.inheritedVolumes().directory());
-    OrdinalWindow window = live.statefulSet().map(StatefulSets::window).orElseGet(first::window);
-    if (live.state().isEmpty()) {
-      apply(StateConfigMap.of(cluster, first.initialCluster(window)));
+  /** Why the objects must not be written now. */
+  private Optional<Ensured> obstacle(
+      ClusterRequest request, RecoveryRecord record, LiveObjects live, InheritedVolumes former) {
+    Optional<StatefulSet> set = live.statefulSet();
+    if (set.isPresent() && StatefulSetRenewal.isGoing(set.get(), clock.instant())) {
+      return Optional.of(new Ensured.Overtaken());
     }
-    live.statefulSet().ifPresent(found -> SurplusPods.delete(api, found));
-    if (rebuilding) {
-      return;
+    Optional<HasMetadata> taken = foreign(request.cluster(), live, record);
+    if (taken.isPresent()) {
+      return Optional.of(
+          new Ensured.LeftAlone(Reason.NAME_TAKEN, Ownership.nameTaken(taken.get())));
     }
-    StatefulSetRenewal renewal = new StatefulSetRenewal(api, cluster);
-    if (live.statefulSet().isPresent()) {
-      change(cluster, request, renewal.end(live.statefulSet().get()), waits);
-    } else {
-      apply(
-          renewal
-              .next()
-              .orElseGet(() -> EtcdStatefulSet.create(cluster, request, window, serving(cluster))));
+    Optional<String> forbidden = new ForbiddenChanges(request, set.map(EtcdContainer::of)).first();
+    if (forbidden.isPresent()) {
+      return Optional.of(new Ensured.LeftAlone(Reason.INVALID_SPEC, forbidden.get()));
     }
+    if (live.state().isPresent() || set.isPresent()) {
+      return Optional.empty();
+    }
+    ClusterApi api = api(request.cluster());
+    return new FirstData(api, request, image)
+        .obstacle(hasLived(record), clock.instant())
+        .or(new FormerData(api, request, image.name(), former.directory())::obstacle);
   }
 
-  private static PodSpec members(EtcdCluster cluster, ClusterRequest request) {
-    return new EtcdPod(cluster, request, false, Serving.PLAIN_TEXT).template(false).getSpec();
+  private static Optional<HasMetadata> foreign(
+      EtcdCluster cluster, LiveObjects live, RecoveryRecord record) {
+    return live.all()
+        .filter(object -> !Ownership.isOwned(cluster, object))
+        .filter(object -> !(hasLived(record) && Ownership.isOrphan(cluster, object)))
+        .findFirst();
+  }
+
+  private void create(ClusterRequest request, OrdinalWindow window) {
+    ClusterApi api = api(request.cluster());
+    Optional<StatefulSet> next = new StatefulSetRenewal(api).next();
+    applied.apply(api, next.orElseGet(() -> EtcdStatefulSet.create(request, window, serving(api))));
   }
 
   /** As the pods that a deleted StatefulSet left; without them as the manifest asks. */
-  private Serving serving(EtcdCluster cluster) {
-    Serving asked = cluster.getSpec().tls == null ? Serving.PLAIN_TEXT : Serving.TLS;
-    return EtcdStatefulSet.left(api, cluster).stream()
-        .map(EtcdContainer::serving)
-        .min(Comparator.naturalOrder())
-        .orElse(asked);
+  private static Serving serving(ClusterApi api) {
+    Serving asked = api.cluster().getSpec().tls == null ? Serving.PLAIN_TEXT : Serving.TLS;
+    return api.leftBehind().map(EtcdContainer::serving).min(Serving::compareTo).orElse(asked);
   }
 
-  private LiveObjects read(EtcdCluster cluster, Optional<Service> service) {
-    return LiveObjects.read(api, cluster, service, known(cluster, StateConfigMap.named(cluster)));
-  }
-
-  private boolean isAsApplied(EtcdCluster cluster, HasMetadata wanted) {
-    return applied.matches(wanted, known(cluster, wanted));
-  }
-
-  /** The object of that kind and name, if it belongs to the cluster and a watch knows it. */
-  private Optional<? extends HasMetadata> known(EtcdCluster cluster, HasMetadata wanted) {
-    return watched.apply(wanted).filter(live -> Ownership.isOwned(cluster, live));
-  }
-
-  private void apply(HasMetadata wanted) {
-    HasMetadata stored =
-        ApplyFailedException.write(
-            wanted,
-            () ->
-                api.client()
-                    .resource(wanted)
-                    .fieldManager(FIELD_MANAGER)
-                    .forceConflicts()
-                    .serverSideApply());
-    applied.remember(wanted, stored);
-  }
-
-  private void change(
-      EtcdCluster cluster, ClusterRequest request, StatefulSet live, BooleanSupplier waits) {
+  private void change(ClusterRequest request, StatefulSet found, BooleanSupplier waits) {
+    ClusterApi api = api(request.cluster());
+    StatefulSet live = new StatefulSetRenewal(api).end(found);
     JsonPatch patch =
-        EtcdStatefulSet.isOutdated(cluster, live) && waits.getAsBoolean()
-            ? EtcdStatefulSet.placing(cluster, request, live)
+        TemplateHash.isOutdated(live, request.cluster().getSpec()) && waits.getAsBoolean()
+            ? EtcdStatefulSet.placing(request, live)
             : EtcdStatefulSet.changes(
-                cluster,
-                request,
-                live,
-                clock.instant(),
-                overlap,
-                () -> EtcdStatefulSet.pods(api, live));
+                request, live, clock.instant(), overlap, () -> api.pods(live));
     if (!patch.isEmpty()) {
-      ApplyFailedException.write(
-          live, () -> api.client().resource(live).patch(JsonPatch.CONTEXT, patch.lockedTo(live)));
+      api.patch(live, patch);
     }
   }
 
-  public Ensured ensure(ClusterRequest request, RecoveryRecord record, BooleanSupplier waits) {
-    return ensure(request.cluster(), request, record, waits);
+  private LiveObjects read(ClusterApi api, Optional<Service> service) {
+    Optional<StatefulSet> statefulSet = api.statefulSet();
+    var state = known(api, new SupportingObjects(api.cluster()).state(Map.of())).or(api::state);
+    return new LiveObjects(service.flatMap(api::find), state, statefulSet);
+  }
+
+  private boolean isAsApplied(ClusterApi api, HasMetadata wanted) {
+    return applied.matches(wanted, known(api, wanted));
+  }
+
+  /** The object of that kind and name, if it belongs to the cluster and a watch knows it. */
+  private Optional<HasMetadata> known(ClusterApi api, HasMetadata wanted) {
+    Optional<HasMetadata> seen = watched.apply(wanted).map(HasMetadata.class::cast);
+    return seen.filter(live -> Ownership.isOwned(api.cluster(), live));
+  }
+
+  private ClusterApi api(EtcdCluster cluster) {
+    return new ClusterApi(server, cluster);
   }
 }

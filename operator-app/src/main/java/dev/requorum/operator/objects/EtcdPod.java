@@ -1,36 +1,39 @@
 package dev.requorum.operator.objects;
 
+import static java.util.Objects.requireNonNullElse;
 
 import dev.requorum.fabric8.InitialClusterData;
 import dev.requorum.fabric8.internal.EtcdContainer;
-import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.api.EtcdClusterSpec;
 import dev.requorum.operator.api.PodTemplate;
-import dev.requorum.operator.api.StorageSpec;
 import dev.requorum.operator.spec.ClusterRequest;
 import dev.requorum.ports.kubernetes.Serving;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
+import io.fabric8.kubernetes.api.model.ContainerPortBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
-import io.fabric8.kubernetes.api.model.EnvVarBuilder;
+import io.fabric8.kubernetes.api.model.EnvVarSourceBuilder;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.PodSecurityContext;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
-import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import io.fabric8.kubernetes.api.model.Probe;
 import io.fabric8.kubernetes.api.model.ProbeBuilder;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
-import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
-/** The pod of a member. */
-public final class EtcdPod {
+/**
+ * The pod of a member.
+ *
+ * @param inOrder whether its StatefulSet is OrderedReady, which only etcd-operator makes. Such a
+ *     pod starts when the ones before it are ready, so readiness must not need a quorum. It runs as
+ *     the user of the image, who owns its data.
+ */
+public record EtcdPod(ClusterRequest request, boolean inOrder, Serving serving) {
 
   public static final String DATA_VOLUME = "etcd-data";
 
@@ -42,37 +45,18 @@ public final class EtcdPod {
 
   private static final long GRACE_SECONDS = 10;
 
-  private final EtcdCluster cluster;
-  private final ClusterRequest request;
-  private final boolean inOrder;
-  private final Serving serving;
-
-  /**
-   * Describes the pod.
-   *
-   * @param inOrder whether its StatefulSet is OrderedReady, which only etcd-operator makes. Such a
-   *     pod starts when the ones before it are ready, so readiness must not need a quorum. It runs
-   *     as the user of the image, who owns its data.
-   */
-  EtcdPod(EtcdCluster cluster, ClusterRequest request, boolean inOrder, Serving serving) {
-    this.cluster = cluster;
-    this.request = request;
-    this.inOrder = inOrder;
-    this.serving = serving;
-  }
-
   PodTemplateSpec template(boolean forceFlag) {
-    Map<String, String> members = Ownership.selector(cluster);
-    PodTemplate.Spec asked = asked();
+    Map<String, String> members = Ownership.selector(request.cluster());
+    PodTemplate.Spec asked = spec().pods();
     PodSpecBuilder spec =
         new PodSpecBuilder()
             .withAutomountServiceAccountToken(false)
             .withEnableServiceLinks(false)
             .withTerminationGracePeriodSeconds(GRACE_SECONDS)
             .withSecurityContext(
-                PodDefaults.with(
-                    asked.securityContext,
-                    inOrder ? new PodSecurityContext() : PodSecurity.ofPod()))
+                inOrder
+                    ? requireNonNullElse(asked.securityContext, new PodSecurityContext())
+                    : PodDefaults.podSecurity(asked.securityContext))
             .withAffinity(PodDefaults.with(asked.affinity, PodDefaults.affinity(members)))
             .withTopologySpreadConstraints(
                 asked.topologySpreadConstraints == null
@@ -83,29 +67,27 @@ public final class EtcdPod {
             .withPriorityClassName(asked.priorityClassName)
             .withImagePullSecrets(asked.imagePullSecrets)
             .withContainers(container(forceFlag));
-    sharedOrEphemeralVolume().ifPresent(spec::addToVolumes);
-    if (isSecure()) {
-      spec.addAllToVolumes(EtcdTls.volumes(cluster));
+    if (!spec().hasOwnClaims()) {
+      spec.addToVolumes(sharedOrEphemeralVolume());
     }
-    return new PodTemplateSpecBuilder()
-        .withNewMetadata()
-        .withLabels(labels())
-        .withAnnotations(metadata().map(given -> given.annotations).orElse(null))
-        .endMetadata()
-        .withSpec(spec.build())
-        .build();
+    if (isSecure()) {
+      spec.addAllToVolumes(EtcdTls.volumes(request.cluster()));
+    }
+    ObjectMetaBuilder metadata = new ObjectMetaBuilder();
+    PodTemplate.Metadata given = spec().podTemplate == null ? null : spec().podTemplate.metadata;
+    metadata.withAnnotations(given == null ? null : given.annotations);
+    metadata.withLabels(given == null ? null : given.labels).addToLabels(members);
+    return new PodTemplateSpec(metadata.build(), spec.build());
   }
 
   /** A template that differs from this one only in how members serve. */
   PodTemplateSpec serving(PodTemplateSpec live) {
     EtcdContainer etcd = EtcdContainer.of(live.getSpec().getContainers());
-    ContainerBuilder changed =
-        new ContainerBuilder(etcd.container())
-            .withArgs(args(EtcdContainer.forced(live.getSpec().getContainers())));
-    PodTemplateSpecBuilder template = new PodTemplateSpecBuilder(live);
+    ContainerBuilder changed = etcd.container().edit().withArgs(args(etcd.isForced()));
+    var template = live.edit();
     if (etcd.serving() == Serving.PLAIN_TEXT) {
       changed.addAllToVolumeMounts(EtcdTls.mounts());
-      template.editSpec().addAllToVolumes(EtcdTls.volumes(cluster)).endSpec();
+      template.editSpec().addAllToVolumes(EtcdTls.volumes(request.cluster())).endSpec();
       if (changed.hasReadinessProbe()) {
         changed.withReadinessProbe(readiness());
       }
@@ -120,7 +102,7 @@ public final class EtcdPod {
   PodTemplateSpec placing(PodTemplateSpec live) {
     PodTemplateSpec asked = template(false);
     EtcdContainer etcd = EtcdContainer.of(live.getSpec().getContainers());
-    return new PodTemplateSpecBuilder(live)
+    return live.edit()
         .withMetadata(asked.getMetadata())
         .editSpec()
         .withAffinity(asked.getSpec().getAffinity())
@@ -128,8 +110,7 @@ public final class EtcdPod {
         .withNodeSelector(asked.getSpec().getNodeSelector())
         .withTolerations(asked.getSpec().getTolerations())
         .withPriorityClassName(asked.getSpec().getPriorityClassName())
-        .setToContainers(
-            etcd.index(), new ContainerBuilder(etcd.container()).withResources(resources()).build())
+        .setToContainers(etcd.index(), etcd.container().edit().withResources(resources()).build())
         .endSpec()
         .build();
   }
@@ -144,18 +125,11 @@ public final class EtcdPod {
             fieldOfPod("POD_NAME", "metadata.name"),
             fieldOfPod("POD_NAMESPACE", "metadata.namespace"))
         .addNewEnvFrom()
-        .withNewConfigMapRef()
-        .withName(StateConfigMap.name(cluster))
-        .endConfigMapRef()
+        .withNewConfigMapRef(SupportingObjects.stateName(request.cluster()), null)
         .endEnvFrom()
-        .addNewPort()
-        .withName("client")
-        .withContainerPort(CLIENT_PORT)
-        .endPort()
-        .addNewPort()
-        .withName("peer")
-        .withContainerPort(PEER_PORT)
-        .endPort()
+        .withPorts(
+            new ContainerPortBuilder().withName("client").withContainerPort(CLIENT_PORT).build(),
+            new ContainerPortBuilder().withName("peer").withContainerPort(PEER_PORT).build())
         .addNewVolumeMount()
         .withName(DATA_VOLUME)
         .withMountPath(DATA_DIR)
@@ -164,46 +138,35 @@ public final class EtcdPod {
         .addAllToVolumeMounts(isSecure() ? EtcdTls.mounts() : List.of())
         .withResources(resources())
         .withReadinessProbe(inOrder ? null : readiness())
-        .withSecurityContext(inOrder ? null : PodSecurity.ofContainer())
+        .withSecurityContext(inOrder ? null : PodDefaults.containerSecurity())
         .withTerminationMessagePolicy("FallbackToLogsOnError")
         .build();
   }
 
   private ResourceRequirements resources() {
-    PodTemplate.Resources asked = asked().resources;
+    PodTemplate.Resources asked = spec().pods().resources;
     return asked == null
         ? PodDefaults.resources()
-        : new ResourceRequirementsBuilder()
-            .withRequests(asked.requests)
-            .withLimits(asked.limits)
-            .build();
+        : new ResourceRequirements(List.of(), asked.limits, asked.requests);
   }
 
   /** The force flag comes last, after the options in the manifest. */
   private List<String> args(boolean forceFlag) {
     String host =
-        "$(POD_NAME)."
-            + cluster.getMetadata().getName()
-            + ".$(POD_NAMESPACE).svc."
-            + request.goal().domain();
+        "$(POD_NAME).%s.$(POD_NAMESPACE).svc.%s"
+            .formatted(request.cluster().name(), request.goal().domain());
     String scheme = serving == Serving.TLS ? "https://" : "http://";
     List<String> args = new ArrayList<>();
     args.add("--name=$(POD_NAME)");
     args.add("--listen-peer-urls=" + scheme + "0.0.0.0:" + PEER_PORT);
-    args.add(
-        "--listen-client-urls="
-            + (serving == Serving.BOTH ? "https://0.0.0.0:" + CLIENT_PORT + "," : "")
-            + scheme
-            + "0.0.0.0:"
-            + CLIENT_PORT);
+    String alsoTls = serving == Serving.BOTH ? "https://0.0.0.0:" + CLIENT_PORT + "," : "";
+    args.add("--listen-client-urls=" + alsoTls + scheme + "0.0.0.0:" + CLIENT_PORT);
     args.add("--initial-advertise-peer-urls=" + scheme + host + ":" + PEER_PORT);
     args.add("--advertise-client-urls=" + scheme + host + ":" + CLIENT_PORT);
     if (isSecure()) {
       args.addAll(EtcdTls.args());
     }
-    if (spec().etcdOptions != null) {
-      args.addAll(spec().etcdOptions);
-    }
+    args.addAll(requireNonNullElse(spec().etcdOptions, List.of()));
     if (forceFlag) {
       args.add(EtcdContainer.FORCE);
     }
@@ -211,14 +174,8 @@ public final class EtcdPod {
   }
 
   private static EnvVar fieldOfPod(String variable, String path) {
-    return new EnvVarBuilder()
-        .withName(variable)
-        .withNewValueFrom()
-        .withNewFieldRef()
-        .withFieldPath(path)
-        .endFieldRef()
-        .endValueFrom()
-        .build();
+    return new EnvVar(
+        variable, null, new EnvVarSourceBuilder().withNewFieldRef(null, path).build());
   }
 
   /** A member is ready when etcd says so: it knows a leader and can read. */
@@ -234,29 +191,12 @@ public final class EtcdPod {
         .build();
   }
 
-  private Optional<Volume> sharedOrEphemeralVolume() {
-    StorageSpec storage = spec().storageSpec;
-    if (storage == null) {
-      return Optional.of(
-          new VolumeBuilder().withName(DATA_VOLUME).withNewEmptyDir().endEmptyDir().build());
-    }
-    if (StorageSpec.READ_WRITE_MANY.equals(storage.accessModes)) {
-      return Optional.of(
-          new VolumeBuilder()
-              .withName(DATA_VOLUME)
-              .withNewPersistentVolumeClaim()
-              .withClaimName(storage.pvcName)
-              .endPersistentVolumeClaim()
-              .build());
-    }
-    return Optional.empty();
-  }
-
-  private Map<String, String> labels() {
-    Map<String, String> labels = new LinkedHashMap<>();
-    metadata().map(given -> given.labels).ifPresent(labels::putAll);
-    labels.putAll(Ownership.selector(cluster));
-    return labels;
+  /** The volume of members without claims of their own. */
+  private Volume sharedOrEphemeralVolume() {
+    VolumeBuilder volume = new VolumeBuilder().withName(DATA_VOLUME);
+    return spec().storageSpec == null
+        ? volume.withNewEmptyDir().endEmptyDir().build()
+        : volume.withNewPersistentVolumeClaim(spec().storageSpec.pvcName, null).build();
   }
 
   private boolean isSecure() {
@@ -264,16 +204,6 @@ public final class EtcdPod {
   }
 
   private EtcdClusterSpec spec() {
-    return cluster.getSpec();
-  }
-
-  private Optional<PodTemplate.Metadata> metadata() {
-    return Optional.ofNullable(spec().podTemplate).map(template -> template.metadata);
-  }
-
-  private PodTemplate.Spec asked() {
-    return Optional.ofNullable(spec().podTemplate)
-        .map(template -> template.spec)
-        .orElseGet(PodTemplate.Spec::new);
+    return request.cluster().getSpec();
   }
 }

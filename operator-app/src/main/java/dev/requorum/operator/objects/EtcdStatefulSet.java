@@ -1,6 +1,5 @@
 package dev.requorum.operator.objects;
 
-import dev.requorum.core.internal.EtcdRelease;
 import dev.requorum.fabric8.internal.ApiServer;
 import dev.requorum.fabric8.internal.EtcdContainer;
 import dev.requorum.fabric8.internal.JsonPatch;
@@ -8,17 +7,15 @@ import dev.requorum.fabric8.internal.StatefulSets;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.api.StorageSpec;
 import dev.requorum.operator.spec.ClusterRequest;
-import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.kubernetes.OrdinalWindow;
 import dev.requorum.ports.kubernetes.Serving;
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetPersistentVolumeClaimRetentionPolicy;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetUpdateStrategy;
-import io.fabric8.kubernetes.api.model.apps.StatefulSetUpdateStrategyBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -33,42 +30,36 @@ public final class EtcdStatefulSet {
 
   /** Only the recovery engine restarts pods. */
   private static final StatefulSetUpdateStrategy ON_DELETE =
-      new StatefulSetUpdateStrategyBuilder().withType("OnDelete").build();
+      new StatefulSetUpdateStrategy(null, "OnDelete");
 
   /** Which CAs the members trust. They restart to trust others. */
   public static final String TRUST = "operator.etcd.io/trusted-cas";
 
   private EtcdStatefulSet() {}
 
-  static StatefulSet create(
-      EtcdCluster cluster, ClusterRequest request, OrdinalWindow window, Serving serving) {
-    StatefulSet statefulSet =
-        new StatefulSetBuilder()
-            .withMetadata(Ownership.metadata(cluster, cluster.getMetadata().getName()))
-            .withNewSpec()
-            .withReplicas(window.replicas())
-            .withNewOrdinals()
-            .withStart(window.start())
-            .endOrdinals()
-            .withServiceName(cluster.getMetadata().getName())
-            .withPodManagementPolicy("Parallel")
-            .withUpdateStrategy(ON_DELETE)
-            .withPersistentVolumeClaimRetentionPolicy(retention(cluster))
-            .withNewSelector()
-            .withMatchLabels(Ownership.selector(cluster))
-            .endSelector()
-            .withTemplate(new EtcdPod(cluster, request, false, serving).template(false))
-            .withVolumeClaimTemplates(ClaimTemplate.of(cluster.getSpec().storageSpec))
-            .endSpec()
-            .build();
-    Map<String, String> annotations =
-        new TreeMap<>(Map.of(TemplateHash.ANNOTATION, TemplateHash.of(cluster.getSpec())));
-    request
-        .trust()
-        .filter(any -> serving != Serving.PLAIN_TEXT)
-        .ifPresent(trust -> annotations.put(TRUST, trust));
-    statefulSet.getMetadata().setAnnotations(annotations);
-    return statefulSet;
+  static StatefulSet create(ClusterRequest request, OrdinalWindow window, Serving serving) {
+    EtcdCluster cluster = request.cluster();
+    var spec = cluster.getSpec();
+    var metadata = Ownership.metadata(cluster, cluster.name()).edit();
+    metadata.addToAnnotations(TemplateHash.ANNOTATION, TemplateHash.of(spec));
+    if (serving != Serving.PLAIN_TEXT) {
+      request.trust().ifPresent(trust -> metadata.addToAnnotations(TRUST, trust));
+    }
+    return new StatefulSetBuilder()
+        .withMetadata(metadata.build())
+        .withNewSpec()
+        .withReplicas(window.replicas())
+        .withNewOrdinals(window.start())
+        .withServiceName(cluster.name())
+        .withPodManagementPolicy("Parallel")
+        .withUpdateStrategy(ON_DELETE)
+        .withPersistentVolumeClaimRetentionPolicy(retention(cluster))
+        .withSelector(new LabelSelector(List.of(), Ownership.selector(cluster)))
+        .withTemplate(new EtcdPod(request, false, serving).template(false))
+        .withVolumeClaimTemplates(
+            spec.hasOwnClaims() ? List.of(ClaimTemplate.of(spec.storageSpec)) : List.of())
+        .endSpec()
+        .build();
   }
 
   /**
@@ -80,50 +71,31 @@ public final class EtcdStatefulSet {
    * @param pods its pods, which have to restart to trust other CAs
    */
   static JsonPatch changes(
-      EtcdCluster cluster,
       ClusterRequest request,
       StatefulSet live,
       Instant now,
       Duration overlap,
       Supplier<List<Pod>> pods) {
-    JsonPatch patch = new JsonPatch();
-    Map<String, String> labels =
-        merged(live.getMetadata().getLabels(), Ownership.selector(cluster));
-    if (!labels.equals(live.getMetadata().getLabels())) {
-      patch.set("/metadata/labels", labels);
-    }
-    if (!ON_DELETE.equals(live.getSpec().getUpdateStrategy())) {
-      patch.set("/spec/updateStrategy", ON_DELETE);
-    }
-    if (!retention(cluster).equals(live.getSpec().getPersistentVolumeClaimRetentionPolicy())) {
-      patch.set("/spec/persistentVolumeClaimRetentionPolicy", retention(cluster));
-    }
-    boolean changed = isOutdated(cluster, live);
-    MoveToTls move = new MoveToTls(live, cluster.getSpec().tls != null);
-    Serving is = MoveToTls.serving(live);
-    Serving next = changed ? is : move.next(now);
-    EtcdPod pod = new EtcdPod(cluster, request, isOrdered(live), next);
-    PodTemplateSpec template = live.getSpec().getTemplate();
+    var spec = request.cluster().getSpec();
+    JsonPatch patch = settings(request.cluster(), live);
+    boolean changed = TemplateHash.isOutdated(live, spec);
+    MoveToTls move = new MoveToTls(live, spec.tls != null);
+    EtcdContainer etcd = EtcdContainer.of(live);
+    Serving next = changed ? etcd.serving() : move.next(now);
+    EtcdPod pod = new EtcdPod(request, isOrdered(live), next);
+    Map<String, String> annotations = new TreeMap<>(live.getMetadata().getAnnotations());
+    annotations.put(TemplateHash.ANNOTATION, TemplateHash.of(spec));
     if (changed) {
-      patch.set(
-          "/spec/template", pod.template(EtcdContainer.forced(template.getSpec().getContainers())));
-    } else if (next != is) {
-      patch.set("/spec/template", pod.serving(template));
-    }
-    Map<String, String> annotations =
-        merged(
-            live.getMetadata().getAnnotations(),
-            Map.of(TemplateHash.ANNOTATION, TemplateHash.of(cluster.getSpec())));
-    if (changed) {
+      patch.set("/spec/template", pod.template(etcd.isForced()));
       annotations.remove(StatefulSets.SAME_BUT_SERVING);
-    }
-    if (next != is) {
+    } else if (next != etcd.serving()) {
+      patch.set("/spec/template", pod.serving(live.getSpec().getTemplate()));
       annotations.put(StatefulSets.SAME_BUT_SERVING, live.getStatus().getUpdateRevision());
     }
     move.limitPlainText(next, now, overlap, annotations);
-    Optional<String> trust = request.trust().filter(any -> next != Serving.PLAIN_TEXT);
-    trust.ifPresent(id -> annotations.put(TRUST, id));
-    if (trust.filter(id -> !id.equals(trustOf(live))).isPresent()) {
+    Optional<String> trust = request.trust();
+    if (next != Serving.PLAIN_TEXT && trust.isPresent() && !trust.equals(trustOf(live))) {
+      annotations.put(TRUST, trust.get());
       annotations.put(StatefulSets.RESTART, StatefulSets.restarting(pods.get()));
     }
     if (!annotations.equals(live.getMetadata().getAnnotations())) {
@@ -132,134 +104,74 @@ public final class EtcdStatefulSet {
     return patch;
   }
 
-  /** Whether the manifest has changed what it says about pods. */
-  static boolean isOutdated(EtcdCluster cluster, StatefulSet live) {
-    return !TemplateHash.of(cluster.getSpec()).equals(TemplateHash.of(live, cluster.getSpec()));
+  /** The changes that do not concern pods. */
+  private static JsonPatch settings(EtcdCluster cluster, StatefulSet live) {
+    JsonPatch patch = new JsonPatch();
+    if (!Ownership.isLabelled(cluster, live)) {
+      var labelled = live.getMetadata().edit().addToLabels(Ownership.selector(cluster));
+      patch.set("/metadata/labels", labelled.getLabels());
+    }
+    if (!ON_DELETE.equals(live.getSpec().getUpdateStrategy())) {
+      patch.set("/spec/updateStrategy", ON_DELETE);
+    }
+    if (!retention(cluster).equals(live.getSpec().getPersistentVolumeClaimRetentionPolicy())) {
+      patch.set("/spec/persistentVolumeClaimRetentionPolicy", retention(cluster));
+    }
+    return patch;
   }
 
   /**
    * Those {@linkplain #changes changes} that do not touch how etcd is started. Pods that run can
    * start again, and restart when the others follow.
    */
-  static JsonPatch placing(EtcdCluster cluster, ClusterRequest request, StatefulSet live) {
+  static JsonPatch placing(ClusterRequest request, StatefulSet live) {
     PodTemplateSpec template = live.getSpec().getTemplate();
     PodTemplateSpec next =
-        new EtcdPod(cluster, request, isOrdered(live), MoveToTls.serving(live)).placing(template);
+        new EtcdPod(request, isOrdered(live), EtcdContainer.of(live).serving()).placing(template);
     JsonPatch patch = new JsonPatch();
     if (!next.equals(template)) {
-      Map<String, String> annotations = merged(live.getMetadata().getAnnotations(), Map.of());
+      Map<String, String> annotations = new TreeMap<>(live.getMetadata().getAnnotations());
       annotations.putIfAbsent(StatefulSets.SAME_BUT_SERVING, live.getStatus().getUpdateRevision());
       patch.set("/spec/template", next).set("/metadata/annotations", annotations);
     }
     return patch;
   }
 
-  /** The id of the CAs that its pods are made to trust; null if it has none. */
-  static String trustOf(StatefulSet live) {
-    Map<String, String> annotations = live.getMetadata().getAnnotations();
-    return annotations == null ? null : annotations.get(TRUST);
+  /** The id of the CAs that its pods are made to trust. */
+  static Optional<String> trustOf(StatefulSet live) {
+    return StatefulSets.annotation(live, TRUST);
   }
 
-  /**
-   * Reads it; empty if it does not exist.
-   *
-   * @throws dev.requorum.ports.PortFailure if the API server could not be asked
-   */
+  // Former signatures
   public static Optional<StatefulSet> find(ApiServer api, EtcdCluster cluster) {
-    String name = cluster.getMetadata().getName();
-    return api.find(
-        "StatefulSet " + name,
-        api.client()
-            .apps()
-            .statefulSets()
-            .inNamespace(cluster.getMetadata().getNamespace())
-            .withName(name));
+    return new ClusterApi(api, cluster).statefulSet();
   }
+
+  // End of former signatures
 
   /**
-   * Its pods, whatever their ordinal.
-   *
-   * @throws dev.requorum.ports.PortFailure if the API server could not be asked
+   * Deletes pods outside of the ordinals of an OrderedReady StatefulSet. Kubernetes deletes such a
+   * pod when all others are ready. After a lost quorum they may never be, and no recovery would get
+   * beyond its fence.
    */
-  static List<Pod> pods(ApiServer api, StatefulSet live) {
-    return api.call(
-        "list the pods of " + Ownership.describe(live),
-        () ->
-            api.client()
-                .pods()
-                .inNamespace(live.getMetadata().getNamespace())
-                .withLabelSelector(live.getSpec().getSelector())
-                .list()
-                .getItems());
-  }
-
-  /**
-   * The claims that it made, or a former one of its name, or that somebody made for its members.
-   *
-   * @throws dev.requorum.ports.PortFailure if the API server could not be asked
-   */
-  static List<PersistentVolumeClaim> claims(ApiServer api, EtcdCluster cluster) {
-    return api
-        .call(
-            "list the claims of " + cluster.getMetadata().getName(),
-            () ->
-                api.client()
-                    .persistentVolumeClaims()
-                    .inNamespace(cluster.getMetadata().getNamespace())
-                    .list()
-                    .getItems())
-        .stream()
-        .filter(claim -> ordinal(cluster, claim).isPresent())
-        .toList();
-  }
-
-  /** The ordinal of the member that the claim is for, by its name. */
-  static OptionalInt ordinal(EtcdCluster cluster, PersistentVolumeClaim claim) {
-    String prefix = EtcdPod.DATA_VOLUME + "-";
-    String name = claim.getMetadata().getName();
-    return name.startsWith(prefix)
-        ? new ClusterRef(cluster.getMetadata().getNamespace(), cluster.getMetadata().getName())
-            .ordinalOf(name.substring(prefix.length()))
-        : OptionalInt.empty();
-  }
-
-  /**
-   * The etcd of each pod that a deleted StatefulSet left.
-   *
-   * @throws dev.requorum.ports.PortFailure if the API server could not be asked
-   */
-  static List<EtcdContainer> left(ApiServer api, EtcdCluster cluster) {
-    return api
-        .call(
-            "list the pods of " + cluster.getMetadata().getName(),
-            () ->
-                api.client()
-                    .pods()
-                    .inNamespace(cluster.getMetadata().getNamespace())
-                    .withLabels(Ownership.selector(cluster))
-                    .list()
-                    .getItems())
-        .stream()
-        .map(pod -> EtcdContainer.of(pod.getSpec().getContainers()))
-        .toList();
+  static void deleteSurplusPods(ClusterApi api, StatefulSet live) {
+    OrdinalWindow window = StatefulSets.window(live);
+    Integer created = live.getStatus() == null ? null : live.getStatus().getReplicas();
+    if (!isOrdered(live) || created == null || created <= window.replicas()) {
+      return;
+    }
+    for (Pod pod : api.pods(live)) {
+      OptionalInt ordinal = api.cluster().ref().ordinalOf(pod.getMetadata().getName());
+      boolean surplus = ordinal.isPresent() && !window.contains(ordinal.getAsInt());
+      if (surplus && !pod.isMarkedForDeletion()) {
+        api.deleteIfUnchanged(pod);
+      }
+    }
   }
 
   /** Whether its pods start and stop in order, as those of etcd-operator do. */
-  static boolean isOrdered(StatefulSet live) {
+  private static boolean isOrdered(StatefulSet live) {
     return "OrderedReady".equals(live.getSpec().getPodManagementPolicy());
-  }
-
-  /** The version of etcd in its pod template; empty if the image has no such tag. */
-  static Optional<EtcdRelease> version(StatefulSet live) {
-    return EtcdContainer.of(live.getSpec().getTemplate().getSpec().getContainers())
-        .imageTag()
-        .flatMap(EtcdRelease::parse);
-  }
-
-  private static Map<String, String> merged(Map<String, String> live, Map<String, String> ours) {
-    Map<String, String> merged = new TreeMap<>(live == null ? Map.of() : live);
-    merged.putAll(ours);
-    return merged;
   }
 
   private static StatefulSetPersistentVolumeClaimRetentionPolicy retention(EtcdCluster cluster) {

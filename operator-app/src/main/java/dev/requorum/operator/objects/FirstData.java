@@ -1,23 +1,22 @@
 package dev.requorum.operator.objects;
 
-import dev.requorum.fabric8.internal.ApiServer;
+
+import static java.util.Objects.requireNonNullElse;
+
+import com.google.common.collect.Maps;
 import dev.requorum.fabric8.internal.ClaimAnnotations;
 import dev.requorum.fabric8.internal.JsonPatch;
 import dev.requorum.fabric8.internal.OneRun;
 import dev.requorum.fabric8.internal.RestorePod;
 import dev.requorum.operator.api.BootstrapSpec;
 import dev.requorum.operator.api.EtcdCluster;
-import dev.requorum.operator.backup.Backups;
 import dev.requorum.operator.spec.ClusterRequest;
-import dev.requorum.ports.ClusterGoal;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.kubernetes.OrdinalWindow;
 import dev.requorum.ports.kubernetes.RestoreOrder;
 import dev.requorum.ports.kubernetes.Serving;
 import dev.requorum.ports.kubernetes.VolumeMarks;
-import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -36,94 +35,64 @@ import java.util.Optional;
  *
  * <p>If any member has data already, nothing is restored.
  */
-final class FirstData {
+record FirstData(ClusterApi api, ClusterRequest request, OperatorImage image) {
 
   private static final DateTimeFormatter DIRECTORY =
       DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss'-0-1'").withZone(ZoneOffset.UTC);
 
   private static final Duration PAUSE = Duration.ofMinutes(1);
 
-  private final ApiServer api;
-  private final EtcdCluster cluster;
-  private final ClusterRequest request;
-  private final String image;
-  private final BootstrapSpec spec;
+  private static final Ensured WAITING =
+      new Ensured.Waiting("Restoring the data that spec.bootstrap names");
 
-  /**
-   * @param image the operator's own
-   */
-  FirstData(ApiServer api, EtcdCluster cluster, ClusterRequest request, String image) {
-    this.api = api;
-    this.cluster = cluster;
-    this.request = request;
-    this.image = image;
-    this.spec = cluster.getSpec().bootstrap;
-  }
-
-  /**
-   * Does what is next, and tells why no member may start yet; empty if they may.
-   *
-   * @param hasLived whether the cluster ever had all its members
-   * @throws ApplyFailedException if the API server refused an object
-   * @throws dev.requorum.ports.PortFailure if it could not be asked
-   */
+  /** Does what is next, and tells why no member may start yet; empty if they may. */
   Optional<Ensured> obstacle(boolean hasLived, Instant now) {
+    BootstrapSpec spec = api.cluster().getSpec().bootstrap;
     if (spec == null || hasLived) {
       return Optional.empty();
     }
-    int ordinal = spec.volumes == null || spec.volumes.ordinal == null ? 0 : spec.volumes.ordinal;
-    List<PersistentVolumeClaim> claims = EtcdStatefulSet.claims(api, cluster);
-    Optional<PersistentVolumeClaim> target =
-        claims.stream()
-            .filter(claim -> EtcdStatefulSet.ordinal(cluster, claim).orElseThrow() == ordinal)
-            .findFirst();
-    Optional<Pod> pod = find();
-    if (target.filter(this::isRestored).isPresent()) {
-      pod.ifPresent(this::delete);
+    boolean copies = spec.volumes != null;
+    int ordinal = copies ? requireNonNullElse(spec.volumes.ordinal, 0) : 0;
+    String claimName = MemberClaims.nameOf(api.cluster().ref().memberName(ordinal));
+    Map<Integer, PersistentVolumeClaim> claims = api.claims();
+    Optional<PersistentVolumeClaim> target = Optional.ofNullable(claims.get(ordinal));
+    Optional<String> directory = target.flatMap(claim -> ClaimAnnotations.of(claim).directory());
+    boolean ours = target.isPresent() && Ownership.hasDataOf(api.cluster(), target.get());
+    Optional<Pod> pod = api.find(Pod.class, podName());
+    if (ours && directory.isPresent()) { // restored
+      pod.ifPresent(api::deleteAtOnce);
       return Optional.empty();
     }
-    boolean copies = spec.volumes != null;
-    boolean mine = target.filter(this::isMine).isPresent();
-    if (!copies && !mine && claims.stream().anyMatch(NewClaims::hadVolume)) {
+    if (!copies && !ours && claims.values().stream().anyMatch(MemberClaims::hadVolume)) {
       return Optional.empty();
     }
     if (target.isEmpty() && copies) {
-      return Optional.of(
-          new Ensured.LeftAlone(
-              Reason.INVALID_SPEC,
-              "spec.bootstrap.volumes needs claim %s, with a copy of a member's data"
-                  .formatted(claimName(request.goal(), ordinal))));
+      String why = "spec.bootstrap.volumes needs claim %s, with a copy of a member's data";
+      return Optional.of(new Ensured.LeftAlone(Reason.INVALID_SPEC, why.formatted(claimName)));
     }
     if (target.isEmpty()) {
-      create(claim(ordinal));
+      api.create(claim(claimName));
     }
     if (pod.isEmpty()) {
-      create(pod(ordinal, target, DIRECTORY.format(now)));
+      api.create(pod(ordinal, copies, directory, DIRECTORY.format(now)));
     }
-    return Optional.of(
-        pod.map(found -> follow(found, claims, target, now))
-            .orElseGet(() -> new Ensured.Waiting(waiting())));
+    return Optional.of(pod.map(found -> follow(found, claims, ordinal, now)).orElse(WAITING));
   }
 
   private Ensured follow(
-      Pod pod,
-      List<PersistentVolumeClaim> claims,
-      Optional<PersistentVolumeClaim> target,
-      Instant now) {
+      Pod pod, Map<Integer, PersistentVolumeClaim> claims, int target, Instant now) {
     OneRun run = OneRun.of(pod);
     return switch (run.state()) {
-      case UNDER_WAY -> new Ensured.Waiting(waiting());
+      case UNDER_WAY -> WAITING;
       case SUCCEEDED -> {
         // the others first: with the mark on the target, all is done
-        claims.stream()
-            .filter(claim -> !Optional.of(claim).equals(target))
-            .forEach(c -> mark(c, pod));
-        target.ifPresent(claim -> mark(claim, pod));
-        yield new Ensured.Waiting(waiting());
+        Maps.filterKeys(claims, one -> one != target).values().forEach(claim -> mark(claim, pod));
+        Optional.ofNullable(claims.get(target)).ifPresent(claim -> mark(claim, pod));
+        yield WAITING;
       }
       case STALLED, FAILED -> {
         if (Instant.parse(pod.getMetadata().getCreationTimestamp()).plus(PAUSE).isBefore(now)) {
-          delete(pod);
+          api.deleteAtOnce(pod);
         }
         yield new Ensured.LeftAlone(
             Reason.RESTORE_FAILED,
@@ -133,101 +102,52 @@ final class FirstData {
     };
   }
 
-  private static String waiting() {
-    return "Restoring the data that spec.bootstrap names";
-  }
-
-  private Optional<Pod> find() {
-    String name = name();
-    return api.find(
-        "Pod " + name,
-        api.client().pods().inNamespace(cluster.getMetadata().getNamespace()).withName(name));
-  }
-
-  private String name() {
-    return cluster.getMetadata().getName() + "-bootstrap";
-  }
-
-  private static String claimName(ClusterGoal goal, int ordinal) {
-    return EtcdPod.DATA_VOLUME + "-" + goal.cluster().memberName(ordinal);
-  }
-
-  private boolean isMine(PersistentVolumeClaim claim) {
-    return ClaimAnnotations.of(claim).cluster().equals(Optional.of(cluster.getMetadata().getUid()));
-  }
-
-  private boolean isRestored(PersistentVolumeClaim claim) {
-    return isMine(claim) && ClaimAnnotations.of(claim).directory().isPresent();
+  private String podName() {
+    return api.cluster().name() + "-bootstrap";
   }
 
   /** As the StatefulSet would make it. */
-  private PersistentVolumeClaim claim(int ordinal) {
-    return new PersistentVolumeClaimBuilder(ClaimTemplate.of(cluster.getSpec().storageSpec).get(0))
-        .withNewMetadata()
-        .withNamespace(cluster.getMetadata().getNamespace())
-        .withName(claimName(request.goal(), ordinal))
-        .withLabels(Ownership.selector(cluster))
-        .withAnnotations(Map.of(ClaimAnnotations.CLUSTER, cluster.getMetadata().getUid()))
-        .endMetadata()
-        .build();
+  private PersistentVolumeClaim claim(String name) {
+    PersistentVolumeClaim claim = ClaimTemplate.of(api.cluster().getSpec().storageSpec);
+    claim.setMetadata(Ownership.metadata(api.cluster(), name));
+    claim.getMetadata().setOwnerReferences(List.of()); // data outlives its cluster
+    claim.getMetadata().setAnnotations(Map.of(ClaimAnnotations.CLUSTER, api.cluster().uid()));
+    return claim;
   }
 
-  private Pod pod(int ordinal, Optional<PersistentVolumeClaim> target, String directory) {
-    String member = request.goal().cluster().memberName(ordinal);
-    boolean copies = spec.volumes != null;
+  private Pod pod(int ordinal, boolean copies, Optional<String> ofCopy, String directory) {
+    EtcdCluster cluster = api.cluster();
     RestoreOrder order =
         new RestoreOrder(
-            member,
+            cluster.ref().memberName(ordinal),
             "",
-            copies
-                ? target.flatMap(claim -> ClaimAnnotations.of(claim).directory())
-                : Optional.empty(),
+            copies ? ofCopy : Optional.empty(),
             directory,
             Optional.of(
                 new RestoreOrder.NewCluster(
-                    "requorum-%s-%s".formatted(cluster.getMetadata().getUid(), directory),
+                    "requorum-%s-%s".formatted(cluster.uid(), directory),
                     request.goal().peerUrl(ordinal),
-                    request.recovery().policy().revisionBump())),
+                    request.policy().revisionBump())),
             copies ? Optional.empty() : Optional.of(directory));
     StatefulSet members =
-        EtcdStatefulSet.create(cluster, request, new OrdinalWindow(0, 0), Serving.PLAIN_TEXT);
-    Pod restore = new RestorePod(request.goal().cluster(), members, order).build(image);
+        EtcdStatefulSet.create(request, new OrdinalWindow(0, 0), Serving.PLAIN_TEXT);
+    Pod restore = new RestorePod(request.goal().cluster(), members, order).build(image.name());
     return new PodBuilder()
-        .withMetadata(Ownership.metadata(cluster, name()))
+        .withMetadata(Ownership.metadata(cluster, podName()))
         .editMetadata()
         .withLabels(restore.getMetadata().getLabels())
         .withAnnotations(restore.getMetadata().getAnnotations())
         .endMetadata()
-        .withSpec(Backups.fetchingFirstData(cluster, image, restore.getSpec()))
+        .withSpec(image.fetchingFirstData().apply(cluster, restore.getSpec()))
         .build();
   }
 
   /** Names the restored directory on a claim, in place of what was written on a copy. */
   private void mark(PersistentVolumeClaim claim, Pod pod) {
-    String directory = RestorePod.directory(pod);
-    String patch =
-        new JsonPatch()
-            .set(
-                "/metadata/annotations",
-                ClaimAnnotations.with(
-                    Map.of(),
-                    new VolumeMarks(
-                        Optional.of(directory),
-                        Optional.empty(),
-                        List.of(),
-                        Optional.of(cluster.getMetadata().getUid()))))
-            .lockedTo(claim);
-    ApplyFailedException.write(
-        claim, () -> api.client().resource(claim).patch(JsonPatch.CONTEXT, patch));
-  }
-
-  private void create(HasMetadata object) {
-    ApplyFailedException.write(object, () -> api.client().resource(object).create());
-  }
-
-  private void delete(Pod pod) {
-    api.call(
-        "delete " + Ownership.describe(pod),
-        () -> api.client().resource(pod).withGracePeriod(0).delete());
+    Optional<String> directory = Optional.of(RestorePod.directory(pod));
+    var marks =
+        new VolumeMarks(directory, Optional.empty(), List.of(), Optional.of(api.cluster().uid()));
+    Map<String, String> annotations = ClaimAnnotations.with(Map.of(), marks);
+    api.patch(claim, new JsonPatch().set("/metadata/annotations", annotations));
   }
 }

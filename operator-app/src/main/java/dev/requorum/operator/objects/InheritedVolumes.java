@@ -1,17 +1,12 @@
 package dev.requorum.operator.objects;
 
+
 import com.google.common.base.Splitter;
 import com.google.common.collect.Comparators;
-import dev.requorum.fabric8.internal.ApiServer;
 import dev.requorum.fabric8.internal.ClaimAnnotations;
-import dev.requorum.operator.api.EtcdCluster;
-import dev.requorum.ports.PortFailure;
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * The volumes that a deleted cluster left behind for a new one of the same name.
@@ -29,35 +24,20 @@ record InheritedVolumes(Set<Integer> ordinals, Optional<String> directory) {
           Comparators.lexicographical(
               Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder())));
 
-  InheritedVolumes {
-    ordinals = Set.copyOf(ordinals);
-  }
+  private static final InheritedVolumes NONE = new InheritedVolumes(Set.of(), Optional.empty());
 
-  static InheritedVolumes none() {
-    return new InheritedVolumes(Set.of(), Optional.empty());
-  }
-
-  /**
-   * Looks for them.
-   *
-   * @param ofStatefulSet whether the cluster has a StatefulSet. Then the claims may be its own, and
-   *     are a former cluster's only if a restore has marked them
-   * @throws PortFailure if the API server could not be asked
-   */
-  static InheritedVolumes find(ApiServer api, EtcdCluster cluster, boolean ofStatefulSet) {
-    List<PersistentVolumeClaim> claims =
-        EtcdStatefulSet.claims(api, cluster).stream().filter(NewClaims::hadVolume).toList();
+  static InheritedVolumes find(ClusterApi api, LiveObjects live) {
+    if (live.state().isPresent() && live.statefulSet().isPresent()) {
+      return NONE;
+    }
+    var claims = api.claimsWithData();
     Optional<String> directory =
-        claims.stream()
+        claims.values().stream()
             .flatMap(claim -> ClaimAnnotations.of(claim).directory().stream())
             .max(BY_AGE);
-    if (ofStatefulSet && directory.isEmpty()) {
-      return none();
-    }
-    return new InheritedVolumes(
-        claims.stream()
-            .map(claim -> EtcdStatefulSet.ordinal(cluster, claim).orElseThrow())
-            .collect(Collectors.toUnmodifiableSet()),
-        directory);
+    // claims beside a StatefulSet may be its own, unless a restore has marked them
+    return live.statefulSet().isPresent() && directory.isEmpty()
+        ? NONE
+        : new InheritedVolumes(Set.copyOf(claims.keySet()), directory);
   }
 }

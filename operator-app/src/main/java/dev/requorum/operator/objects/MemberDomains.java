@@ -7,8 +7,8 @@ import dev.requorum.fabric8.internal.EtcdContainer;
 import dev.requorum.operator.api.EtcdCluster;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
-import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The DNS domain in the names of a cluster's members. Members know each other by these names, so a
@@ -16,38 +16,31 @@ import java.util.function.Function;
  */
 public final class MemberDomains implements Function<EtcdCluster, String> {
 
-  private static final Duration FORGOTTEN_AFTER = Duration.ofDays(1);
-
-  private final ApiServer api;
+  private final ApiServer server;
   private final String ofNewClusters;
   private final Cache<String, String> known =
-      CacheBuilder.newBuilder().expireAfterAccess(FORGOTTEN_AFTER).build();
+      CacheBuilder.newBuilder().expireAfterAccess(Duration.ofDays(1)).build();
 
   public MemberDomains(KubernetesClient client, String ofNewClusters) {
-    this.api = new ApiServer(client);
+    this.server = new ApiServer(client);
     this.ofNewClusters = ofNewClusters;
   }
 
-  /**
-   * @throws dev.requorum.ports.PortFailure if the API server could not be asked
-   */
   @Override
   public String apply(EtcdCluster cluster) {
-    String uid = cluster.getMetadata().getUid();
+    String uid = cluster.uid();
     String domain = known.getIfPresent(uid);
     if (domain == null) {
-      domain = read(cluster);
+      domain = read(new ClusterApi(server, cluster));
       known.put(uid, domain);
     }
     return domain;
   }
 
-  private String read(EtcdCluster cluster) {
-    return EtcdStatefulSet.find(api, cluster)
-        .map(found -> found.getSpec().getTemplate().getSpec().getContainers())
-        .map(containers -> List.of(EtcdContainer.of(containers)))
-        .orElseGet(() -> EtcdStatefulSet.left(api, cluster))
-        .stream()
+  private String read(ClusterApi api) {
+    return api.statefulSet()
+        .map(live -> Stream.of(EtcdContainer.of(live)))
+        .orElseGet(api::leftBehind)
         .flatMap(etcd -> etcd.domain().stream())
         .findFirst()
         .orElse(ofNewClusters);

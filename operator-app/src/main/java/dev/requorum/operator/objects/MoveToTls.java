@@ -17,26 +17,17 @@ import java.util.Optional;
  * a time, to serve clients over both, so that the clients can move. Then they restart again to use
  * TLS alone. A member cannot serve its peers over both: the recovery engine lists it under its new
  * URL as soon as it has restarted.
+ *
+ * @param wanted whether the manifest asks for TLS
  */
-final class MoveToTls {
+record MoveToTls(StatefulSet live, boolean wanted) {
 
   /** The annotation of a StatefulSet that says how long clients can still use plain text. */
   static final String UNTIL = "operator.etcd.io/plain-text-until";
 
-  private final StatefulSet live;
-  private final boolean wanted;
-
-  /**
-   * @param wanted whether the manifest asks for TLS
-   */
-  MoveToTls(StatefulSet live, boolean wanted) {
-    this.live = live;
-    this.wanted = wanted;
-  }
-
   /** How members are to serve now: as the template says, or the next step. */
   Serving next(Instant now) {
-    Serving is = serving(live);
+    Serving is = EtcdContainer.of(live).serving();
     if (!wanted || !isRolledOut()) {
       return is;
     }
@@ -52,14 +43,14 @@ final class MoveToTls {
       Serving next, Instant now, Duration overlap, Map<String, String> annotations) {
     if (next != Serving.BOTH) {
       annotations.remove(UNTIL);
-    } else if (serving(live) == Serving.BOTH && isRolledOut()) {
+    } else if (EtcdContainer.of(live).serving() == Serving.BOTH && isRolledOut()) {
       annotations.putIfAbsent(UNTIL, now.plus(overlap).truncatedTo(ChronoUnit.SECONDS).toString());
     }
   }
 
   /** Which URLs clients can use on the way to TLS; empty if the cluster is not on it. */
   Optional<String> account() {
-    if (!wanted || serving(live) == Serving.TLS) {
+    if (!wanted || EtcdContainer.of(live).serving() == Serving.TLS) {
       return Optional.empty();
     }
     if (StatefulSets.annotation(live, UNTIL).isEmpty()) {
@@ -74,10 +65,6 @@ final class MoveToTls {
             .orElse(
                 "Clients can use http:// and https:// URLs. Annotation %s of the StatefulSet must say until when, such as 2026-01-31T12:00:00Z."
                     .formatted(UNTIL)));
-  }
-
-  static Serving serving(StatefulSet live) {
-    return EtcdContainer.of(live.getSpec().getTemplate().getSpec().getContainers()).serving();
   }
 
   private Optional<Instant> until() {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.AffinityBuilder;
+import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.PodSecurityContext;
 import io.fabric8.kubernetes.api.model.PodSecurityContextBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -13,6 +14,7 @@ import io.fabric8.kubernetes.api.model.SecurityContext;
 import io.fabric8.kubernetes.api.model.SecurityContextBuilder;
 import io.fabric8.kubernetes.api.model.TopologySpreadConstraint;
 import io.fabric8.kubernetes.api.model.TopologySpreadConstraintBuilder;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -59,9 +61,7 @@ public final class PodDefaults {
         .withWeight(HEAVIEST)
         .withNewPodAffinityTerm()
         .withTopologyKey("kubernetes.io/hostname")
-        .withNewLabelSelector()
-        .withMatchLabels(members)
-        .endLabelSelector()
+        .withLabelSelector(new LabelSelector(List.of(), members))
         .endPodAffinityTerm()
         .endPreferredDuringSchedulingIgnoredDuringExecution()
         .endPodAntiAffinity()
@@ -74,9 +74,7 @@ public final class PodDefaults {
         .withMaxSkew(1)
         .withTopologyKey("topology.kubernetes.io/zone")
         .withWhenUnsatisfiable("ScheduleAnyway")
-        .withNewLabelSelector()
-        .withMatchLabels(members)
-        .endLabelSelector()
+        .withLabelSelector(new LabelSelector(List.of(), members))
         .build();
   }
 
@@ -92,7 +90,7 @@ public final class PodDefaults {
   }
 
   /** Returns the default, with each field replaced that is given. */
-  public static <T> T with(@Nullable T given, T ours) {
+  static <T> T with(@Nullable T given, T ours) {
     try {
       return given == null ? ours : MAPPER.updateValue(ours, given);
     } catch (JsonMappingException e) {

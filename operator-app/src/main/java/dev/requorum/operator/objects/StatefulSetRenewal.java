@@ -1,9 +1,7 @@
 package dev.requorum.operator.objects;
 
-import dev.requorum.fabric8.internal.ApiServer;
 import dev.requorum.fabric8.internal.JsonPatch;
 import dev.requorum.fabric8.internal.StatefulSets;
-import dev.requorum.operator.api.EtcdCluster;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.DeleteOptions;
 import io.fabric8.kubernetes.api.model.DeleteOptionsBuilder;
@@ -28,24 +26,16 @@ import java.util.function.Consumer;
  * deleted, and created in the next round, by this or another operator. As long as that annotation
  * may be there, the StatefulSet is marked.
  */
-final class StatefulSetRenewal {
+record StatefulSetRenewal(ClusterApi api) {
 
   /** The annotation that marks the StatefulSet, with the time at which this began. */
-  static final String MARK = "operator.etcd.io/renewed-at";
+  private static final String MARK = "operator.etcd.io/renewed-at";
 
   /** The annotation of {@code <name>-state} with the StatefulSet to create. */
-  static final String NEXT = "operator.etcd.io/next-statefulset";
+  private static final String NEXT = "operator.etcd.io/next-statefulset";
 
   /** How long Kubernetes may take to delete a StatefulSet and to keep its pods. */
   private static final Duration DELETION_LIMIT = Duration.ofSeconds(10);
-
-  private final ApiServer api;
-  private final EtcdCluster cluster;
-
-  StatefulSetRenewal(ApiServer api, EtcdCluster cluster) {
-    this.api = api;
-    this.cluster = cluster;
-  }
 
   /**
    * Deletes the StatefulSet, so that the next one takes its place.
@@ -55,7 +45,7 @@ final class StatefulSetRenewal {
    *     The StatefulSet is still there then
    */
   void begin(StatefulSet live, StatefulSet next, Instant now) {
-    Optional<ConfigMap> state = state();
+    Optional<ConfigMap> state = api.state();
     if (state.isEmpty()) {
       return;
     }
@@ -70,10 +60,8 @@ final class StatefulSetRenewal {
 
   /** The StatefulSet to create, if the last one was deleted for it. */
   Optional<StatefulSet> next() {
-    return state()
-        .map(ConfigMap::getMetadata)
-        .map(ObjectMeta::getAnnotations)
-        .map(annotations -> annotations.get(NEXT))
+    return api.state()
+        .map(state -> state.getMetadata().getAnnotations().get(NEXT))
         .map(json -> Serialization.unmarshal(json, StatefulSet.class));
   }
 
@@ -82,23 +70,21 @@ final class StatefulSetRenewal {
     if (StatefulSets.annotation(live, MARK).isEmpty()) {
       return live;
     }
-    state().ifPresent(state -> annotate(state, annotations -> annotations.remove(NEXT)));
+    api.state().ifPresent(state -> annotate(state, annotations -> annotations.remove(NEXT)));
     return annotate(live, annotations -> annotations.remove(MARK));
   }
 
   /** Whether Kubernetes is about to delete it. */
   static boolean isGoing(StatefulSet live, Instant now) {
-    return Optional.ofNullable(live.getMetadata().getDeletionTimestamp())
-        .map(Instant::parse)
-        .filter(since -> now.isBefore(since.plus(DELETION_LIMIT)))
-        .isPresent();
+    String since = live.getMetadata().getDeletionTimestamp();
+    return since != null && now.isBefore(Instant.parse(since).plus(DELETION_LIMIT));
   }
 
   /** Asks the API server to create it under another name, without effect. */
   private void check(StatefulSet fresh) {
     StatefulSet other = Serialization.clone(fresh);
     other.getMetadata().setName(fresh.getMetadata().getName() + "-next");
-    ApplyFailedException.write(fresh, () -> api.client().resource(other).dryRun().create());
+    ApplyFailedException.write(fresh, () -> api.resource(other).dryRun().create());
   }
 
   /** Deletes exactly what was read, and neither its pods nor their claims. */
@@ -108,15 +94,12 @@ final class StatefulSetRenewal {
         new DeleteOptionsBuilder()
             .withPropagationPolicy("Orphan")
             .withDryRun(dryRun ? List.of("All") : List.of())
-            .withNewPreconditions()
-            .withUid(metadata.getUid())
-            .withResourceVersion(metadata.getResourceVersion())
-            .endPreconditions()
+            .withNewPreconditions(metadata.getResourceVersion(), metadata.getUid())
             .build();
     String path =
         "/apis/apps/v1/namespaces/%s/statefulsets/%s"
             .formatted(metadata.getNamespace(), metadata.getName());
-    ApplyFailedException.write(live, () -> api.client().raw(path, "DELETE", options));
+    ApplyFailedException.write(live, () -> api.server().client().raw(path, "DELETE", options));
   }
 
   private static StatefulSet fresh(StatefulSet seen) {
@@ -128,29 +111,15 @@ final class StatefulSetRenewal {
             .withNamespace(metadata.getNamespace())
             .withName(metadata.getName())
             .withLabels(metadata.getLabels())
-            .withAnnotations(annotations(seen))
+            .withAnnotations(metadata.getAnnotations())
             .withOwnerReferences(metadata.getOwnerReferences())
             .build());
     return fresh;
   }
 
   private <T extends HasMetadata> T annotate(T object, Consumer<Map<String, String>> change) {
-    Map<String, String> annotations = annotations(object);
+    Map<String, String> annotations = new TreeMap<>(object.getMetadata().getAnnotations());
     change.accept(annotations);
-    String patch = new JsonPatch().set("/metadata/annotations", annotations).lockedTo(object);
-    return ApplyFailedException.write(
-        object, () -> api.client().resource(object).patch(JsonPatch.CONTEXT, patch));
-  }
-
-  private static Map<String, String> annotations(HasMetadata object) {
-    Map<String, String> annotations = object.getMetadata().getAnnotations();
-    return new TreeMap<>(annotations == null ? Map.of() : annotations);
-  }
-
-  private Optional<ConfigMap> state() {
-    String name = StateConfigMap.name(cluster);
-    return api.find(
-        "ConfigMap " + name,
-        api.client().configMaps().inNamespace(cluster.getMetadata().getNamespace()).withName(name));
+    return api.patch(object, new JsonPatch().set("/metadata/annotations", annotations));
   }
 }

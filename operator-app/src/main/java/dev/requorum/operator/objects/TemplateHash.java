@@ -1,8 +1,11 @@
 package dev.requorum.operator.objects;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.hash.Hashing;
 import dev.requorum.fabric8.internal.EtcdContainer;
+import dev.requorum.fabric8.internal.StatefulSets;
 import dev.requorum.operator.api.EtcdClusterSpec;
 import dev.requorum.operator.api.OwnedOptions;
 import dev.requorum.operator.api.PodTemplate;
@@ -10,7 +13,6 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.utils.Serialization;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,23 +41,18 @@ final class TemplateHash {
     part.put("etcdOptions", spec.etcdOptions);
     part.put("podTemplate", MAPPER.convertValue(spec.podTemplate, Map.class));
     String json = Serialization.asJson(sorted(part).orElse(""));
-    return Hashing.sha256()
-        .hashString(json, StandardCharsets.UTF_8)
-        .toString()
-        .substring(0, DIGITS);
+    return Hashing.sha256().hashString(json, UTF_8).toString().substring(0, DIGITS);
   }
 
   /**
-   * The hash that the template of a StatefulSet was made for. etcd-operator leaves no hash, so the
-   * fields are read back from its template. {@code observedGeneration} proves nothing:
-   * etcd-operator writes the template only when it adds or removes a member.
-   *
-   * @param asked the manifest of today
+   * Whether the template was made for another manifest. etcd-operator leaves no hash, so the fields
+   * are read back from its template. {@code observedGeneration} proves nothing: etcd-operator
+   * writes the template only when it adds or removes a member.
    */
-  static String of(StatefulSet live, EtcdClusterSpec asked) {
-    return Optional.ofNullable(live.getMetadata().getAnnotations())
-        .map(annotations -> annotations.get(ANNOTATION))
-        .orElseGet(() -> of(readBack(live.getSpec().getTemplate(), asked)));
+  static boolean isOutdated(StatefulSet live, EtcdClusterSpec asked) {
+    return !StatefulSets.annotation(live, ANNOTATION)
+        .orElseGet(() -> of(readBack(live.getSpec().getTemplate(), asked)))
+        .equals(of(asked));
   }
 
   private static EtcdClusterSpec readBack(PodTemplateSpec template, EtcdClusterSpec asked) {
@@ -82,11 +79,11 @@ final class TemplateHash {
     if (json instanceof Map<?, ?> map) {
       Map<String, Object> sorted = new TreeMap<>();
       map.forEach((key, value) -> sorted(value).ifPresent(part -> sorted.put((String) key, part)));
-      return Optional.<Object>of(sorted).filter(found -> !sorted.isEmpty());
+      return sorted.isEmpty() ? Optional.empty() : Optional.of(sorted);
     }
     if (json instanceof List<?> list) {
       List<Object> parts = list.stream().flatMap(part -> sorted(part).stream()).toList();
-      return Optional.<Object>of(parts).filter(found -> !parts.isEmpty());
+      return parts.isEmpty() ? Optional.empty() : Optional.of(parts);
     }
     return Optional.ofNullable(json);
   }

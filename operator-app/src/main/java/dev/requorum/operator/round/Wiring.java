@@ -17,6 +17,7 @@ import dev.requorum.operator.config.OperatorConfig;
 import dev.requorum.operator.database.Databases;
 import dev.requorum.operator.objects.ClusterObjects;
 import dev.requorum.operator.objects.MemberDomains;
+import dev.requorum.operator.objects.OperatorImage;
 import dev.requorum.operator.spec.SpecReader;
 import dev.requorum.operator.status.StatusWriter;
 import dev.requorum.operator.telemetry.OperatorMetrics;
@@ -63,7 +64,8 @@ public final class Wiring implements AutoCloseable {
     InstantSource clock = InstantSource.system();
     MemberDomains domains = new MemberDomains(client, config.domain());
     specs = new SpecReader(config.policy(), config.imageRegistry(), domains);
-    objects = new ClusterObjects(client, clock, config.caOverlap(), image, watched);
+    var own = new OperatorImage(image, (one, pod) -> Backups.fetchingFirstData(one, image, pod));
+    objects = new ClusterObjects(client, clock, config.caOverlap(), own, watched);
     certificates = new ClusterCertificates(client, clock, config.caOverlap(), domains);
     metrics = new OperatorMetrics(clock, certificates::end);
     channels = new EtcdChannels(certificates);

@@ -1,236 +1,166 @@
 package dev.requorum.operator.objects;
 
+import static dev.requorum.operator.spec.SampleClusters.READER;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.requorum.operator.api.EtcdCluster;
-import dev.requorum.ports.record.RecoveryRecord;
+import dev.requorum.fabric8.internal.EtcdContainer;
+import dev.requorum.operator.spec.SpecReader;
+import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.record.SampleRecords;
-import io.fabric8.kubernetes.api.model.ConfigMap;
-import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.List;
-import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("O02")
-@DisplayName("A cluster's objects, in a real API server under the operator's own rights")
-class ClusterObjectsTest {
-
-  private static final String ARMED = "operator.etcd.io/force-new-cluster";
-  private static final String STORAGE = "storageSpec: {volumeSizeRequest: 1Gi}";
-
-  private final ObjectsFixture fixture = new ObjectsFixture();
-
-  @AfterEach
-  void close() {
-    fixture.close();
-  }
+@DisplayName("A cluster's objects")
+class ClusterObjectsTest extends ObjectsFixture {
 
   @Test
   @DisplayName("are made, belong to the cluster, and let all its first members start at once")
   void created() {
-    EtcdCluster cluster = fixture.create(STORAGE);
+    assertThat(ensure(NEW)).isEqualTo(DONE);
 
-    assertThat(fixture.ensure(cluster, RecoveryRecord.empty())).isEqualTo(new Ensured.Done());
-
-    assertThat(List.of(fixture.service(), fixture.configMap(), fixture.statefulSet()))
-        .allMatch(object -> Ownership.isOwned(cluster, object));
-    assertThat(fixture.service().getSpec().getClusterIP()).isEqualTo("None");
-    assertThat(fixture.service().getSpec().getPublishNotReadyAddresses()).isTrue();
-    assertThat(fixture.configMap().getData())
+    assertThat(existing()).hasSize(3).allMatch(object -> Ownership.isOwned(cluster, object));
+    assertThat(service().getSpec().getClusterIP()).isEqualTo("None");
+    assertThat(service().getSpec().getPublishNotReadyAddresses()).isTrue();
+    String members =
+        "demo-0=http://demo-0.demo.%1$s.svc.cluster.local:2380,demo-1=http://demo-1.demo.%1$s.svc.cluster.local:2380,demo-2=http://demo-2.demo.%1$s.svc.cluster.local:2380";
+    assertThat(state().getData())
         .containsEntry("ETCD_INITIAL_CLUSTER_STATE", "new")
-        .containsEntry(
-            "ETCD_INITIAL_CLUSTER",
-            "demo-0=http://demo-0.demo.%1$s.svc.cluster.local:2380,demo-1=http://demo-1.demo.%1$s.svc.cluster.local:2380,demo-2=http://demo-2.demo.%1$s.svc.cluster.local:2380"
-                .formatted(fixture.namespace))
+        .containsEntry("ETCD_INITIAL_CLUSTER", members.formatted(namespace))
         .containsEntry("ETCD_DATA_DIR", "/var/lib/etcd");
-    assertThat(fixture.statefulSet().getSpec().getReplicas()).isEqualTo(3);
-    assertThat(fixture.statefulSet().getSpec().getPodManagementPolicy()).isEqualTo("Parallel");
-    assertThat(fixture.statefulSet().getSpec().getUpdateStrategy().getType()).isEqualTo("OnDelete");
-    assertThat(fixture.statefulSet().getSpec().getVolumeClaimTemplates())
-        .extracting(claim -> claim.getMetadata().getName())
+    assertThat(statefulSet().getSpec())
+        .extracting("replicas", "podManagementPolicy", "updateStrategy.type")
+        .containsExactly(3, "Parallel", "OnDelete");
+    assertThat(statefulSet().getSpec().getVolumeClaimTemplates())
+        .extracting("metadata.name")
         .containsExactly("etcd-data");
   }
 
-  @Test
-  @DisplayName(
-      "let nobody start with an empty volume where a former cluster of that name left volumes, and"
-          + " run all of those")
-  void madeAgain() {
-    EtcdCluster cluster = fixture.create(STORAGE);
-    fixture.ensure(cluster, RecoveryRecord.empty());
-    fixture.leaveClaim("etcd-data-demo-4", Ownership.selector(cluster));
-    fixture.leaveClaim("other-demo-7", Ownership.selector(cluster));
-    assertThat(fixture.configMap().getData()).containsEntry("ETCD_INITIAL_CLUSTER_STATE", "new");
-    fixture.deleteObjects();
-
-    assertThat(fixture.ensureAfterRestart(cluster, RecoveryRecord.empty()))
-        .isEqualTo(new Ensured.Done());
-
-    assertThat(fixture.configMap().getData())
-        .containsEntry("ETCD_INITIAL_CLUSTER_STATE", "existing")
-        .containsEntry("ETCD_INITIAL_CLUSTER", "sealed=http://sealed.invalid:2380");
-    assertThat(fixture.statefulSet().getSpec().getReplicas()).isEqualTo(5);
-    assertThat(fixture.statefulSet().getSpec().getOrdinals().getStart()).isZero();
-  }
-
-  @Test
-  @DisplayName(
-      "start members on the directory that was restored last, of those that a former cluster's"
-          + " claims name, and on none before it")
-  void madeAgainAfterRestores() {
-    EtcdCluster cluster = fixture.create(STORAGE);
-    Map<String, String> labels = Ownership.selector(cluster);
-    fixture.leaveClaim("etcd-data-demo-0", labels, "20261125-034918-2-1");
-    fixture.leaveClaim("etcd-data-demo-1", labels, "20261125-034918-2-10");
-    fixture.leaveClaim("etcd-data-demo-2", labels, "20261125-034918-2-9");
-    fixture.leaveClaim("etcd-data-demo-3", labels, "20261125-034917-10-3");
-    fixture.leaveClaim("etcd-data-demo-4", labels);
-    fixture.leaveClaim("other-demo-5", labels, "20300101-000000-0-1");
-
-    fixture.ensure(cluster, RecoveryRecord.empty());
-
-    assertThat(fixture.configMap().getData())
-        .containsEntry("ETCD_INITIAL_CLUSTER", "sealed=http://sealed.invalid:2380")
-        .containsEntry("ETCD_DATA_DIR", "/var/lib/etcd/20261125-034918-2-10");
-  }
-
-  @Test
-  @DisplayName(
-      "are sealed, and in the restored directory, where <name>-state is lost before the made-again"
-          + " cluster has lived")
-  void stateLostOverFormerClaims() {
-    EtcdCluster cluster = fixture.create(STORAGE);
-    fixture.leaveClaim("etcd-data-demo-1", Ownership.selector(cluster), "20261125-034918-0-1");
-    fixture.ensure(cluster, RecoveryRecord.empty());
-    fixture.world.admin().resource(fixture.configMap()).delete();
-
-    fixture.ensure(cluster, RecoveryRecord.empty());
-
-    assertThat(fixture.configMap().getData())
-        .containsEntry("ETCD_INITIAL_CLUSTER", "sealed=http://sealed.invalid:2380")
-        .containsEntry("ETCD_DATA_DIR", "/var/lib/etcd/20261125-034918-0-1");
-  }
-
-  @Test
-  @DisplayName("let a cluster that never lived start anew where only its own claims are there")
-  void stateLostBeforeBootstrap() {
-    EtcdCluster cluster = fixture.create(STORAGE);
-    fixture.ensure(cluster, RecoveryRecord.empty());
-    fixture.leaveClaim("etcd-data-demo-9", Ownership.selector(cluster));
-    fixture.world.admin().resource(fixture.configMap()).delete();
-
-    fixture.ensure(cluster, RecoveryRecord.empty());
-
-    assertThat(fixture.configMap().getData()).containsEntry("ETCD_INITIAL_CLUSTER_STATE", "new");
-  }
-
-  @ParameterizedTest(name = "{0}")
-  @ValueSource(strings = {"Retain", "Delete"})
+  @ParameterizedTest
+  @CsvSource({"null, Retain", "Delete, Delete"})
   @DisplayName("keep the volumes when the cluster is deleted unless the manifest says otherwise")
-  void retention(String retention) {
-    String said = "Retain".equals(retention) ? "" : ", volumeRetention: " + retention;
-    EtcdCluster cluster = fixture.create("storageSpec: {volumeSizeRequest: 1Gi%s}".formatted(said));
+  void retention(String asked, String whenDeleted) {
+    ask("storageSpec: {volumeSizeRequest: 1Gi, volumeRetention: %s}".formatted(asked));
+    ensure(NEW);
 
-    fixture.ensure(cluster, RecoveryRecord.empty());
-
-    assertThat(
-            fixture
-                .statefulSet()
-                .getSpec()
-                .getPersistentVolumeClaimRetentionPolicy()
-                .getWhenDeleted())
-        .isEqualTo(retention);
-    assertThat(
-            fixture
-                .statefulSet()
-                .getSpec()
-                .getPersistentVolumeClaimRetentionPolicy()
-                .getWhenScaled())
-        .isEqualTo("Retain");
-  }
-
-  @Test
-  @DisplayName("are not written to where nothing is to be changed, by a successor neither")
-  void idempotent() {
-    EtcdCluster cluster = fixture.create(STORAGE);
-    fixture.ensure(cluster, RecoveryRecord.empty());
-    Long generation = fixture.statefulSet().getMetadata().getGeneration();
-    String service = fixture.service().getMetadata().getResourceVersion();
-
-    fixture.ensure(cluster, RecoveryRecord.empty());
-    fixture.ensureAfterRestart(cluster, RecoveryRecord.empty());
-
-    assertThat(fixture.statefulSet().getMetadata().getGeneration()).isEqualTo(generation);
-    assertThat(fixture.service().getMetadata().getResourceVersion()).isEqualTo(service);
-  }
-
-  @Test
-  @Tag("S14")
-  @DisplayName("take a new template without disturbing window, flag and mark of the engine")
-  void engineOwned() {
-    EtcdCluster cluster = fixture.create(STORAGE);
-    fixture.ensure(cluster, RecoveryRecord.empty());
-    fixture.changeStatefulSet(
-        set -> {
-          set.getSpec().setReplicas(1);
-          set.getSpec().getOrdinals().setStart(2);
-          set.getSpec()
-              .getTemplate()
-              .getSpec()
-              .getContainers()
-              .get(0)
-              .getArgs()
-              .add("--force-new-cluster");
-          set.getMetadata().setAnnotations(Map.of(ARMED, "i-1"));
-        });
-
-    fixture.ensure(
-        ObjectsFixture.change(cluster, "etcdOptions: [--debug], " + STORAGE),
-        RecoveryRecord.empty());
-
-    StatefulSet after = fixture.statefulSet();
-    assertThat(after.getSpec().getReplicas()).isEqualTo(1);
-    assertThat(after.getSpec().getOrdinals().getStart()).isEqualTo(2);
-    assertThat(after.getMetadata().getAnnotations()).containsEntry(ARMED, "i-1");
-    assertThat(after.getSpec().getTemplate().getSpec().getContainers().get(0).getArgs())
-        .contains("--debug")
-        .endsWith("--force-new-cluster");
+    assertThat(statefulSet().getSpec().getPersistentVolumeClaimRetentionPolicy())
+        .extracting("whenDeleted", "whenScaled")
+        .containsExactly(whenDeleted, "Retain");
   }
 
   @Test
   @Tag("S13")
-  @DisplayName("leave <name>-state to the engine once it is there")
-  void stateIsTheEngines() {
-    EtcdCluster cluster = fixture.create(STORAGE);
-    fixture.ensure(cluster, RecoveryRecord.empty());
-    ConfigMap edited = fixture.configMap();
-    edited.getData().put("ETCD_INITIAL_CLUSTER", "demo-2=http://x:2380");
-    fixture.world.admin().resource(edited).update();
+  @DisplayName("are not written again, even by the next operator; <name>-state is the engine's")
+  void idempotent() {
+    ensure(NEW);
+    edit(state(), state -> state.getData().put("ETCD_INITIAL_CLUSTER", "demo-2=http://x:2380"));
+    var before = List.of(service(), state());
 
-    fixture.ensure(cluster, RecoveryRecord.empty());
+    ensure(NEW);
+    objects = objects(operator);
+    ensure(NEW);
 
-    assertThat(fixture.configMap().getData())
-        .containsEntry("ETCD_INITIAL_CLUSTER", "demo-2=http://x:2380");
+    assertThat(statefulSet().getMetadata().getGeneration()).isEqualTo(1);
+    assertThat(List.of(service(), state())).isEqualTo(before);
   }
 
   @Test
   @Tag("S06")
   @DisplayName("are left alone while the cluster is being rebuilt, and no StatefulSet is made")
   void rebuilding() {
-    EtcdCluster cluster = fixture.create(STORAGE);
-    fixture.ensure(cluster, RecoveryRecord.empty());
+    ensure(NEW);
+    ask("etcdOptions: [--debug]");
 
-    EtcdCluster changed = ObjectsFixture.change(cluster, "etcdOptions: [--debug], " + STORAGE);
-    assertThat(fixture.ensure(changed, SampleRecords.rebuilding())).isEqualTo(new Ensured.Done());
-    assertThat(fixture.statefulSet().getMetadata().getGeneration()).isEqualTo(1);
+    assertThat(ensure(SampleRecords.rebuilding())).isEqualTo(DONE);
+    assertThat(statefulSet().getMetadata().getGeneration()).isEqualTo(1);
 
-    fixture.world.admin().resource(fixture.statefulSet()).delete();
-    fixture.ensure(changed, SampleRecords.rebuilding());
-    assertThat(fixture.statefulSet()).isNull();
+    admin.resource(statefulSet()).delete();
+    ensure(SampleRecords.rebuilding());
+    assertThat(statefulSet()).isNull();
+  }
+
+  @Test
+  @DisplayName("use the operator's DNS domain, and keep it when the operator gets another one")
+  void domain() {
+    ensureIn("k8s.svc.example");
+    ask("etcdOptions: [--debug]");
+    ensureIn("another.example");
+
+    assertThat(state().getData().get("ETCD_INITIAL_CLUSTER"))
+        .contains("//demo-2.demo.%s.svc.k8s.svc.example:2380".formatted(namespace));
+    assertThat(etcd().getArgs()).contains("--debug");
+    assertThat(EtcdContainer.of(statefulSet()).option("initial-advertise-peer-urls"))
+        .isEqualTo("http://$(POD_NAME).demo.$(POD_NAMESPACE).svc.k8s.svc.example:2380");
+  }
+
+  private void ensureIn(String domain) {
+    var specs = new SpecReader(READER.defaults(), "etcd", new MemberDomains(operator, domain));
+    assertThat(ensure(specs.request(cluster).orElseThrow(), NEW, false)).isEqualTo(DONE);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Service", "ConfigMap", "StatefulSet"})
+  @DisplayName("are not made if an object of another owner has one of their names")
+  void nameTaken(String kind) {
+    ensure(NEW);
+    existing().stream()
+        .filter(object -> !object.getKind().equals(kind))
+        .forEach(object -> admin.resource(object).delete());
+    cluster.getMetadata().setUid("another");
+
+    assertThat(((Ensured.LeftAlone) ensure(NEW)).why())
+        .startsWith(kind + " " + namespace + "/demo")
+        .contains("belongs to EtcdCluster demo");
+    assertThat(existing()).extracting("kind").containsExactly(kind);
+  }
+
+  @Test
+  @DisplayName("get a lost owner back only if the cluster has lived and they have its labels")
+  void orphans() {
+    ensure(NEW);
+    existing().forEach(one -> edit(one, live -> live.getMetadata().setOwnerReferences(List.of())));
+    assertThat(ensure(NEW)).isInstanceOf(Ensured.LeftAlone.class);
+
+    edit(state(), live -> live.getMetadata().getLabels().remove(Ownership.CONTROLLER));
+    assertThat(ensure(SampleRecords.steady())).isInstanceOf(Ensured.LeftAlone.class);
+    assertThat(state().getMetadata().getOwnerReferences()).isEmpty();
+
+    edit(state(), live -> live.getMetadata().setLabels(Ownership.selector(cluster)));
+    assertThat(ensure(SampleRecords.rebuilding())).isEqualTo(DONE);
+    assertThat(existing()).hasSize(3).allMatch(object -> Ownership.isOwned(cluster, object));
+  }
+
+  @Test
+  @DisplayName("are reported in the words of the API server if it refuses them")
+  void rejected() {
+    ask("podTemplate: {metadata: {labels: {team: 'not a label'}}}");
+
+    assertThat(((Ensured.Rejected) ensure(NEW)).why())
+        .startsWith("StatefulSet " + namespace + "/demo was refused")
+        .contains("not a label");
+  }
+
+  @Test
+  @DisplayName("do not count as refused if the API server is busy or fails, or after a conflict")
+  void answers() {
+    assertThat(Stream.of(400, 403, 422).map(this::meaning))
+        .hasOnlyElementsOfType(Ensured.Rejected.class);
+    assertThat(meaning(409)).isInstanceOf(Ensured.Overtaken.class);
+    for (int code : List.of(429, 500, 503)) {
+      assertThatThrownBy(() -> meaning(code)).isInstanceOf(PortFailure.class);
+    }
+  }
+
+  private Ensured meaning(int code) {
+    var answer = new KubernetesClientException("why", code, null);
+    return new ApplyFailedException(cluster, answer).meaning();
   }
 }

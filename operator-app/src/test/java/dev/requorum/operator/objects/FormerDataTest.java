@@ -3,146 +3,134 @@ package dev.requorum.operator.objects;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.fabric8.internal.ClaimAnnotations;
-import dev.requorum.operator.api.EtcdCluster;
+import dev.requorum.fabric8.internal.StatefulSets;
 import dev.requorum.operator.world.OperatorWorld;
 import dev.requorum.ports.Reason;
-import dev.requorum.ports.record.RecoveryRecord;
-import io.fabric8.kubernetes.api.model.ContainerStatusBuilder;
+import dev.requorum.ports.kubernetes.OrdinalWindow;
+import dev.requorum.ports.kubernetes.VolumeMarks;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A cluster over claims that were there before it, in a real API server,")
-class FormerDataTest {
-
-  private static final RecoveryRecord NEW = RecoveryRecord.empty();
-
-  private final ObjectsFixture fixture = new ObjectsFixture();
-  private final EtcdCluster cluster = fixture.create("storageSpec: {volumeSizeRequest: 1Gi}");
-
-  @AfterEach
-  void close() {
-    fixture.close();
-  }
+@Tag("O02")
+@DisplayName("A cluster over claims that were there before it")
+class FormerDataTest extends ObjectsFixture {
 
   @Test
   @DisplayName("starts no member before a pod for each claim has read whose data is on it")
   void own() {
-    fixture.leaveClaim("etcd-data-demo-0", Map.of(), Map.of(ClaimAnnotations.CLUSTER, "another"));
-    fixture.leaveClaim("etcd-data-demo-1", Ownership.selector(cluster), Map.of());
-    fixture.leaveClaim("etcd-data-other-0", Map.of(), Map.of());
+    leaveClaim("etcd-data-demo-0", Map.of(ClaimAnnotations.CLUSTER, "another"));
+    leaveClaim("etcd-data-demo-4", Map.of());
+    leaveClaim("etcd-data-other-7", Map.of());
 
-    assertThat(fixture.ensure(cluster, NEW)).isInstanceOf(Ensured.Waiting.class);
+    assertThat(ensure(NEW)).isInstanceOf(Ensured.Waiting.class);
 
-    assertThat(pods())
-        .extracting(pod -> pod.getMetadata().getName())
-        .containsExactly("demo-0-check-data", "demo-1-check-data");
-    Pod pod = pods().get(0);
+    assertThat(podNames()).containsExactly("demo-0-check-data", "demo-4-check-data");
+    Pod pod = all(Pod.class).get(0);
     assertThat(pod.getMetadata().getLabels()).doesNotContainKeys("app", "controller");
-    assertThat(pod.getSpec().getContainers().get(0).getImage()).isEqualTo(ObjectsFixture.IMAGE);
+    assertThat(pod.getSpec().getContainers().get(0).getImage()).isEqualTo(IMAGE.name());
     assertThat(pod.getSpec().getContainers().get(0).getArgs())
-        .containsExactly("check-data", "/var/lib/etcd", ".", fixture.namespace, "demo");
+        .containsExactly("check-data", "/var/lib/etcd", ".", namespace, "demo");
     assertThat(pod.getSpec().getVolumes().get(0).getPersistentVolumeClaim().getClaimName())
         .isEqualTo("etcd-data-demo-0");
-    end("demo-0", 0, "");
-    assertThat(fixture.ensure(cluster, NEW)).isInstanceOf(Ensured.Waiting.class);
-    assertThat(fixture.statefulSet()).isNull();
+    assertThat(end("demo-0", 0, "")).isInstanceOf(Ensured.Waiting.class);
+    assertThat(existing()).isEmpty();
 
-    end("demo-1", 0, "");
-    assertThat(fixture.ensure(cluster, NEW)).isEqualTo(new Ensured.Done());
-    assertThat(fixture.statefulSet()).isNotNull();
-    assertThat(fixture.configMap().getData())
-        .containsEntry("ETCD_INITIAL_CLUSTER", "sealed=http://sealed.invalid:2380");
-    assertThat(pods())
-        .extracting(one -> one.getMetadata().getName())
-        .doesNotContain("demo-0-check-data", "demo-1-check-data");
+    assertThat(end("demo-4", 0, "")).isEqualTo(DONE);
+    assertThat(StatefulSets.window(statefulSet())).isEqualTo(new OrdinalWindow(0, 5));
+    assertSealedIn("/var/lib/etcd");
+    assertThat(podNames()).doesNotContain("demo-0-check-data", "demo-4-check-data");
   }
 
   @Test
   @DisplayName("starts none at all if one of them is a copy, and says of which cluster")
   void copied() {
-    fixture.leaveClaim("etcd-data-demo-0", Map.of(), Map.of());
-    fixture.leaveClaim("etcd-data-demo-1", Map.of(), Map.of());
-    fixture.ensure(cluster, NEW);
-    end("demo-1", FormerData.COPIED, "a warning\nprod/demo\n");
+    leaveClaim("etcd-data-demo-0", Map.of());
+    leaveClaim("etcd-data-demo-1", Map.of());
 
-    Ensured.LeftAlone left = (Ensured.LeftAlone) fixture.ensure(cluster, NEW);
+    var left = (Ensured.LeftAlone) end("demo-1", FormerData.COPIED, "a warning\nprod/demo\n");
 
     assertThat(left.reason()).isEqualTo(Reason.COPIED_VOLUMES);
     assertThat(left.why()).contains("copies of those of cluster prod/demo,");
-    assertThat(fixture.statefulSet()).isNull();
-    assertThat(fixture.configMap()).isNull();
+    assertThat(existing()).isEmpty();
   }
 
   @Test
-  @DisplayName("says why it is unknown whose data it is")
+  @DisplayName("says why it is unknown whose data it is, and lets a human delete the claim")
   void unknown() {
-    fixture.leaveClaim("etcd-data-demo-0", Map.of(), Map.of());
-    fixture.ensure(cluster, NEW);
-    end("demo-0", 1, "db cannot be read: it ends too early");
+    var claim = leaveClaim("etcd-data-demo-0", Map.of());
+    String why =
+        "It is unknown whose data is on claim etcd-data-demo-0: db ends too early. To try again, delete pod demo-0-check-data";
+    assertThat(end("demo-0", 1, "db ends too early"))
+        .isEqualTo(new Ensured.LeftAlone(Reason.EVIDENCE_INCOMPLETE, why));
 
-    assertThat(fixture.ensure(cluster, NEW))
-        .isEqualTo(
-            new Ensured.LeftAlone(
-                Reason.EVIDENCE_INCOMPLETE,
-                "It is unknown whose data is on claim etcd-data-demo-0: db cannot be read: it ends too early. To try again, delete pod demo-0-check-data"));
+    edit(claim, live -> live.addFinalizer("test.io/kept"));
+    admin.resource(claim).delete();
+
+    assertThat(ensure(NEW)).isInstanceOf(Ensured.Waiting.class);
+    assertThat(podNames()).isEmpty();
   }
 
   @Test
-  @DisplayName("does not keep a claim that somebody deletes")
-  void deleted() {
-    fixture.leaveClaim("etcd-data-demo-0", Map.of(), Map.of());
-    fixture.ensure(cluster, NEW);
-    var claim =
-        fixture
-            .world
-            .admin()
-            .persistentVolumeClaims()
-            .inNamespace(fixture.namespace)
-            .withName("etcd-data-demo-0");
-    OperatorWorld.edit(claim, one -> one.getMetadata().setFinalizers(List.of("test/kept")));
-    claim.delete();
+  @DisplayName("starts in the directory that was restored last, also after <name>-state is lost")
+  void afterRestores() {
+    leaveRestored("etcd-data-demo-0", "20261125-034918-2-1");
+    leaveRestored("etcd-data-demo-1", "20261125-034918-2-10");
+    leaveRestored("etcd-data-demo-2", "20261125-034918-2-9");
+    leaveRestored("etcd-data-demo-3", "20261125-034917-10-3");
+    leaveClaim("etcd-data-demo-4", Map.of(ClaimAnnotations.CLUSTER, cluster.uid()));
+    leaveRestored("other-demo-5", "20300101-000000-0-1");
 
-    assertThat(fixture.ensure(cluster, NEW)).isInstanceOf(Ensured.Waiting.class);
-    assertThat(pods()).isEmpty();
-    OperatorWorld.edit(claim, one -> one.getMetadata().setFinalizers(List.of()));
+    ensure(NEW);
+    assertSealedIn("/var/lib/etcd/20261125-034918-2-10");
+
+    admin.resource(state()).delete();
+    ensure(NEW);
+    assertSealedIn("/var/lib/etcd/20261125-034918-2-10");
   }
 
-  private List<Pod> pods() {
-    return fixture.world.admin().pods().inNamespace(fixture.namespace).list().getItems();
+  @Test
+  @DisplayName("is told apart from a new cluster with claims of its own that lost <name>-state")
+  void stateLostBeforeBootstrap() {
+    ensure(NEW);
+    leaveClaim("etcd-data-demo-9", Map.of(ClaimAnnotations.CLUSTER, cluster.uid()));
+    admin.resource(state()).delete();
+
+    ensure(NEW);
+
+    assertThat(state().getData()).containsEntry("ETCD_INITIAL_CLUSTER_STATE", "new");
   }
 
-  private void end(String member, int exitCode, String message) {
-    Pod pod =
-        fixture
-            .world
-            .admin()
-            .pods()
-            .inNamespace(fixture.namespace)
-            .withName(member + "-check-data")
-            .get();
-    fixture
-        .world
-        .admin()
-        .resource(
-            new PodBuilder(pod)
-                .editOrNewStatus()
-                .withContainerStatuses(
-                    new ContainerStatusBuilder()
-                        .withName("check-data")
-                        .withNewState()
-                        .withNewTerminated()
-                        .withExitCode(exitCode)
-                        .withMessage(message)
-                        .endTerminated()
-                        .endState()
-                        .build())
-                .endStatus()
-                .build())
-        .updateStatus();
+  private void assertSealedIn(String directory) {
+    assertThat(state().getData())
+        .containsEntry("ETCD_INITIAL_CLUSTER_STATE", "existing")
+        .containsEntry("ETCD_INITIAL_CLUSTER", "sealed=http://sealed.invalid:2380")
+        .containsEntry("ETCD_DATA_DIR", directory);
+  }
+
+  private void leaveRestored(String claim, String directory) {
+    Optional<String> uid = Optional.of(cluster.uid());
+    var marks = new VolumeMarks(Optional.of(directory), Optional.empty(), List.of(), uid);
+    leaveClaim(claim, ClaimAnnotations.with(Map.of(), marks));
+  }
+
+  private Stream<String> podNames() {
+    return all(Pod.class).stream().map(pod -> pod.getMetadata().getName());
+  }
+
+  /** Ends the pod that reads a member's data, and runs the next round. */
+  private Ensured end(String member, int exitCode, String message) {
+    ensure(NEW);
+    OperatorWorld.patchStatus(
+        admin.pods().inNamespace(namespace).withName(member + "-check-data"),
+        "containerStatuses: [{name: check-data, state: {terminated: {exitCode: %d, message: %s}}}]"
+            .formatted(exitCode, Serialization.asJson(message)));
+    return ensure(NEW);
   }
 }

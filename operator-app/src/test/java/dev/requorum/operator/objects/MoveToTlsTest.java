@@ -1,20 +1,21 @@
 package dev.requorum.operator.objects;
 
+import static dev.requorum.operator.spec.SampleClusters.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.requorum.fabric8.internal.EtcdContainer;
 import dev.requorum.fabric8.internal.JsonPatch;
 import dev.requorum.fabric8.internal.StatefulSets;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.api.TlsSpec;
+import dev.requorum.operator.spec.SampleClusters;
 import dev.requorum.ports.kubernetes.OrdinalWindow;
 import dev.requorum.ports.kubernetes.Serving;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetStatusBuilder;
 import io.fabric8.kubernetes.client.utils.Serialization;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -29,18 +30,13 @@ class MoveToTlsTest {
   private static final Instant NOW = Instant.parse("2026-01-31T12:00:00Z");
   private static final Duration OVERLAP = Duration.ofHours(1);
 
-  private final EtcdCluster cluster =
-      Serialization.unmarshal(
-          ObjectsFixture.manifest("storageSpec: {volumeSizeRequest: 1Gi}"), EtcdCluster.class);
+  private final EtcdCluster cluster = SampleClusters.cluster(ObjectsFixture.STORAGE);
   private StatefulSet live;
 
   @BeforeEach
   void inPlainText() {
-    cluster.getMetadata().setNamespace("test");
-    cluster.getMetadata().setUid("u");
-    live =
-        EtcdStatefulSet.create(
-            cluster, ObjectsFixture.request(cluster), new OrdinalWindow(0, 3), Serving.PLAIN_TEXT);
+
+    live = EtcdStatefulSet.create(request(cluster), new OrdinalWindow(0, 3), Serving.PLAIN_TEXT);
     live.getMetadata().setGeneration(1L);
     live.getMetadata().setResourceVersion("7");
     rolledOut("first", 3);
@@ -102,7 +98,7 @@ class MoveToTlsTest {
     cluster.getSpec().version = "v3.6.17";
     change(NOW);
     assertThat(annotations()).doesNotContainKey(StatefulSets.SAME_BUT_SERVING);
-    assertThat(MoveToTls.serving(live)).isEqualTo(Serving.BOTH);
+    assertThat(EtcdContainer.of(live).serving()).isEqualTo(Serving.BOTH);
   }
 
   @Test
@@ -136,9 +132,7 @@ class MoveToTlsTest {
   }
 
   private List<String> options() {
-    return EtcdContainer.of(live.getSpec().getTemplate().getSpec().getContainers())
-        .container()
-        .getArgs();
+    return EtcdContainer.of(live).container().getArgs();
   }
 
   private Map<String, String> annotations() {
@@ -156,22 +150,13 @@ class MoveToTlsTest {
   }
 
   private JsonPatch changes(Instant now) {
-    return EtcdStatefulSet.changes(
-        cluster, ObjectsFixture.request(cluster), live, now, OVERLAP, List::of);
+    return EtcdStatefulSet.changes(request(cluster), live, now, OVERLAP, List::of);
   }
 
   private void change(Instant now) {
-    try {
-      ObjectMapper json = new ObjectMapper();
-      live =
-          Serialization.unmarshal(
-              io.fabric8.zjsonpatch.JsonPatch.apply(
-                      json.readTree(changes(now).lockedTo(live)),
-                      json.readTree(Serialization.asJson(live)))
-                  .toString(),
-              StatefulSet.class);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    ObjectMapper json = new ObjectMapper();
+    JsonNode patch = Serialization.unmarshal(changes(now).lockedTo(live), JsonNode.class);
+    JsonNode patched = io.fabric8.zjsonpatch.JsonPatch.apply(patch, json.valueToTree(live));
+    live = json.convertValue(patched, StatefulSet.class);
   }
 }

@@ -1,17 +1,13 @@
 package dev.requorum.operator.objects;
 
+import static dev.requorum.operator.spec.SampleClusters.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.requorum.operator.api.EtcdCluster;
-import dev.requorum.ports.record.RecoveryRecord;
-import io.fabric8.kubernetes.api.model.Container;
-import io.fabric8.kubernetes.api.model.PodTemplateSpec;
-import io.fabric8.kubernetes.api.model.apps.StatefulSet;
-import io.fabric8.kubernetes.api.model.apps.StatefulSetSpec;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,80 +16,54 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("O02")
 @DisplayName("The StatefulSet of a cluster that etcd-operator made")
-class TakenOverTest {
+class TakenOverTest extends ObjectsFixture {
 
-  private final ObjectsFixture fixture = new ObjectsFixture();
-  private final EtcdCluster cluster = fixture.createAsEtcdOperator();
-
-  @AfterEach
-  void close() {
-    fixture.close();
+  @BeforeEach
+  void madeByEtcdOperator() {
+    var theirs = admin.load(getClass().getResourceAsStream("/made-by-etcd-operator.yaml")).items();
+    theirs.forEach(object -> object.getMetadata().setNamespace(namespace));
+    admin.resource(cluster).delete();
+    admin.resource(theirs.get(0)).create();
+    cluster = world.find(namespace, "demo");
+    for (HasMetadata object : theirs.subList(1, theirs.size())) {
+      object.getMetadata().setOwnerReferences(Ownership.metadata(cluster, "").getOwnerReferences());
+      admin.resource(object).create();
+    }
   }
 
   @Test
-  @DisplayName("is taken over with its pod template as it is, so that no member is restarted")
+  @DisplayName("keeps its pod template and its DNS domain, so that no member is restarted")
   void templateStays() {
-    PodTemplateSpec theirs = fixture.statefulSet().getSpec().getTemplate();
+    var theirs = statefulSet().getSpec().getTemplate();
 
-    assertThat(ensure(cluster)).isEqualTo(new Ensured.Done());
+    assertThat(ensure(NEW)).isEqualTo(DONE);
 
-    StatefulSet after = fixture.statefulSet();
+    var after = statefulSet();
     assertThat(after.getSpec().getTemplate()).isEqualTo(theirs);
     assertThat(after.getSpec().getUpdateStrategy().getType()).isEqualTo("OnDelete");
     assertThat(after.getMetadata().getLabels()).containsAllEntriesOf(Ownership.selector(cluster));
-    assertThat(
-            EtcdStatefulSet.changes(
-                    cluster,
-                    ObjectsFixture.request(cluster),
-                    after,
-                    Instant.now(),
-                    Duration.ZERO,
-                    List::of)
-                .isEmpty())
-        .as("nothing is left to be changed")
-        .isTrue();
+    var more =
+        EtcdStatefulSet.changes(request(cluster), after, Instant.now(), Duration.ZERO, List::of);
+    assertThat(more.isEmpty()).as("nothing is left to change").isTrue();
+    assertThat(new MemberDomains(operator, "example").apply(cluster)).isEqualTo("cluster.local");
   }
 
-  @ParameterizedTest(name = "{0}")
+  @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  @DisplayName(
-      "gets what its manifest asks for, changed before it was taken over or after, though"
-          + " etcd-operator called the change observed")
-  void changesArrive(boolean before) {
-    if (!before) {
-      ensure(cluster);
+  @DisplayName("follows a changed manifest; pods keep their user, and get ready without a quorum")
+  void changesArrive(boolean afterTakingOver) {
+    if (afterTakingOver) {
+      ensure(NEW);
     }
     cluster.getSpec().version = "v3.6.17";
-    cluster.getSpec().etcdOptions.add("--snapshot-count=5000");
+    cluster.getSpec().etcdOptions.add("--debug");
 
-    assertThat(ensure(cluster)).isEqualTo(new Ensured.Done());
+    assertThat(ensure(NEW)).isEqualTo(DONE);
 
-    Container etcd = etcd(fixture.statefulSet().getSpec());
-    assertThat(etcd.getImage()).endsWith(":v3.6.17");
-    assertThat(etcd.getArgs()).endsWith("--auto-compaction-retention=1h", "--snapshot-count=5000");
-  }
-
-  @Test
-  @DisplayName(
-      "starts pods in order, so that none waits for a quorum to be ready, and each has the user"
-          + " that owns its data")
-  void readyWithoutQuorum() {
-    cluster.getSpec().etcdOptions.add("--snapshot-count=5000");
-
-    ensure(cluster);
-
-    StatefulSet after = fixture.statefulSet();
-    assertThat(after.getSpec().getPodManagementPolicy()).isEqualTo("OrderedReady");
-    assertThat(etcd(after.getSpec()).getReadinessProbe()).isNull();
-    assertThat(after.getSpec().getTemplate().getSpec().getSecurityContext().getRunAsUser())
-        .isNull();
-  }
-
-  private static Container etcd(StatefulSetSpec set) {
-    return set.getTemplate().getSpec().getContainers().get(0);
-  }
-
-  private Ensured ensure(EtcdCluster asked) {
-    return fixture.ensure(asked, RecoveryRecord.empty());
+    assertThat(etcd().getImage()).endsWith(":v3.6.17");
+    assertThat(etcd().getArgs()).endsWith("--auto-compaction-retention=1h", "--debug");
+    assertThat(statefulSet().getSpec().getPodManagementPolicy()).isEqualTo("OrderedReady");
+    assertThat(etcd().getReadinessProbe()).isNull();
+    assertThat(pod().getSecurityContext().getRunAsUser()).isNull();
   }
 }

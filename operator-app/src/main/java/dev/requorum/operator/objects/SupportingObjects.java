@@ -1,0 +1,79 @@
+package dev.requorum.operator.objects;
+
+import static dev.requorum.operator.objects.EtcdPod.CLIENT_PORT;
+import static dev.requorum.operator.objects.EtcdPod.PEER_PORT;
+
+import dev.requorum.core.engine.Turn;
+import dev.requorum.core.internal.quorum.DisruptionBudget;
+import dev.requorum.fabric8.Fabric8Restoration;
+import dev.requorum.operator.api.EtcdCluster;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.ServiceBuilder;
+import io.fabric8.kubernetes.api.model.ServicePortBuilder;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetBuilder;
+import java.util.List;
+import java.util.Map;
+
+/** Describes the Service, the ConfigMap and the PodDisruptionBudgets of a cluster. */
+record SupportingObjects(EtcdCluster cluster) {
+
+  /**
+   * The headless Service, which gives each member a DNS name. It publishes addresses that are not
+   * ready: no member gets ready before a majority has found each other.
+   */
+  Service service() {
+    return new ServiceBuilder()
+        .withMetadata(Ownership.metadata(cluster, cluster.name()))
+        .withNewSpec()
+        .withClusterIP("None")
+        .withPublishNotReadyAddresses(true)
+        .withSelector(Ownership.selector(cluster))
+        .addToPorts(new ServicePortBuilder().withName("client").withPort(CLIENT_PORT).build())
+        .addToPorts(new ServicePortBuilder().withName("peer").withPort(PEER_PORT).build())
+        .endSpec()
+        .build();
+  }
+
+  /** {@code <name>-state}. Once it exists, only the recovery engine changes its data. */
+  ConfigMap state(Map<String, String> data) {
+    return new ConfigMapBuilder()
+        .withMetadata(Ownership.metadata(cluster, stateName(cluster)))
+        .withData(data)
+        .build();
+  }
+
+  static String stateName(EtcdCluster cluster) {
+    return cluster.name() + "-state";
+  }
+
+  /**
+   * One budget for the members, and in a rebuild one for the restore pod. By default
+   * (unhealthyPodEvictionPolicy) a pod that is not ready, such as a survivor without a quorum, is
+   * evicted only if as many others are ready as the budget asks for.
+   */
+  List<PodDisruptionBudget> budgets(Turn turn) {
+    String name = cluster.name();
+    boolean incident = turn.record().ongoing().isPresent();
+    int size = turn.observation().goal().size();
+    int needed = DisruptionBudget.minAvailable(size, turn.assessment(), incident);
+    PodDisruptionBudget members = budget(name, Ownership.selector(cluster), needed);
+    // with a dot, because <name>-restore may be another cluster
+    return ClusterObjects.isRebuilding(turn.record())
+        ? List.of(members, budget(name + ".restore", Map.of(Fabric8Restoration.LABEL, name), 1))
+        : List.of(members);
+  }
+
+  private PodDisruptionBudget budget(String name, Map<String, String> pods, int minAvailable) {
+    return new PodDisruptionBudgetBuilder()
+        .withMetadata(Ownership.metadata(cluster, name))
+        .withNewSpec()
+        .withNewMinAvailable(minAvailable)
+        .withSelector(new LabelSelector(List.of(), pods))
+        .endSpec()
+        .build();
+  }
+}
