@@ -50,23 +50,6 @@ public final class ClusterObjects {
   private final Function<HasMetadata, Optional<? extends HasMetadata>> watched;
   private final AppliedObjects applied = new AppliedObjects();
 
-  // Former signatures
-  public ClusterObjects(KubernetesClient client, InstantSource clock, Duration overlap) {
-    this(
-        client,
-        clock,
-        overlap,
-        new OperatorImage("", (any, pod) -> pod),
-        wanted -> Optional.empty());
-  }
-
-  public Ensured ensure(
-      EtcdCluster cluster, ClusterRequest request, RecoveryRecord record, BooleanSupplier waits) {
-    return ensure(request, record, waits);
-  }
-
-  // End of former signatures
-
   /**
    * @param overlap for how long clients can still use plain text when members serve over TLS too
    * @param watched what the watches know of the object of that kind and name: at least its owners
@@ -170,19 +153,6 @@ public final class ClusterObjects {
     return TemplateHash.isOutdated(live.get(), cluster.getSpec())
         ? Optional.of("Restarting the members with the changed manifest")
         : Optional.empty();
-  }
-
-  /**
-   * Whether the StatefulSet asks for these CAs. Then each pod without them is marked to restart.
-   */
-  public boolean needs(EtcdCluster cluster, String trust) {
-    return api(cluster).statefulSet().flatMap(EtcdStatefulSet::trustOf).equals(Optional.of(trust));
-  }
-
-  /** Whether the members have no use for certificates yet. */
-  public boolean servesPlainText(EtcdCluster cluster) {
-    return api(cluster).statefulSet().stream()
-        .anyMatch(live -> EtcdContainer.of(live).serving() == Serving.PLAIN_TEXT);
   }
 
   static boolean hasLived(RecoveryRecord record) {

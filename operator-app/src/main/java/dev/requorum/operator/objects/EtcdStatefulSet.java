@@ -1,6 +1,5 @@
 package dev.requorum.operator.objects;
 
-import dev.requorum.fabric8.internal.ApiServer;
 import dev.requorum.fabric8.internal.EtcdContainer;
 import dev.requorum.fabric8.internal.JsonPatch;
 import dev.requorum.fabric8.internal.StatefulSets;
@@ -94,7 +93,9 @@ public final class EtcdStatefulSet {
     }
     move.limitPlainText(next, now, overlap, annotations);
     Optional<String> trust = request.trust();
-    if (next != Serving.PLAIN_TEXT && trust.isPresent() && !trust.equals(trustOf(live))) {
+    if (next != Serving.PLAIN_TEXT
+        && trust.isPresent()
+        && !trust.equals(StatefulSets.annotation(live, TRUST))) {
       annotations.put(TRUST, trust.get());
       annotations.put(StatefulSets.RESTART, StatefulSets.restarting(pods.get()));
     }
@@ -136,18 +137,6 @@ public final class EtcdStatefulSet {
     }
     return patch;
   }
-
-  /** The id of the CAs that its pods are made to trust. */
-  static Optional<String> trustOf(StatefulSet live) {
-    return StatefulSets.annotation(live, TRUST);
-  }
-
-  // Former signatures
-  public static Optional<StatefulSet> find(ApiServer api, EtcdCluster cluster) {
-    return new ClusterApi(api, cluster).statefulSet();
-  }
-
-  // End of former signatures
 
   /**
    * Deletes pods outside of the ordinals of an OrderedReady StatefulSet. Kubernetes deletes such a

@@ -19,13 +19,6 @@ public record ClusterRequest(
     String imageRegistry,
     Optional<String> trust) {
 
-  // Former signatures
-  public RecoveryRequest recovery() {
-    return new RecoveryRequest(goal, policy);
-  }
-
-  // End of former signatures
-
   public ClusterRequest trusting(Optional<String> others) {
     return new ClusterRequest(cluster, goal, policy, imageRegistry, others);
   }

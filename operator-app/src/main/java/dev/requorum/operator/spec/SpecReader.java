@@ -1,12 +1,12 @@
 package dev.requorum.operator.spec;
 
+
 import static java.util.Objects.requireNonNullElse;
 
 import dev.requorum.core.RecoveryPolicy;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.api.EtcdClusterSpec;
 import dev.requorum.ports.ClusterGoal;
-import dev.requorum.ports.ClusterRef;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -19,48 +19,6 @@ import java.util.function.Function;
  */
 public record SpecReader(
     RecoveryPolicy defaults, String imageRegistry, Function<EtcdCluster, String> domains) {
-
-  // Former signatures
-  /** The result of reading a manifest. */
-  public sealed interface Reading {
-
-    /**
-     * What a recovery needs to know; empty if the manifest does not say how large the cluster is.
-     */
-    Optional<RecoveryRequest> recovery();
-  }
-
-  /** The manifest is valid. */
-  public record Accepted(ClusterRequest request) implements Reading {
-
-    @Override
-    public Optional<RecoveryRequest> recovery() {
-      return Optional.of(request.recovery());
-    }
-  }
-
-  /**
-   * The manifest is invalid.
-   *
-   * @param why names the field and what is valid
-   */
-  public record Refused(String why, Optional<RecoveryRequest> recovery) implements Reading {}
-
-  public SpecReader(RecoveryPolicy defaults, String imageRegistry) {
-    this(defaults, imageRegistry, cluster -> ClusterRef.DEFAULT_DOMAIN);
-  }
-
-  public static boolean isPaused(EtcdCluster cluster) {
-    return cluster.paused();
-  }
-
-  public Reading read(EtcdCluster cluster) {
-    return refusal(cluster)
-        .<Reading>map(why -> new Refused(why, request(cluster).map(ClusterRequest::recovery)))
-        .orElseGet(() -> new Accepted(request(cluster).orElseThrow()));
-  }
-
-  // End of former signatures
 
   /** Names the first invalid field and what is valid; empty if the manifest is accepted. */
   public Optional<String> refusal(EtcdCluster cluster) {
