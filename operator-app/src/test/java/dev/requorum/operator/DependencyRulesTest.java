@@ -55,6 +55,22 @@ class DependencyRulesTest {
     }
   }
 
+  @ParameterizedTest(name = "{0}: {1}")
+  @CsvSource({
+    "lease, LeaderElection",
+    "backup, Backups|ListingPodCommand",
+    "volumes, VolumeUpkeep|VolumeCommands",
+    "database, Databases|Quota",
+    "certificates, ClusterCertificates|Secured|Validity",
+    "objects, ClusterObjects|Ensured|Refusal|MemberDomains|Ownership"
+  })
+  @DisplayName("The shell of the operator uses each subject only through its door")
+  void doors(String subject, String door) {
+    forbid(
+        "dev.requorum.operator.([A-Z]|round|telemetry).*",
+        "dev.requorum.operator.%s.(?!(%s)\\b).*".formatted(subject, door));
+  }
+
   @Test
   @DisplayName("The root package is the bottom of the core, and the top of the operator")
   void roots() {
