@@ -20,7 +20,9 @@ final class Hunt {
   private final List<String> failures = new CopyOnWriteArrayList<>();
 
   Hunt(long atOnce) {
-    lanes = Executors.newFixedThreadPool(Math.toIntExact(atOnce));
+    // The threads of the lanes and of the world would keep the JVM alive.
+Thread.currentThread().setUncaughtExceptionHandler((main, e) -> { fail(e.toString()); exit(); });
+lanes = Executors.newFixedThreadPool(Math.toIntExact(atOnce));
   }
 
   /** An environment variable that must be a whole number, if it is set. */

@@ -109,7 +109,9 @@ record Plan(
   }
 
   private static final class Draw {
-    private final Random random;
+    private static final List<Moment> AFTER_A_LOSS = List.of(Moment.AT_ONCE, Moment.DETECTING, Moment.REBUILDING, Moment.SCALING_OUT);
+
+private final Random random;
 
     private Draw(long seed) {
       // Random alone gives neighbours among seeds similar numbers.
@@ -132,7 +134,7 @@ record Plan(
             new Step(
                 fault,
                 members(fault.aim, size, spared),
-                lost && !oneIn(3) ? Moment.values()[random.nextInt(4)] : Moment.AT_ONCE,
+                lost && !oneIn(3) ? AFTER_A_LOSS.get(random.nextInt(4)) : Moment.AT_ONCE,
                 5 + random.nextInt(40),
                 Duration.ofSeconds(1 + random.nextInt(7)),
                 random.nextInt(3)));

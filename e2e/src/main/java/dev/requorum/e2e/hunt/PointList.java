@@ -52,7 +52,7 @@ final class PointList {
     for (String place : reads.keySet()) {
       List<CrashPoint> there = List.copyOf(reads.get(place));
       int turn = chosen.size();
-      chosen.add(there.get(turn % there.size()).at(When.values()[turn % 2]));
+      chosen.add(there.get(turn % there.size()).at(turn % 2 == 0 ? When.BEFORE : When.AFTER));
     }
     return chosen;
   }

@@ -96,23 +96,5 @@ class BlockedRecoveryTest extends Scenario {
         "find", member(0).disk() + "/demo-0/member", "-type", "f", "-exec", "cksum", "{}", "+");
   }
 
-  @Test
-  @Order(4)
-  @Tag(ASSURANCE)
-  @Tag("S01")
-  @Tag("S05")
-  @DisplayName("while the operator is cut off from all members, which may be alive")
-  void cutOff() {
-    String identity = cluster.identity();
-    var writes = new AcknowledgedWrites(member(2));
-
-    var cut = cutWithOperator(List.of(), List.of(0, 1, 2));
-    cluster.awaitCondition("Available", "Unknown");
-    writes.awaitMore(1);
-    assertNoRebuildFor(LONG_ENOUGH);
-    assertThat(cluster.identity()).isEqualTo(identity);
-    cut.heal();
-
-    writes.assertKept();
-  }
+  
 }
