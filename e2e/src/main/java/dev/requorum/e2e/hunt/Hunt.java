@@ -21,8 +21,13 @@ final class Hunt {
 
   Hunt(long atOnce) {
     // The threads of the lanes and of the world would keep the JVM alive.
-Thread.currentThread().setUncaughtExceptionHandler((main, e) -> { fail(e.toString()); exit(); });
-lanes = Executors.newFixedThreadPool(Math.toIntExact(atOnce));
+    Thread.currentThread()
+        .setUncaughtExceptionHandler(
+            (main, e) -> {
+              fail(e.toString());
+              exit();
+            });
+    lanes = Executors.newFixedThreadPool(Math.toIntExact(atOnce));
   }
 
   /** An environment variable that must be a whole number, if it is set. */

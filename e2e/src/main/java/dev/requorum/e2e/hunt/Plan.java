@@ -109,9 +109,10 @@ record Plan(
   }
 
   private static final class Draw {
-    private static final List<Moment> AFTER_A_LOSS = List.of(Moment.AT_ONCE, Moment.DETECTING, Moment.REBUILDING, Moment.SCALING_OUT);
+    private static final List<Moment> AFTER_A_LOSS =
+        List.of(Moment.AT_ONCE, Moment.DETECTING, Moment.REBUILDING, Moment.SCALING_OUT);
 
-private final Random random;
+    private final Random random;
 
     private Draw(long seed) {
       // Random alone gives neighbours among seeds similar numbers.

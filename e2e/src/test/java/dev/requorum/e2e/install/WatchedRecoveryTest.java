@@ -127,7 +127,7 @@ class WatchedRecoveryTest extends Scenario {
     JsonNode honorLabels = spec("servicemonitor.yaml").findValue("honorLabels");
     terminal.write("rules.yaml", spec("alerts.yaml").toString());
     terminal.write("prometheus.yml", PROMETHEUS.formatted(honorLabels, target));
-    run("prometheus", "prometheus");
+    run("prometheus", "prometheus --config.file=prometheus.yml --storage.tsdb.path=data");
   }
 
   /** Waits until a query has had a result at any time since the test began. */

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.e2e.scenario.Baseline;
 import dev.requorum.e2e.scenario.ShippedManifest;
-import dev.requorum.e2e.stage.AcknowledgedWrites;
 import dev.requorum.e2e.stage.EtcdHttpClient;
 import dev.requorum.e2e.stage.InOrder;
 import dev.requorum.e2e.stage.Scenario;
@@ -95,6 +94,4 @@ class BlockedRecoveryTest extends Scenario {
     return Command.run(
         "find", member(0).disk() + "/demo-0/member", "-type", "f", "-exec", "cksum", "{}", "+");
   }
-
-  
 }

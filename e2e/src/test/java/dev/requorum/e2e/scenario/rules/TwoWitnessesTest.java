@@ -40,14 +40,27 @@ class TwoWitnessesTest extends Scenario {
     assertThat(cluster.identity()).isEqualTo(before);
   }
 
-  @Test @Tag(ASSURANCE) @Tag("S01") @Tag("S05") @DisplayName("nor is anything touched if the operator reaches no member at all")
-void operatorAlone() { start(); String before = cluster.identity();
+  @Test
+  @Tag(ASSURANCE)
+  @Tag("S01")
+  @Tag("S05")
+  @DisplayName("nor is anything touched if the operator reaches no member at all")
+  void operatorAlone() {
+    start();
+    String before = cluster.identity();
 
-Partition cut = cutWithOperator(List.of(), List.of(0, 1, 2)); cluster.awaitCondition("Available", "Unknown"); Baseline written = Baseline.of(cluster, 2); assertNoRebuildFor(LONG_ENOUGH); cut.heal();
+    Partition cut = cutWithOperator(List.of(), List.of(0, 1, 2));
+    cluster.awaitCondition("Available", "Unknown");
+    Baseline written = Baseline.of(cluster, 2);
+    assertNoRebuildFor(LONG_ENOUGH);
+    cut.heal();
 
-written.assertNothingLost(); assertThat(cluster.identity()).isEqualTo(before); }
+    written.assertNothingLost();
+    assertThat(cluster.identity()).isEqualTo(before);
+  }
 
-@Test @Tag(Rule.OFF)
+  @Test
+  @Tag(Rule.OFF)
   @DisplayName("without the rule, all writes of the majority since the cut are lost")
   void writesAreLost() {
     useOperator(SafetyOperator.without(Rule.TWO_WITNESSES));
