@@ -1,8 +1,10 @@
 package dev.requorum.operator.api;
 
+import static io.fabric8.crd.generator.annotation.AdditionalPrinterColumn.Type.DATE;
+import static io.fabric8.crd.generator.annotation.AdditionalPrinterColumn.Type.INTEGER;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
-import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn.Type;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.api.model.Namespaced;
 import io.fabric8.kubernetes.client.CustomResource;
@@ -16,17 +18,14 @@ import io.fabric8.kubernetes.model.annotation.Version;
 @AdditionalPrinterColumn(name = "Cluster", jsonPath = ".spec.clusterRef")
 @AdditionalPrinterColumn(name = "Phase", jsonPath = ".status.phase")
 @AdditionalPrinterColumn(name = "Taken", jsonPath = ".status.stored.takenAt")
-@AdditionalPrinterColumn(
-    name = "Revision",
-    jsonPath = ".status.stored.revision",
-    type = Type.INTEGER)
-@AdditionalPrinterColumn(name = "Age", jsonPath = ".metadata.creationTimestamp", type = Type.DATE)
+@AdditionalPrinterColumn(name = "Revision", jsonPath = ".status.stored.revision", type = INTEGER)
+@AdditionalPrinterColumn(name = "Age", jsonPath = ".metadata.creationTimestamp", type = DATE)
 @AdditionalPrinterColumn(name = "Message", jsonPath = ".status.message")
 @AdditionalPrinterColumn(name = "Etcd", jsonPath = ".status.stored.etcdVersion", priority = 1)
 @AdditionalPrinterColumn(
     name = "Bytes",
     jsonPath = ".status.stored.bytes",
-    type = Type.INTEGER,
+    type = INTEGER,
     priority = 1)
 @AdditionalPrinterColumn(name = "File", jsonPath = ".status.stored.file", priority = 1)
 @ValidationRule(value = "has(self.spec)", message = "spec is required, such as {clusterRef: demo}")

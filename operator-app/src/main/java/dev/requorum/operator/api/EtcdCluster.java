@@ -1,11 +1,13 @@
 package dev.requorum.operator.api;
 
+import static io.fabric8.crd.generator.annotation.AdditionalPrinterColumn.Type.DATE;
+import static io.fabric8.crd.generator.annotation.AdditionalPrinterColumn.Type.INTEGER;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.requorum.ports.ClusterGoal;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.RecoveryWish;
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
-import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn.Type;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Namespaced;
@@ -18,8 +20,8 @@ import java.util.Optional;
 @Group(EtcdCluster.GROUP)
 @Version("v1alpha1")
 @JsonInclude(JsonInclude.Include.NON_NULL)
-@AdditionalPrinterColumn(name = "Size", jsonPath = ".spec.size", type = Type.INTEGER)
-@AdditionalPrinterColumn(name = "Ready", jsonPath = ".status.readyReplicas", type = Type.INTEGER)
+@AdditionalPrinterColumn(name = "Size", jsonPath = ".spec.size", type = INTEGER)
+@AdditionalPrinterColumn(name = "Ready", jsonPath = ".status.readyReplicas", type = INTEGER)
 @AdditionalPrinterColumn(
     name = "Available",
     jsonPath = ".status.conditions[?(@.type==\"Available\")].status")
@@ -27,7 +29,7 @@ import java.util.Optional;
     name = "Status",
     jsonPath = ".status.conditions[?(@.type==\"Progressing\")].reason")
 @AdditionalPrinterColumn(name = "Version", jsonPath = ".status.currentVersion")
-@AdditionalPrinterColumn(name = "Age", jsonPath = ".metadata.creationTimestamp", type = Type.DATE)
+@AdditionalPrinterColumn(name = "Age", jsonPath = ".metadata.creationTimestamp", type = DATE)
 @ValidationRule(
     value =
         "self.metadata.name.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$') && size(self.metadata.name) <="

@@ -38,7 +38,7 @@ final class ApplyFailedException extends RuntimeException {
       return new Ensured.Overtaken();
     }
     if (code >= 400 && code < 500 && !ApiFailure.isTooBusy(answer)) {
-      return new Ensured.Rejected(getMessage());
+      return new Ensured.Rejected(String.valueOf(getMessage()));
     }
     throw new PortFailure("apply " + object, answer);
   }

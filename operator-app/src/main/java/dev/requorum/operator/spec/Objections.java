@@ -1,6 +1,5 @@
 package dev.requorum.operator.spec;
 
-import com.google.common.collect.Range;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,8 +23,9 @@ final class Objections {
   /** Reads a duration with days. One that is invalid or out of range counts as not given. */
   Optional<Duration> duration(
       String field, String given, String least, String most, String example) {
-    Range<Duration> range = GoDuration.range(least, most);
-    Optional<Duration> asked = GoDuration.parseWithDays(given).filter(range::contains);
+
+    Optional<Duration> asked =
+        GoDuration.parseWithDays(given).filter(GoDuration.range(least, most));
     require(
         asked.isPresent(),
         "%s must be from %s to %s, such as %s, not \"%s\""

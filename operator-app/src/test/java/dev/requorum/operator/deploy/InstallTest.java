@@ -37,9 +37,9 @@ class InstallTest {
 
   @Test
   @DisplayName("Every object is one that the API server takes")
-  void taken() throws IOException {
+  void taken() {
 
-    for (HasMetadata object : install()) {
+    for (HasMetadata object : world.shipped(".*")) {
       if ("requorum".equals(object.getMetadata().getNamespace())) {
         object.getMetadata().setNamespace(namespace);
         assertThat(world.admin().resource(object).dryRun().create().getMetadata().getName())
@@ -50,7 +50,7 @@ class InstallTest {
 
   @Test
   @DisplayName("The operator's pod keeps to the restricted pod security standard")
-  void restricted() throws IOException {
+  void restricted() {
 
     Map<String, String> labels = installed(Namespace.class).getMetadata().getLabels();
     assertThat(labels).containsEntry("pod-security.kubernetes.io/enforce", "restricted");
@@ -102,13 +102,8 @@ class InstallTest {
     }
   }
 
-  private List<HasMetadata> install() throws IOException {
-    String yaml = Files.readString(repository("deploy/install.yaml"));
-    return world.admin().resourceList(yaml).items();
-  }
-
-  private <T> T installed(Class<T> kind) throws IOException {
-    return kind.cast(install().stream().filter(kind::isInstance).findFirst().orElseThrow());
+  private <T> T installed(Class<T> kind) {
+    return kind.cast(world.shipped(kind.getSimpleName()).get(0));
   }
 
   private static Map<String, Object> spec(String yaml) {

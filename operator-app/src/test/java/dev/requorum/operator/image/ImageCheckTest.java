@@ -24,19 +24,19 @@ class ImageCheckTest {
       delimiter = '|',
       textBlock =
           """
-          # file         | time | user        | layer         | MB | exit code and message
-          app/libs/a.jar | 1    | 65532:65532 | abc.tar.gz    | 9  | 0 .*requorum/x:1 .amd64.
-          app/operator   | 1    | 65532:65532 | abc/layer.tar | 9  | 0 .*requorum/x:1 .amd64.
-          bin/bash       | 1    | 65532:65532 | abc.tar.gz    | 9  | 1 .*holds a shell.*bin/bash
-          app/operator   | 1    | 0:0         | abc.tar.gz    | 9  | 1 .*runs as the user '0:0'
-          app/libs/a.jar | 1e9  | 65532:65532 | abc.tar.gz    | 9  | 1 .*not of 1970-01-01.*a.jar
-          app/operator   | 1    | 65532:65532 | abc.tar.gz    | 0  | 1 .*more than 0 MB
+          # file         | time  | user        | layer         | MB | exit code and message
+          app/libs/a.jar | 1     | 65532:65532 | abc.tar.gz    | 9  | 0 .*requorum/x:1 .amd64.
+          app/operator   | 1     | 65532:65532 | abc/layer.tar | 9  | 0 .*requorum/x:1 .amd64.
+          bin/bash       | 1     | 65532:65532 | abc.tar.gz    | 9  | 1 .*holds a shell.*bin/bash
+          app/operator   | 1     | 0:0         | abc.tar.gz    | 9  | 1 .*runs as the user '0:0'
+          app/libs/a.jar | 99999 | 65532:65532 | abc.tar.gz    | 9  | 1 .*not of 1970-01-01.*a.jar
+          app/operator   | 1     | 65532:65532 | abc.tar.gz    | 0  | 1 .*more than 0 MB
           """)
   @DisplayName("refuses a shell, another user, jars of another time, and too large an image")
-  void content(String file, double time, String user, String layer, int limit, String result)
+  void content(String file, long time, String user, String layer, int limit, String result)
       throws Exception {
     Files.setLastModifiedTime(
-        Files.writeString(path("root/" + file), "x"), FileTime.fromMillis((long) time * 1000));
+        Files.writeString(path("root/" + file), "x"), FileTime.fromMillis(time * 1000));
     pack(user, layer);
 
     assertThat(check(limit)).containsPattern("(?s)^" + result);
