@@ -5,14 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.requorum.core.Decision;
 import dev.requorum.core.Observation;
 import dev.requorum.core.model.Operator;
+import dev.requorum.core.sim.Interceptor;
 import dev.requorum.core.sim.Sandbox;
-import dev.requorum.ports.Announcer;
-import dev.requorum.ports.etcd.Membership;
-import dev.requorum.ports.kubernetes.Restoration;
-import dev.requorum.ports.kubernetes.Workload;
+import dev.requorum.ports.etcd.MemberProbe;
 import dev.requorum.ports.record.RecoveryRecord;
-import dev.requorum.ports.record.RecoveryRecords;
-import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,26 +72,11 @@ class GlanceTest {
 
   /** An engine that can reach nobody but the members. */
   private RecoveryEngine blind() {
-    Ports all = world.ports();
-    return new RecoveryEngine(
-        new Ports(
-            outOfReach(Workload.class),
-            all.probe(),
-            outOfReach(Membership.class),
-            outOfReach(Restoration.class),
-            outOfReach(RecoveryRecords.class),
-            outOfReach(Announcer.class),
-            all.clock()),
-        TurnListener.none());
-  }
-
-  private static <T> T outOfReach(Class<T> port) {
-    return port.cast(
-        Proxy.newProxyInstance(
-            port.getClassLoader(),
-            new Class<?>[] {port},
-            (proxy, method, arguments) -> {
-              throw new AssertionError("a glance called " + method.getName());
-            }));
+    Interceptor onlyProbes =
+        call -> {
+          assertThat(call.port()).isEqualTo(MemberProbe.class);
+          return call.proceed();
+        };
+    return new RecoveryEngine(Interceptor.around(world.ports(), onlyProbes), TurnListener.none());
   }
 }

@@ -7,15 +7,12 @@ import dev.requorum.core.internal.Endpoints;
 import dev.requorum.core.model.Look;
 import dev.requorum.core.model.Losses;
 import dev.requorum.core.model.Operator;
+import dev.requorum.core.sim.Interceptor;
 import dev.requorum.core.sim.Sandbox;
 import dev.requorum.ports.ClusterGoal;
 import dev.requorum.ports.etcd.MemberEndpoint;
-import dev.requorum.ports.kubernetes.Workload;
 import dev.requorum.ports.record.Phase;
 import dev.requorum.ports.record.Strategy;
-import java.lang.reflect.Proxy;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -45,12 +42,7 @@ class LookTest {
         Look.healthy(3)
             .pod(0, pod -> with(pod, "ip", Optional.of("fd00::1")))
             .pod(1, pod -> with(pod, "ip", Optional.empty()));
-    List<MemberEndpoint> asked = new ArrayList<>();
-    Ports ports = Sandbox.of(3).ports();
-    Ports watched = Asked.noting(asked, showing(look), ports);
-    new RecoveryEngine(watched, TurnListener.none()).turn(look.goal(), Operator.POLICY);
-
-    assertThat(asked)
+    assertThat(Endpoints.of(Look.CLUSTER, look.seen().workload()))
         .extracting(endpoint -> endpoint.clientUrl().toString())
         .containsExactly("http://[fd00::1]:2379", "http://10.0.0.2:2379");
   }
@@ -59,8 +51,10 @@ class LookTest {
   @DisplayName("members are asked as their StatefulSet has them serve, whatever the manifest says")
   void scheme() {
     Look look = Look.healthy(3).servingOverTls();
-    List<MemberEndpoint> asked = new ArrayList<>();
-    Ports watched = Asked.noting(asked, showing(look), Sandbox.of(3).ports());
+    Ports watched =
+        Interceptor.around(
+            Sandbox.of(3).ports(),
+            call -> call.name().equals("observe") ? look.seen().workload() : call.proceed());
 
     Turn turn =
         new RecoveryEngine(watched, TurnListener.none())
@@ -69,7 +63,7 @@ class LookTest {
 
     assertThat(look.goal().scheme()).isEqualTo(ClusterGoal.Scheme.HTTP);
     assertThat(turn.observation().goal().scheme()).isEqualTo(ClusterGoal.Scheme.HTTPS);
-    assertThat(asked)
+    assertThat(Endpoints.of(Look.CLUSTER, turn.observation().workload()))
         .hasSize(3)
         .allMatch(endpoint -> endpoint.clientUrl().getScheme().equals("https"))
         .allMatch(endpoint -> endpoint.cluster().equals(Optional.of(look.goal().cluster())));
@@ -86,13 +80,5 @@ class LookTest {
 
   private static boolean looked(Operator operator) {
     return operator.turn().orElseThrow().observation().restore().isKnown();
-  }
-
-  private static Workload showing(Look look) {
-    return (Workload)
-        Proxy.newProxyInstance(
-            Workload.class.getClassLoader(),
-            new Class<?>[] {Workload.class},
-            (proxy, method, arguments) -> look.seen().workload());
   }
 }

@@ -2,15 +2,15 @@ package dev.requorum.core.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.fail;
 
 import dev.requorum.core.Action;
 import dev.requorum.core.Action.MarkVolumes;
 import dev.requorum.core.model.Operator;
+import dev.requorum.core.sim.Interceptor;
 import dev.requorum.core.sim.Sandbox;
 import dev.requorum.ports.Reason;
-import dev.requorum.ports.kubernetes.Workload;
 import dev.requorum.ports.record.Strategy;
-import java.lang.reflect.Proxy;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -100,27 +100,7 @@ class NextTurnTest {
   }
 
   private RecoveryEngine withoutLook() {
-    Ports all = world.ports();
-    Workload workload =
-        (Workload)
-            Proxy.newProxyInstance(
-                Workload.class.getClassLoader(),
-                new Class<?>[] {Workload.class},
-                (proxy, method, arguments) -> {
-                  if (method.getName().equals("observe")) {
-                    throw new AssertionError("a new look");
-                  }
-                  return method.invoke(all.workload(), arguments);
-                });
-    return new RecoveryEngine(
-        new Ports(
-            workload,
-            all.probe(),
-            all.membership(),
-            all.restoration(),
-            all.records(),
-            all.announcer(),
-            all.clock()),
-        TurnListener.none());
+    Interceptor blind = call -> call.name().equals("observe") ? fail("a new look") : call.proceed();
+    return new RecoveryEngine(Interceptor.around(world.ports(), blind), TurnListener.none());
   }
 }

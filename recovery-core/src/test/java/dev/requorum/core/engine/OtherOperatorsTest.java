@@ -4,16 +4,14 @@ import static dev.requorum.ports.Copy.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.core.RecoveryPolicy;
+import dev.requorum.core.sim.Interceptor;
 import dev.requorum.core.sim.Sandbox;
 import dev.requorum.ports.Announcement;
 import dev.requorum.ports.ClusterGoal;
 import dev.requorum.ports.Reason;
-import dev.requorum.ports.RecordingAnnouncer;
 import dev.requorum.ports.RecoveryWish;
 import dev.requorum.ports.Vocabulary;
-import dev.requorum.ports.kubernetes.Workload;
 import dev.requorum.ports.kubernetes.WorkloadView;
-import java.lang.reflect.Proxy;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -28,15 +26,13 @@ class OtherOperatorsTest {
   @Test
   @DisplayName("warns once of each risk while the cluster is healthy")
   void warns() {
-    Ports real = world.ports();
-    RecordingAnnouncer events = new RecordingAnnouncer();
-    Ports ports = with(with(real, "announcer", events), "workload", atRisk(real.workload()));
+    Ports ports = Interceptor.around(world.ports(), call -> atRisk(call.proceed()));
 
     Turn last = turns(ports, world.goal());
 
     assertThat(last.isCalm()).isTrue();
     assertThat(last.risks()).containsExactly("no probe", "no TLS");
-    assertThat(events.made(Sandbox.CLUSTER))
+    assertThat(world.announcements())
         .allMatch(one -> one.warning() && one.reason() == Reason.RECOVERY_AT_RISK)
         .map(Announcement::message)
         .isEqualTo(last.risks());
@@ -67,16 +63,9 @@ class OtherOperatorsTest {
     return engine.turn(goal, RecoveryPolicy.defaults()).orElseThrow();
   }
 
-  private static Workload atRisk(Workload real) {
-    return (Workload)
-        Proxy.newProxyInstance(
-            Workload.class.getClassLoader(),
-            new Class<?>[] {Workload.class},
-            (proxy, method, arguments) -> {
-              Object result = method.invoke(real, arguments);
-              return result instanceof WorkloadView view
-                  ? with(view, "risks", List.of("no probe", "no TLS"))
-                  : result;
-            });
+  private static Object atRisk(Object answer) {
+    return answer instanceof WorkloadView view
+        ? with(view, "risks", List.of("no probe", "no TLS"))
+        : answer;
   }
 }

@@ -14,7 +14,6 @@ import dev.requorum.core.sim.Sandbox;
 import dev.requorum.ports.Announcement;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.Reason;
-import dev.requorum.ports.etcd.MemberEndpoint;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.Phase;
 import dev.requorum.ports.record.RecoveryRecord;
@@ -196,19 +195,6 @@ class RecoveryEngineTest {
     operator.steps(10);
     assertThat(world.record().incident()).isEmpty();
     assertThat(world.announcements()).isEmpty();
-  }
-
-  @Test
-  @DisplayName("each pod that has an address is asked there")
-  void endpoints() {
-    List<MemberEndpoint> asked = new ArrayList<>();
-    Ports ports = world.ports();
-    Ports watched = Asked.noting(asked, ports.workload(), ports);
-    new RecoveryEngine(watched, TurnListener.none()).turn(world.goal(), Operator.POLICY);
-    assertThat(asked)
-        .extracting(MemberEndpoint::name)
-        .containsExactly("demo-0", "demo-1", "demo-2");
-    assertThat(asked).allMatch(e -> e.clientUrl().getPort() == 2379);
   }
 
   private RecoveryEngine engine(List<Fault> faults) {

@@ -7,24 +7,21 @@ import dev.requorum.core.Action;
 import dev.requorum.core.model.Loss;
 import dev.requorum.core.model.Losses;
 import dev.requorum.core.model.Operator;
+import dev.requorum.core.sim.Interceptor;
 import dev.requorum.core.sim.Sandbox;
 import dev.requorum.ports.Outcome;
 import dev.requorum.ports.etcd.Alarm;
 import dev.requorum.ports.etcd.EtcdView;
 import dev.requorum.ports.etcd.MemberEndpoint;
 import dev.requorum.ports.etcd.MemberId;
-import dev.requorum.ports.etcd.Membership;
-import dev.requorum.ports.kubernetes.Restoration;
-import dev.requorum.ports.kubernetes.Workload;
 import dev.requorum.ports.record.Strategy;
-import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -88,22 +85,15 @@ class RefusedActsTest {
     world.loseVolume(1);
     world.tick();
     Turn turn =
-        refusing(world, world.ports().workload()).turn(world.goal(), Operator.POLICY).orElseThrow();
+        refusing(world, call -> call.name().equals("remove"))
+            .turn(world.goal(), Operator.POLICY)
+            .orElseThrow();
     EtcdView etcd = turn.observation().etcd();
 
     assertThat(turn.decision().action()).isInstanceOf(Action.Remove.class);
     assertThat(etcd.answers()).containsKey("demo-1");
     assertThat(asked).extracting(MemberEndpoint::name).containsExactly("demo-0", "demo-2");
-  }
-
-  @Test
-  @DisplayName("a member that could not be replaced is not said to be replaced")
-  void notReplaced() {
-    Sandbox world = steady();
-    world.loseVolume(1);
-    world.tick();
-    refusing(world).turn(world.goal(), Operator.POLICY).orElseThrow();
-    assertThat(world.announcements()).isEmpty();
+    assertThat(world.announcements()).as("it was not replaced").isEmpty();
   }
 
   private static Sandbox steady() {
@@ -115,7 +105,7 @@ class RefusedActsTest {
   /** Before each turn that is carried out, one that everybody refuses. */
   private void refuseEachOnce(Sandbox world) {
     Operator operator = new Operator(world);
-    RecoveryEngine refusing = refusing(world);
+    RecoveryEngine refusing = refusing(world, Interceptor.Call::isAct);
     for (int i = 0; i < TURNS_AT_MOST && !(i > 0 && isOver(world)); i++) {
       told(refusing.turn(world.goal(), Operator.POLICY).orElseThrow());
       operator.step();
@@ -142,39 +132,15 @@ class RefusedActsTest {
     refused.add(kind);
   }
 
-  private RecoveryEngine refusing(Sandbox world) {
-    return refusing(world, refusing(Workload.class, world.ports().workload()));
+  private RecoveryEngine refusing(Sandbox world, Predicate<Interceptor.Call> which) {
+    Interceptor refuser = call -> which.test(call) ? refuse(call) : call.proceed();
+    return new RecoveryEngine(Interceptor.around(world.ports(), refuser), TurnListener.none());
   }
 
-  private RecoveryEngine refusing(Sandbox world, Workload workload) {
-    Ports ports = world.ports();
-    return new RecoveryEngine(
-        new Ports(
-            workload,
-            ports.probe(),
-            refusing(Membership.class, ports.membership()),
-            refusing(Restoration.class, ports.restoration()),
-            ports.records(),
-            ports.announcer(),
-            ports.clock()),
-        TurnListener.none());
-  }
-
-  private <T> T refusing(Class<T> port, T real) {
-    return port.cast(
-        Proxy.newProxyInstance(
-            port.getClassLoader(),
-            new Class<?>[] {port},
-            (proxy, method, arguments) -> refuse(real, method, arguments)));
-  }
-
-  private Object refuse(Object real, Method method, Object[] arguments) throws Exception {
-    if (method.getReturnType() != Outcome.class) {
-      return method.invoke(real, arguments);
-    }
-    if (arguments[0] instanceof List<?> members) {
+  private Outcome refuse(Interceptor.Call call) {
+    if (call.arguments()[0] instanceof List<?> members) {
       members.forEach(member -> asked.add((MemberEndpoint) member));
     }
-    return Outcome.refused(method.getName());
+    return Outcome.refused(call.name());
   }
 }

@@ -15,21 +15,21 @@ final class Catalogue {
             List.of(
                 new PlantedBug.Edit(
                     "engine.RecoveryEngine",
-                    "    if (!decision.next().equals(before)\n",
-                    "    Optional<Turn.Trouble> trouble = effects.act(seen, decision.action());\n"
-                        + "    if (!decision.next().equals(before)\n"),
+                    "if (!decision.next().equals(before) ",
+                    "Optional<Turn.Trouble> trouble = effects.act(seen, decision.action()); "
+                        + "if (!decision.next().equals(before) "),
                 new PlantedBug.Edit(
                     "engine.RecoveryEngine",
-                    "    Optional<Turn.Trouble> trouble = effects.act(seen, decision.action());\n"
-                        + "    listener.acted",
-                    "    listener.acted"))),
+                    "Optional<Turn.Trouble> trouble = effects.act(seen, decision.action()); "
+                        + "listener.acted",
+                    "listener.acted"))),
         new PlantedBug(
             "ordinal 0",
             "the first ordinal that answers is the survivor, not the freshest",
             "internal.plan.SurvivorChoice",
             "Comparator.comparing((Voter voter) -> voter.status().orElseThrow(),"
-                + " MemberStatus.FRESHNESS)\n"
-                + "            .thenComparing(voter ->"
+                + " MemberStatus.FRESHNESS) "
+                + ".thenComparing(voter ->"
                 + " -cluster.ordinalOf(voter.name()).orElseThrow());",
             "Comparator.comparing((Voter voter) ->"
                 + " -cluster.ordinalOf(voter.name()).orElseThrow());"),
@@ -74,8 +74,8 @@ final class Catalogue {
             "moved unseen",
             "a silent node that has a member's volume is not looked at",
             "internal.incident.LastKnownUpdate",
-            "    return attached\n",
-            "    return Optional.<String>empty()\n"),
+            "return attached ",
+            "return Optional.<String>empty() "),
         new PlantedBug(
             "new volume is proof",
             "a pod that runs on a new volume is taken for a member that moved",
@@ -143,8 +143,8 @@ final class Catalogue {
             "lock ignored",
             "a conflict on the record is taken for success",
             "engine.RecoveryEngine",
-            "      return Optional.empty();\n    }\n    listener.recorded",
-            "      listener.decided(seen, before, decision);\n    }\n    listener.recorded"),
+            "return Optional.empty(); } listener.recorded",
+            "listener.decided(seen, before, decision); } listener.recorded"),
         new PlantedBug(
             "foreign survivor",
             "a member of another cluster, or with corrupt data, is chosen",
@@ -203,8 +203,7 @@ final class Catalogue {
             "untold",
             "what is lost is not recorded",
             "internal.rebuild.RebuiltSurvivor",
-            "                    .withDataLoss(LossAccount.of(context.seen(), context.record(),"
-                + " status()))\n",
+            ".withDataLoss(LossAccount.of(context.seen(), context.record()," + " status())) ",
             ""),
         new PlantedBug(
             "volume left",
@@ -227,8 +226,8 @@ final class Catalogue {
   }
 
   private static PlantedBug.Edit startedFirst(String strategy, String start) {
-    String before = "            directory::markVolumes,\n            directory::pointMembers,\n";
-    String started = "            " + start + ",\n";
+    String before = "directory::markVolumes, directory::pointMembers, ";
+    String started = "" + start + ", ";
     return new PlantedBug.Edit(strategy, before + started, started + before);
   }
 }

@@ -47,6 +47,9 @@ class FresherVolumesTest {
     assertThat(incident(decision).phase()).isEqualTo(Phase.REBUILDING);
     assertThat(incident(decision).plan().orElseThrow().passedOver())
         .containsExactly(new PassedOver(Look.id(1), Look.name(1), "claim-1", 40));
+    assertThat(incident(decision).plan().orElseThrow().hash())
+        .as("an approval outlives an upgrade of the operator")
+        .isEqualTo("29fab0c19e280bf3");
     assertThat(decision.next().volumesToKeep()).containsExactly("claim-1");
     assertThat(decision.message()).contains("passing over demo-1 (revision 40)");
     assertThat(decision.announcements())

@@ -151,7 +151,7 @@ class RebuildTest {
       Decision decision = Rebuilds.next(Rebuilds.look(given, strategy), before);
 
       assertThat(decision.action().getClass().getSimpleName())
-          .isEqualTo(acts[strategy.ordinal() % acts.length]);
+          .isEqualTo(acts[strategy == RESTORE ? 0 : acts.length - 1]);
       assertThat(decision.next().incident().flatMap(Incident::step))
           .isEqualTo(Optional.ofNullable(then));
       assertThat(decision.reason()).isEqualTo(reason);
