@@ -1,18 +1,12 @@
 package dev.requorum.e2e.binaries;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.File;
+import dev.requorum.e2e.world.Command;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.Arrays;
-import java.util.HexFormat;
-import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -20,224 +14,126 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** e2e/binaries/ensure.sh on machines that lack one thing or another; curl and go are scripts. */
 class EnsureBinariesTest {
-
   private static final String WANTED = "kube-apiserver";
-  private static final String VERSION = "1.34.3";
-  private static final List<String> TOOLS =
-      List.of(
-          ("awk bash cat chmod dirname flock grep gzip head ln mkdir mktemp mv readlink rm sed sha256sum sleep"
-                  + " sort tail tar timeout tr uname")
-              .split(" "));
+  private static final String FIND_OUTPUT =
+      "for url; do :; done; while [ \"$1\" != -o ]; do shift; done; ";
 
   @TempDir Path machine;
   private Path cached;
 
   @BeforeEach
-  void equip() throws IOException {
-    Files.createDirectories(machine.resolve("path"));
-    Files.createDirectories(machine.resolve("given"));
-    cached = machine.resolve("cache/bin/" + WANTED + "-" + VERSION);
-    for (String tool : TOOLS) {
-      script("path/" + tool, "exec " + onThePath(tool) + " \"$@\"");
-    }
+  void equip() {
+    cached = machine.resolve("cache/bin/kube-apiserver-1.34.3");
+    shell(
+        """
+        mkdir path given release
+        ln -s -t path $(type -P awk bash cat chmod dirname flock grep gzip head ln mkdir mktemp mv \
+          readlink rm sed sha256sum sleep sort tail tar timeout tr uname)
+        """);
   }
 
   @Test
-  @DisplayName("A given binary of the pinned version is used, under the name that tests look for")
-  void givenIsUsed() throws Exception {
-    script("given/" + WANTED, "echo Kubernetes v" + VERSION);
+  @DisplayName("A given binary is used only if it has the pinned version")
+  void given() throws IOException {
+    script("given/" + WANTED, "echo Kubernetes v1.34.31");
+    assertFails(WANTED, "given/kube-apiserver is not kube-apiserver 1.34.3");
 
-    Run run = ensure();
-
-    assertThat(run.status).as(run.said).isZero();
-    assertThat(run.printed.strip()).isEqualTo(cached.getParent().toString());
+    script("given/" + WANTED, "echo Kubernetes v1.34.3");
+    assertThat(ensure(WANTED)).isEqualTo(cached.getParent() + "\n");
     assertThat(cached).isExecutable();
   }
 
   @Test
-  @DisplayName("A given binary of another version is refused aloud, however similar the version")
-  void otherVersionIsRefused() throws Exception {
-    script("given/" + WANTED, "echo Kubernetes v" + VERSION + "1");
+  @DisplayName("Without a release, conda and a Go that is new enough, it says what to install")
+  void saysWhatToInstall() throws IOException {
+    assertFails("garage", "Install micromamba, mamba or conda");
+    assertFails(WANTED, "curl is missing", "Install Go 1.26 or newer", "name that in REQUORUM_BIN");
 
-    Run run = ensure();
-
-    assertThat(run.status).isEqualTo(1);
-    assertThat(run.said).contains("given/kube-apiserver is not kube-apiserver " + VERSION);
-    assertThat(cached).doesNotExist();
-  }
-
-  @Test
-  @DisplayName("Without release and without Go, it says what to install or to bring")
-  void saysWhatToInstall() throws Exception {
-    Run run = ensure();
-
-    assertThat(run.status).isEqualTo(1);
-    assertThat(run.said)
-        .contains("curl is missing", "Install Go 1.26 or newer", "name that in REQUORUM_BIN");
-  }
-
-  @Test
-  @DisplayName("A Go that is too old and may not fetch a newer toolchain is named with its version")
-  void oldGoIsNamed() throws Exception {
     script("path/go", "case \"$2\" in GOVERSION) echo go1.22.5 ;; GOTOOLCHAIN) echo local ;; esac");
-
-    Run run = ensure();
-
-    assertThat(run.status).isEqualTo(1);
-    assertThat(run.said).contains("Go 1.22.5 is too old", "Install Go 1.26 or newer");
+    assertFails(WANTED, "Go 1.22.5 is too old", "Install Go 1.26 or newer");
   }
 
   @Test
-  @DisplayName("A release with the published checksum is taken")
-  void releaseIsTaken() throws Exception {
-    curlServes("the binary", sha256("the binary"));
+  @DisplayName("A release is taken only if it has the published checksum")
+  void release() throws IOException {
+    String curl =
+        "case $url in *.sha256) echo right | sha256sum | head -c 64 ;; *) echo %s ;; esac >\"$2\"";
+    script("path/curl", FIND_OUTPUT + curl.formatted("wrong"));
+    assertFails(WANTED, "checksum", "thrown away");
 
-    Run run = ensure();
-
-    assertThat(run.status).as(run.said).isZero();
-    assertThat(cached).isExecutable().hasContent("the binary");
+    script("path/curl", FIND_OUTPUT + curl.formatted("right"));
+    ensure(WANTED);
+    assertThat(cached).isExecutable().hasContent("right");
   }
 
   @Test
-  @DisplayName("A release with another checksum is thrown away, aloud")
-  void damagedReleaseIsThrownAway() throws Exception {
-    curlServes("the binary", sha256("another binary"));
-
-    Run run = ensure();
-
-    assertThat(run.status).isEqualTo(1);
-    assertThat(run.said).contains("checksum", "thrown away");
-    assertThat(cached).doesNotExist();
-  }
-
-  @Test
-  @DisplayName("Of a release that is an archive, the binary is taken")
-  void archiveIsTaken() throws Exception {
-    Files.createDirectories(machine.resolve("release"));
+  @DisplayName("The binary is taken from a release that is an archive")
+  void archive() throws IOException {
     script("release/versitygw", "");
-    String archive = machine.resolve("archive").toString();
-    List<String> tar = List.of("tar", "-czf", archive, "-C", machine.toString(), "release");
-    assertThat(new ProcessBuilder(tar).start().waitFor()).isZero();
-    String sum = sha256(Files.readAllBytes(Path.of(archive)));
+    shell("for cpu in x86_64 arm64; do tar -czf versitygw_v1.8.0_Linux_$cpu.tar.gz release; done");
+    shell("sha256sum *.tar.gz >checksums.txt");
     script(
         "path/curl",
-        "for url; do :; done; while [ \"$1\" != -o ]; do shift; done; case \"$url\" in"
-            + " */versity/versitygw/releases/download/v1.8.0/checksums.txt)"
-            + " for cpu in x86_64 arm64; do echo \"%s  versitygw_v1.8.0_Linux_$cpu.tar.gz\"; done ;;"
-                .formatted(sum)
-            + " *) cat "
-            + archive
-            + " ;; esac >\"$2\"");
+        FIND_OUTPUT + "cat $MACHINE/${url#*/versity/versitygw/releases/download/v1.8.0/} >\"$2\"");
 
-    Run run = ensure("versitygw");
-
-    assertThat(run.status).as(run.said).isZero();
+    ensure("versitygw");
     assertThat(cached.resolveSibling("versitygw-1.8.0")).isExecutable();
   }
 
   @Test
-  @DisplayName("Without conda, it says that garage can't be had otherwise")
-  void garageNeedsConda() throws Exception {
-    Run run = ensure("garage");
-
-    assertThat(run.status).isEqualTo(1);
-    assertThat(run.said).contains("garage", "Install micromamba, mamba or conda");
-  }
-
-  @Test
   @DisplayName("Without a release, Kubernetes is taken from conda-forge")
-  void condaForgeIsTaken() throws Exception {
+  void condaForge() throws IOException {
+    script("release/" + WANTED, "echo Kubernetes v1.34.3");
     script(
         "path/micromamba",
-        "while [ \"$1\" != -p ]; do shift; done; mkdir -p \"$2/bin\"; printf '#!%s\\necho Kubernetes v%s' "
-            + onThePath("bash")
-            + " "
-            + VERSION
-            + " >\"$2/bin/kube-apiserver\"; chmod +x \"$2/bin/kube-apiserver\"");
+        "while [ \"$1\" != -p ]; do shift; done; mkdir -p $2; mv $MACHINE/release $2/bin");
 
-    Run run = ensure();
-
-    assertThat(run.status).as(run.said).isZero();
-    assertThat(run.said).contains(WANTED + " " + VERSION + " taken from conda-forge");
+    assertThat(ensure(WANTED + " 2>&1")).contains(WANTED + " 1.34.3 taken from conda-forge");
     assertThat(cached).isExecutable();
   }
 
   @Test
   @DisplayName("A host that cannot be reached is asked once, not once for each binary")
-  void unreachableHostIsAskedOnce() throws Exception {
-    script(
-        "path/curl",
-        "echo asked >>" + machine + "/asked; echo 'curl: (6) no such host' >&2; exit 6");
+  void unreachableHost() throws IOException {
+    script("path/curl", "echo asked >>$MACHINE/asked; echo 'curl: (6) no such host' >&2; exit 6");
     script(
         "path/go",
-        "case \"$*\" in 'env GOVERSION') echo go1.26.0 ;; build*-o*) while [ \"$1\" != -o ]; do shift; done;"
-            + " echo built >\"$2\" ;; 'mod download'*) echo '\"Dir\": \""
-            + machine
-            + "\"' ;; esac");
+        """
+        case "$*" in
+          'env GOVERSION') echo go1.26.0 ;;
+          'mod download'*) echo '"Dir": "%s"' ;;
+          build*-o*) %s echo built >"$2" ;;
+        esac
+        """
+            .formatted(machine, FIND_OUTPUT));
     Files.writeString(machine.resolve("go.mod"), "\tk8s.io/api v0.0.0\n");
 
-    Run run = ensure(WANTED, "kube-controller-manager");
-
-    assertThat(run.status).as(run.said).isZero();
-    assertThat(run.said).contains("no official release from dl.k8s.io: curl: (6) no such host");
-    assertThat(Files.readAllLines(machine.resolve("asked"))).hasSize(1);
+    assertThat(ensure(WANTED + " kube-controller-manager 2>&1"))
+        .contains("no official release from dl.k8s.io: curl: (6) no such host");
+    assertThat(machine.resolve("asked")).hasContent("asked");
     assertThat(cached).hasContent("built");
   }
 
-  private record Run(int status, String printed, String said) {}
-
-  private Run ensure() throws Exception {
-    return ensure(WANTED);
+  private void assertFails(String name, String... words) {
+    assertThatThrownBy(() -> ensure(name))
+        .hasMessageContaining("status 1:")
+        .hasMessageContainingAll(words);
+    assertThat(cached).doesNotExist();
   }
 
-  private Run ensure(String... names) throws Exception {
-    ProcessBuilder builder = new ProcessBuilder(onThePath("bash").toString(), "binaries/ensure.sh");
-    builder.command().addAll(List.of(names));
-    builder.environment().clear();
-    builder.environment().put("PATH", machine.resolve("path").toString());
-    builder.environment().put("REQUORUM_BIN", machine.resolve("given").toString());
-    builder.environment().put("REQUORUM_CACHE", machine.resolve("cache").toString());
-    File printed = machine.resolve("printed").toFile();
-    File said = machine.resolve("said").toFile();
-    Process process = builder.redirectOutput(printed).redirectError(said).start();
-    if (!process.waitFor(60, TimeUnit.SECONDS)) {
-      process.destroyForcibly();
-      throw new AssertionError("not over after 60 s: " + Files.readString(said.toPath()));
-    }
-    return new Run(
-        process.exitValue(), Files.readString(printed.toPath()), Files.readString(said.toPath()));
+  private String ensure(String arguments) {
+    String settings =
+        "MACHINE=$PWD PATH=$PWD/path REQUORUM_BIN=$PWD/given REQUORUM_CACHE=$PWD/cache";
+    Path script = Path.of("binaries/ensure.sh").toAbsolutePath();
+    return shell("timeout 60 env -i %s '%s' %s".formatted(settings, script, arguments));
   }
 
-  /** A curl that has these two for the file and for its checksum. */
-  private void curlServes(String content, String checksum) throws IOException {
-    script(
-        "path/curl",
-        "for url; do :; done; while [ \"$1\" != -o ]; do shift; done; case \"$url\" in *.sha256) printf '%s' '"
-            + checksum
-            + "' ;; *) printf '%s' '"
-            + content
-            + "' ;; esac >\"$2\"");
+  private String shell(String script) {
+    return Command.run("env", "-C", machine.toString(), "bash", "-ec", script);
   }
 
   private void script(String path, String body) throws IOException {
-    Path file = machine.resolve(path);
-    Files.writeString(file, "#!" + onThePath("bash") + "\n" + body + "\n");
+    Path file = Files.writeString(machine.resolve(path), "#!/bin/sh\n" + body + "\n");
     assertThat(file.toFile().setExecutable(true)).isTrue();
-  }
-
-  private static Path onThePath(String tool) {
-    return Arrays.stream(System.getenv("PATH").split(":"))
-        .map(directory -> Path.of(directory, tool))
-        .filter(Files::isExecutable)
-        .findFirst()
-        .orElseThrow(() -> new AssertionError("this test needs " + tool));
-  }
-
-  private static String sha256(String content) throws NoSuchAlgorithmException {
-    return sha256(content.getBytes(StandardCharsets.UTF_8));
-  }
-
-  private static String sha256(byte[] content) throws NoSuchAlgorithmException {
-    return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(content));
   }
 }
