@@ -46,7 +46,7 @@ record Image(Map<String, Path> files, List<String> entrypoint) {
         .filter(Files::exists)
         .forEach(path -> files.put(path.toString(), path));
     files.put("/opt/java", Path.of(System.getProperty("java.home"), "."));
-    files.put("/app/jvm.options", OwnClasses.options());
+    files.put("/app/jvm.options", OwnClasses.OPTIONS);
     return new Image(
         files,
         List.of("/opt/java/bin/java", "@/app/jvm.options", "dev.requorum.operator.OperatorMain"));

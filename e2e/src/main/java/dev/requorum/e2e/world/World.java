@@ -29,6 +29,7 @@ public final class World implements AutoCloseable {
 
   final Network network = new Network();
   final Set<Party> held = ConcurrentHashMap.newKeySet();
+  final OwnClasses classes = new OwnClasses();
   final BackOff backOff;
   final WorldApi api;
   final Disks disks;
@@ -167,7 +168,7 @@ public final class World implements AutoCloseable {
   /** Starts Java with these arguments. It leaves no files outside of the world. */
   public WorldProcess startJava(
       String name, List<String> arguments, Map<String, String> environment) {
-    List<String> command = Lists.newArrayList(System.getProperty("java.home") + "/bin/java");
+    List<String> command = Lists.newArrayList(OwnClasses.JAVA);
     command.add("-XX:-UsePerfData");
     command.add("-Djava.io.tmpdir=" + System.getProperty("java.io.tmpdir"));
     command.addAll(arguments);
@@ -176,7 +177,7 @@ public final class World implements AutoCloseable {
 
   /** Starts a class of this JVM's class path, such as an operator. */
   public WorldProcess startMain(String name, String mainClass, Map<String, String> environment) {
-    return startJava(name, List.of("@" + OwnClasses.options(), "-Xmx96m", mainClass), environment);
+    return startJava(name, classes.nextStart(mainClass), environment);
   }
 
   /** Ends pods and processes. The control plane ends with the JVM. */
