@@ -7,7 +7,6 @@ import dev.requorum.e2e.scenario.TestCluster;
 import dev.requorum.e2e.world.BackupBucket;
 import dev.requorum.e2e.world.World;
 import dev.requorum.e2e.world.WorldProcess;
-import dev.requorum.fabric8.controlplane.Await;
 import dev.requorum.fabric8.controlplane.Binaries;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.dsl.PodResource;
@@ -61,7 +60,7 @@ public final class BackupBench {
       String namespace = site.createNamespace("bench");
       site.operator(namespace);
       BackupBucket bucket = new BackupBucket(site.world(), namespace, false);
-      RecoveryTimes times = new RecoveryTimes();
+      RecoveryFigures times = new RecoveryFigures();
       for (int i = 1; i <= RUNS; i++) {
         times.loseAllDisks(new TestCluster(site, namespace, "lost-" + i), bucket);
       }
@@ -108,10 +107,10 @@ public final class BackupBench {
     Instant start = Instant.now();
     WorldProcess shell =
         large.world().startProcess("by-hand", List.of("sh", "-euc", BY_HAND), environment);
-    if (shell.awaitEnd(Setup.LIMIT) != 0) {
+    if (shell.awaitEnd(TestCluster.LIMIT) != 0) {
       throw new IllegalStateException("no backup by hand:\n" + shell.log());
     }
-    byHand.addSeconds(start, Instant.now());
+    byHand.addSecondsSince(start);
   }
 
   /** Counts from the creation of the pod to the end of its container. */
@@ -120,23 +119,21 @@ public final class BackupBench {
     String name = cluster.name() + "-backup";
     PodResource pod = cluster.client().pods().inNamespace(cluster.namespace()).withName(name);
     List<Long> before = large.databases();
-    pod.waitUntilCondition(Objects::isNull, Setup.LIMIT.toSeconds(), TimeUnit.SECONDS);
+    pod.waitUntilCondition(Objects::isNull, TestCluster.LIMIT.toSeconds(), TimeUnit.SECONDS);
     CompletableFuture<?> stored = pod.informOnCondition(BackupBench::hasSucceeded);
     cluster.change(bucket.backup("2m"));
-    pod.waitUntilCondition(Objects::nonNull, Setup.LIMIT.toSeconds(), TimeUnit.SECONDS);
+    pod.waitUntilCondition(Objects::nonNull, TestCluster.LIMIT.toSeconds(), TimeUnit.SECONDS);
     Instant start = Instant.now();
     writer.take();
     List<Long> bytes = new ArrayList<>();
-    Await.until(
+    cluster.await(
         "the backup is stored",
-        Setup.LIMIT,
         () -> {
           bytes.add(large.world().pod(cluster.namespace(), name).anonymousBytes());
           return stored.isDone();
-        },
-        cluster::describe);
+        });
     stored.join();
-    ours.addSeconds(start, Instant.now());
+    ours.addSecondsSince(start);
     SteadyWriter.Writes writes = writer.take();
     slowMeanwhile.add(writes.percentile99());
     refused.add(writes.refused());

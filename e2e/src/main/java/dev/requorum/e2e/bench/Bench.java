@@ -12,9 +12,9 @@ public final class Bench {
 
   public static void main(String[] args) throws IOException {
     int runs = Setup.number("RUNS", 5);
-    RecoveryTimes byHand = new RecoveryTimes();
-    RecoveryTimes ours = new RecoveryTimes();
-    GrowthTimes growth = new GrowthTimes();
+    RecoveryFigures byHand = new RecoveryFigures();
+    RecoveryFigures ours = new RecoveryFigures();
+    GrowthFigures growth = new GrowthFigures();
     try (Site site = LocalSite.in(World.start())) {
       String namespace = site.createNamespace("bench");
       site.operator(namespace);

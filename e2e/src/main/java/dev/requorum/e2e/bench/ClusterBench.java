@@ -21,11 +21,11 @@ public final class ClusterBench {
 
   private final Site site;
   private final String namespace;
-  private final RecoveryTimes leftAlone = new RecoveryTimes();
-  private final RecoveryTimes restarted = new RecoveryTimes();
-  private final RecoveryTimes amongMany = new RecoveryTimes();
+  private final RecoveryFigures leftAlone = new RecoveryFigures();
+  private final RecoveryFigures restarted = new RecoveryFigures();
+  private final RecoveryFigures amongMany = new RecoveryFigures();
   private final Figure allWhole = new Figure("s");
-  private final GrowthTimes growth = new GrowthTimes();
+  private final GrowthFigures growth = new GrowthFigures();
 
   private ClusterBench(Site site) {
     this.site = site;
@@ -90,7 +90,7 @@ public final class ClusterBench {
     many.forEach(one -> one.awaitPhase("Rebuilding", "ScalingOut"));
     site.release(namespace, lost);
     many.forEach(one -> one.awaitPhase("Completed"));
-    allWhole.addSeconds(start, Instant.now());
+    allWhole.addSecondsSince(start);
     many.forEach(TestCluster::delete);
   }
 

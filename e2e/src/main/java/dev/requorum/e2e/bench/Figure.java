@@ -21,8 +21,8 @@ final class Figure {
     Collections.sort(samples);
   }
 
-  void addSeconds(Instant from, Instant to) {
-    add(Duration.between(from, to).toMillis() / 1e3);
+  void addSecondsSince(Instant start) {
+    add(Duration.between(start, Instant.now()).toMillis() / 1e3);
   }
 
   private double median() {

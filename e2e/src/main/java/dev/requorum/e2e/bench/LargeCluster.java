@@ -3,7 +3,6 @@ package dev.requorum.e2e.bench;
 import dev.requorum.e2e.clients.Member;
 import dev.requorum.e2e.scenario.TestCluster;
 import dev.requorum.e2e.world.World;
-import dev.requorum.fabric8.controlplane.Await;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -46,12 +45,9 @@ record LargeCluster(TestCluster cluster, World world) {
     try (SteadyWriter writer = new SteadyWriter(members)) {
       Instant start = Instant.now();
       cluster.change("upkeep: null");
-      Await.until("the upkeep begins", Setup.LIMIT, () -> !cluster.isHealthy(), cluster::describe);
-      Await.until(
-          "all databases are small",
-          Setup.LIMIT,
-          () -> cluster.isHealthy() && mebibytes() < before / 2,
-          cluster::describe);
+      cluster.await("the upkeep begins", () -> !cluster.isHealthy());
+      cluster.await(
+          "all databases are small", () -> cluster.isHealthy() && mebibytes() < before / 2);
       SteadyWriter.Writes writes = writer.take();
       long slow = writes.millis().stream().filter(took -> took > 1000).count();
       Figure.printRow(

@@ -4,6 +4,7 @@ import static dev.requorum.e2e.scenario.OperatorDeployment.NAME;
 import static dev.requorum.e2e.scenario.OperatorDeployment.NAMESPACE;
 
 import dev.requorum.e2e.scenario.OperatorDeployment;
+import dev.requorum.e2e.scenario.TestCluster;
 import dev.requorum.fabric8.controlplane.Await;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.regex.Matcher;
@@ -23,7 +24,7 @@ record OperatorFootprint(OperatorDeployment deployment) {
       restart();
       Await.until(
           "three turns",
-          Setup.LIMIT,
+          TestCluster.LIMIT,
           () -> metric("requorum_turns_total").sum() >= 3,
           this::scrape);
       firstTurn.add(metric("requorum_first_turn_seconds").findFirst().orElseThrow());
@@ -36,7 +37,8 @@ record OperatorFootprint(OperatorDeployment deployment) {
   private void restart() {
     try {
       deployment.scale(0);
-      Await.until("no operator", Setup.LIMIT, () -> deployment.pods().isEmpty(), deployment::pods);
+      Await.until(
+          "no operator", TestCluster.LIMIT, () -> deployment.pods().isEmpty(), deployment::pods);
       deployment.client().leases().inNamespace(NAMESPACE).withName(NAME).delete();
     } finally {
       deployment.scale(1);

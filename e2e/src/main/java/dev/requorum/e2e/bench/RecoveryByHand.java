@@ -1,6 +1,7 @@
 package dev.requorum.e2e.bench;
 
 import com.google.common.io.MoreFiles;
+import dev.requorum.e2e.scenario.TestCluster;
 import dev.requorum.fabric8.controlplane.Await;
 import dev.requorum.fabric8.controlplane.Binaries;
 import dev.requorum.jetcd.EtcdChannels;
@@ -43,7 +44,7 @@ final class RecoveryByHand implements AutoCloseable {
     directory = Files.createTempDirectory("by-hand");
   }
 
-  void measure(RecoveryTimes times) throws IOException {
+  void measure(RecoveryFigures times) throws IOException {
     for (int member = 0; member < 3; member++) {
       start(member, 3);
     }
@@ -55,14 +56,14 @@ final class RecoveryByHand implements AutoCloseable {
 
     Instant start = Instant.now();
     restartSurvivor("--force-new-cluster");
-    times.writesBack.addSeconds(start, Instant.now());
+    times.writesBack.addSecondsSince(start);
     restartSurvivor();
     for (int lost : List.of(1, 2)) {
       await("a learner is added", () -> membership.addLearner(SURVIVOR, peerUrl(lost)).isDone());
       start(lost, lost + 1, "--initial-cluster-state=existing");
       await("it is promoted", () -> members().filter(Member::learner).allMatch(this::promote));
     }
-    times.allVoters.addSeconds(start, Instant.now());
+    times.allVoters.addSecondsSince(start);
   }
 
   private boolean promote(Member learner) {
@@ -107,7 +108,7 @@ final class RecoveryByHand implements AutoCloseable {
   }
 
   private void await(String what, BooleanSupplier condition) {
-    Await.until(what, Setup.LIMIT, condition, () -> probe.probe(SURVIVOR, LOOK));
+    Await.until(what, TestCluster.LIMIT, condition, () -> probe.probe(SURVIVOR, LOOK));
   }
 
   @Override

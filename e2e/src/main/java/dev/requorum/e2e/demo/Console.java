@@ -1,7 +1,10 @@
 package dev.requorum.e2e.demo;
 
-import dev.requorum.e2e.scenario.Timeline;
+import dev.requorum.fabric8.status.RecoveryStatus;
+import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.ports.Reason;
+import io.fabric8.kubernetes.client.Watcher;
+import io.fabric8.kubernetes.client.WatcherException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;
@@ -11,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Prints the lines of the demo: time since its start, phase, what happens. */
-final class Console {
+final class Console implements Watcher<EtcdCluster> {
 
   private static final String RESET = "\u001b[0m";
   private static final String DIM = "\u001b[2m";
@@ -35,6 +38,7 @@ final class Console {
   private final boolean coloured = System.getenv("DEMO_COLOUR") != null;
   private final Instant start = Instant.now();
   private Instant lastLine = start;
+  private String lastTransition = "";
   private String awaited = "the control plane";
 
   Console() {
@@ -43,7 +47,7 @@ final class Console {
 
   /** Something that the demo does. */
   synchronized void step(String what) {
-    line(Instant.now(), "demo", what);
+    line("demo", what);
   }
 
   /** Something that the demo waits for. It is printed only after a long silence. */
@@ -58,11 +62,24 @@ final class Console {
     CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, Runnable::run).execute(this::remind);
   }
 
-  /** Something that the operator recorded. */
-  synchronized void transition(Timeline.Entry entry) {
-    if (!IN_BETWEEN.contains(entry.reason())) {
-      line(entry.at(), entry.phase().isEmpty() ? "healthy" : entry.phase(), entry.message());
+  /** Prints each transition that the operator records. */
+  @Override
+  public synchronized void eventReceived(Action action, EtcdCluster cluster) {
+    RecoveryStatus recovery = cluster.getStatus() == null ? null : cluster.getStatus().recovery;
+    if (recovery == null || recovery.phase == null) {
+      return;
     }
+    String transition = recovery.phase + "/" + recovery.step + "/" + recovery.reason;
+    if (!transition.equals(lastTransition)
+        && !IN_BETWEEN.contains(String.valueOf(recovery.reason))) {
+      line(recovery.phase, String.valueOf(recovery.message));
+    }
+    lastTransition = transition;
+  }
+
+  @Override
+  public void onClose(WatcherException cause) {
+    step("Further transitions are not shown: " + cause.getMessage());
   }
 
   synchronized void failure(String text) {
@@ -74,9 +91,9 @@ final class Console {
     System.out.println(paint("\u001b[1m", text));
   }
 
-  private void line(Instant at, String phase, String text) {
+  private void line(String phase, String text) {
     lastLine = Instant.now();
-    String time = "%6.1f s".formatted(Duration.between(start, at).toMillis() / 1000.0);
+    String time = "%6.1f s".formatted(Duration.between(start, lastLine).toMillis() / 1000.0);
     System.out.printf(
         "%s  %s  %s%n", paint(DIM, time), paint(colour(phase), "%-10s".formatted(phase)), text);
   }

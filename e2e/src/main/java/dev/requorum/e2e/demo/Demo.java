@@ -2,23 +2,20 @@ package dev.requorum.e2e.demo;
 
 import com.google.common.base.Joiner;
 import com.google.common.base.Throwables;
+import dev.requorum.e2e.bench.RecoveryTimer;
 import dev.requorum.e2e.scenario.Baseline;
 import dev.requorum.e2e.scenario.Check;
 import dev.requorum.e2e.scenario.FailureBundle;
 import dev.requorum.e2e.scenario.HeldDown;
 import dev.requorum.e2e.scenario.OperatorHandle;
 import dev.requorum.e2e.scenario.Site;
-import dev.requorum.e2e.scenario.Stopwatch;
 import dev.requorum.e2e.scenario.TestCluster;
-import dev.requorum.e2e.scenario.Timeline;
 import dev.requorum.e2e.world.World;
 import dev.requorum.fabric8.status.DataLossStatus;
+import io.fabric8.kubernetes.client.Watch;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
@@ -28,7 +25,6 @@ import java.util.stream.IntStream;
  */
 public final class Demo {
   private static final int SIZE = 3;
-  private static final Duration GRACE_PERIOD = Duration.ofSeconds(5);
 
   private static final Path BUNDLE = Path.of("target/bundle/demo");
 
@@ -40,16 +36,12 @@ public final class Demo {
   }
 
   public static void main(String[] args) {
-    String survivor = setting("SURVIVOR", "1");
+    String survivor = Site.setting("SURVIVOR").orElse("1");
     if (!survivor.matches("[0-2]")) {
       System.err.println("SURVIVOR must be 0, 1 or 2, not '" + survivor + "'");
       System.exit(2);
     }
     System.exit(new Demo(Integer.parseInt(survivor)).run() ? 0 : 1);
-  }
-
-  private static String setting(String name, String otherwise) {
-    return Optional.ofNullable(System.getenv(name)).filter(v -> !v.isBlank()).orElse(otherwise);
   }
 
   private boolean run() {
@@ -71,8 +63,8 @@ public final class Demo {
     OperatorHandle operator = site.operator(namespace);
     console.step("The operator runs");
     TestCluster cluster = new TestCluster(site, namespace, "demo");
-    Timeline timeline = Timeline.follow(cluster, console::transition);
-    try (timeline) {
+    Watch watch = cluster.resource().watch(console);
+    try (watch) {
       play(cluster);
       site.deleteNamespace(namespace);
       return true;
@@ -92,7 +84,7 @@ public final class Demo {
     Baseline before = Baseline.of(cluster, survivor);
     console.step("Wrote 6 keys");
 
-    Stopwatch stopwatch = loseMajority(cluster);
+    RecoveryTimer timer = loseMajority(cluster);
     console.waitFor("the recovery to complete");
     cluster.awaitCompleted();
 
@@ -102,12 +94,12 @@ public final class Demo {
       failed.forEach(console::failure);
       throw new AssertionError("%d of %d checks".formatted(failed.size(), results.size()));
     }
-    summarize(stopwatch, results.size(), cluster.recovery().dataLoss);
+    summarize(timer, results.size(), cluster.recovery().dataLoss);
   }
 
   private void create(TestCluster cluster) {
-    String version = setting("ETCD_VERSION", "3.6.16");
-    boolean tls = setting("TLS", "0").equals("1");
+    String version = Site.setting("ETCD_VERSION").orElse(TestCluster.VERSION);
+    boolean tls = Site.setting("TLS").orElse("0").equals("1");
     console.step(
         "Creating an EtcdCluster with %d members, etcd %s%s"
             .formatted(SIZE, version, tls ? ", over TLS" : ""));
@@ -115,33 +107,33 @@ public final class Demo {
     cluster.start("version: " + version, "recovery: {downGracePeriod: 60s}", tls ? "tls: {}" : "");
   }
 
-  private Stopwatch loseMajority(TestCluster cluster) {
+  private RecoveryTimer loseMajority(TestCluster cluster) {
     List<Integer> lost = IntStream.range(0, SIZE).boxed().filter(i -> i != survivor).toList();
     String names = Joiner.on(" and ").join(cluster.members(lost));
     console.step("Deleting %s with their volumes, again and again".formatted(names));
     console.waitFor("the operator to notice the loss");
     try (HeldDown held = HeldDown.of(cluster, lost)) {
-      cluster.awaitPhase("Detecting", "Rebuilding");
+      RecoveryTimer timer = new RecoveryTimer(cluster.member(survivor));
       console.waitFor("the grace period to end");
-      Stopwatch stopwatch = Stopwatch.start(cluster, survivor, SIZE);
       held.awaitRebuilding();
-      return stopwatch;
+      return timer;
     }
   }
 
-  private void summarize(Stopwatch stopwatch, int checks, DataLossStatus loss) {
-    Instant windowEnd = stopwatch.windowEnd(GRACE_PERIOD);
-    double writes = Duration.between(windowEnd, stopwatch.writesBack()).toMillis() / 1e3;
-    double voters = Duration.between(windowEnd, stopwatch.allVoters()).toMillis() / 1e3;
+  private void summarize(RecoveryTimer timer, int checks, DataLossStatus loss) {
     console.headline(
         "RECOVERED: clients write again after %.1f s, all %d members vote after %.1f s"
-            .formatted(writes, SIZE, voters));
+            .formatted(timer.writesBack(), SIZE, timer.allVoters()));
     System.out.printf(
         """
         (counted from the end of the grace period of %d s)
         %d of %d checks hold. Everything up to revision %s is kept.
         The original data: %s
         """,
-        GRACE_PERIOD.toSeconds(), checks, checks, loss.retainedRevision, loss.original);
+        RecoveryTimer.GRACE_PERIOD.toSeconds(),
+        checks,
+        checks,
+        loss.retainedRevision,
+        loss.original);
   }
 }

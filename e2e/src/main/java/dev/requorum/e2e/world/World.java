@@ -65,10 +65,6 @@ public final class World implements AutoCloseable {
     return start(new BackOff(Duration.ofSeconds(10), Duration.ofMinutes(5)));
   }
 
-  public static World start(WorldOptions options) {
-    return start(new BackOff(options.initialBackOff(), options.maximalBackOff()));
-  }
-
   private static World start(BackOff backOff) {
     if (System.getenv("REQUORUM_WORLD") == null || !Files.isDirectory(Layout.ROOT)) {
       throw new WorldException("start this JVM with e2e/world/bin/java instead of java");

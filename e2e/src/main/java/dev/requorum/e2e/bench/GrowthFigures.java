@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 
 /** Times the growth from one to three members, and from three to five. */
-final class GrowthTimes {
+final class GrowthFigures {
   /** With three voters or more, etcd waits only for members that have just joined. */
   private static final Duration SETTLED_AFTER = Duration.ofSeconds(10);
 
@@ -27,7 +27,7 @@ final class GrowthTimes {
     Instant start = Instant.now();
     cluster.change("size: " + size);
     cluster.await(size + " voters", () -> cluster.member(0).voters().size() == size);
-    figure.addSeconds(start, Instant.now());
+    figure.addSecondsSince(start);
     cluster.awaitHealthy();
   }
 

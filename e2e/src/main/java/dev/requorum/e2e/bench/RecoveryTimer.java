@@ -1,0 +1,48 @@
+package dev.requorum.e2e.bench;
+
+import dev.requorum.e2e.scenario.TestCluster;
+import dev.requorum.e2e.scenario.TestMember;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Times one recovery of a cluster of three as its clients see it, through the survivor. Times are
+ * seconds after the end of the grace period.
+ */
+public final class RecoveryTimer {
+  public static final Duration GRACE_PERIOD = Duration.ofSeconds(5);
+
+  private final TestCluster cluster;
+  private final CompletableFuture<Instant> writesBack;
+  private final CompletableFuture<Instant> allVoters;
+
+  /** Returns when the operator has noticed the loss. */
+  public RecoveryTimer(TestMember survivor) {
+    cluster = survivor.cluster();
+    cluster.awaitPhase("Detecting", "Rebuilding");
+    writesBack =
+        CompletableFuture.supplyAsync(() -> when("a write", () -> survivor.tryPut("probe", "1")));
+    allVoters =
+        writesBack.thenApplyAsync(any -> when("three voters", () -> survivor.voters().size() == 3));
+  }
+
+  public double writesBack() {
+    return seconds(writesBack.join());
+  }
+
+  public double allVoters() {
+    return seconds(allVoters.join());
+  }
+
+  private Instant when(String what, BooleanSupplier condition) {
+    cluster.await(what, condition);
+    return Instant.now();
+  }
+
+  private double seconds(Instant moment) {
+    Instant detected = Instant.parse(cluster.recovery().detectedAt);
+    return Duration.between(detected.plus(GRACE_PERIOD), moment).toMillis() / 1e3;
+  }
+}
