@@ -62,7 +62,7 @@ class DependencyRulesTest {
     "volumes, VolumeUpkeep|VolumeCommands",
     "database, Databases|Quota",
     "certificates, ClusterCertificates|Secured|Validity",
-    "objects, ClusterObjects|Ensured|Refusal|MemberDomains|Ownership"
+    "objects, ClusterObjects|OperatorImage|Ensured|Refusal|MemberDomains|Ownership"
   })
   @DisplayName("The shell of the operator uses each subject only through its door")
   void doors(String subject, String door) {
