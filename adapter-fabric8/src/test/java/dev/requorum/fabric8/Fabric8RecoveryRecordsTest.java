@@ -88,7 +88,8 @@ class Fabric8RecoveryRecordsTest extends RecoveryRecordsContract {
   }
 
   private void store() {
-    records().store(demo, SampleRecords.rebuilding(), records().load(demo).version()).orElseThrow();
+    String version = records().load(demo).version();
+    assertThat(records().store(demo, SampleRecords.rebuilding(), version)).isPresent();
   }
 
   private void installSchema(String ofStatus, boolean keepsAll) {

@@ -29,7 +29,7 @@ public final class ApiFailure {
     return REFUSALS.contains(e.getCode()) && !NO_RIGHT.matcher(inWords(e)).find();
   }
 
-  /** In one sentence: the API server's own where it gave one, else that of what came between. */
+  /** Returns the API server's own message, or else that of the network or the client. */
   public static String inWords(KubernetesClientException e) {
     if (e.getStatus() != null && e.getStatus().getMessage() != null) {
       return e.getStatus().getMessage();

@@ -60,11 +60,6 @@ public record EtcdContainer(int index, Container container) {
     return args().stream().anyMatch(ANY_FORCE.asMatchPredicate());
   }
 
-  /** Whether etcd is started with the flag, in whatever spelling. */
-  public static boolean forced(List<Container> containers) {
-    return of(containers).args().stream().anyMatch(ANY_FORCE.asMatchPredicate());
-  }
-
   /** By the URLs that its etcd is given. */
   public Serving serving() {
     if (option(ADVERTISED).startsWith("https:")) {

@@ -1,17 +1,14 @@
 package dev.requorum.fabric8.internal;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 
-/**
- * A JSON patch (RFC 6902) under construction: it touches the fields that it names and no other, not
- * even ones that this client does not know.
- */
+/** A JSON patch (RFC 6902). Unlike an update, it keeps fields that this client does not know. */
 public final class JsonPatch {
 
   public static final PatchContext CONTEXT = PatchContext.of(PatchType.JSON);
@@ -22,12 +19,8 @@ public final class JsonPatch {
 
   /** Adds the field, or replaces it; its parent must be there. */
   public JsonPatch set(String path, Object value) {
-    operation("add", path).set("value", MAPPER.valueToTree(value));
-    return this;
-  }
-
-  public JsonPatch remove(String path) {
-    operation("remove", path);
+    JsonNode copy = MAPPER.valueToTree(value);
+    operations.addObject().put("op", "add").put("path", path).set("value", copy);
     return this;
   }
 
@@ -49,14 +42,5 @@ public final class JsonPatch {
   /** Sends the patch, locked to the version of this object. Returns the patched object. */
   public <T extends HasMetadata> T applyTo(KubernetesClient client, T live) {
     return client.resource(live).patch(CONTEXT, lockedTo(live));
-  }
-
-  /** A key as a part of a path. */
-  public static String escape(String key) {
-    return key.replace("~", "~0").replace("/", "~1");
-  }
-
-  private ObjectNode operation(String op, String path) {
-    return operations.addObject().put("op", op).put("path", path);
   }
 }

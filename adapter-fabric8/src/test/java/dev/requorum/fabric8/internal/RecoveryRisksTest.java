@@ -55,7 +55,7 @@ class RecoveryRisksTest {
   })
   @DisplayName("are at risk without a part that a recovery needs")
   void missing(String path, String words) {
-    change(new JsonPatch().remove(path));
+    change(new JsonPatch().set(path, null));
 
     assertThat(risks()).singleElement().asString().contains(words);
   }
@@ -68,7 +68,7 @@ class RecoveryRisksTest {
     assertThat(writeState("second")).isTrue();
     assertThat(risks()).isEmpty();
 
-    change(new JsonPatch().remove("/metadata/ownerReferences"));
+    change(new JsonPatch().set("/metadata/ownerReferences", List.of()));
 
     assertThat(writeState("third")).isFalse();
     assertThat(kubectl.state().get().getData()).containsValue("/var/lib/etcd/second");
