@@ -32,7 +32,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /** A healthy cluster of real etcd processes {@code m0}, {@code m1} and so on, with the adapter. */
@@ -43,15 +45,16 @@ final class LocalCluster implements ClusterUnderTest {
 
   final EtcdChannels channels = new EtcdChannels();
   private final Map<String, EtcdProcess> members = new TreeMap<>();
+  private final Set<String> started = new TreeSet<>();
   private final Path directory = assertDoesNotThrow(() -> Files.createTempDirectory("requorum-"));
   private final List<String> options;
 
   LocalCluster(int voters, String... options) {
     this.options = List.of(options);
-    IntStream.range(0, voters).forEach(i -> member("m" + i));
-    members.keySet().forEach(name -> start(name, "new"));
+    IntStream.range(0, voters).forEach(i -> started.add("m" + i));
+    started.forEach(name -> start(name, "new"));
     try {
-      members.keySet().forEach(this::awaitQuorum);
+      started.forEach(this::awaitQuorum);
     } catch (AssertionError e) {
       String log = contentOf(directory.resolve("log").toFile());
       close();
@@ -99,16 +102,16 @@ final class LocalCluster implements ClusterUnderTest {
 
   @Override
   public void start(String name) {
+    started.add(name);
     start(name, "existing");
   }
 
   private void start(String name, String state) {
-    EtcdProcess process = member(name);
-    List<String> peers = members.keySet().stream().map(one -> one + "=" + peerUrl(one)).toList();
+    List<String> peers = started.stream().map(one -> one + "=" + peerUrl(one)).toList();
     List<String> all = new ArrayList<>(options);
     all.add("--initial-cluster=" + String.join(",", peers));
     all.add("--initial-cluster-state=" + state);
-    process.start(name, directory, all);
+    member(name).start(name, directory, all);
   }
 
   @Override
