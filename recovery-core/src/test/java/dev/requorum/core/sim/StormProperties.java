@@ -2,7 +2,6 @@ package dev.requorum.core.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.requorum.ports.CommitSeed;
 import java.util.List;
 import net.jqwik.api.Example;
 import net.jqwik.api.Label;
@@ -25,8 +24,10 @@ class StormProperties {
           + " or without a counted attempt. No volume is deleted while there is no leader, and a"
           + " rebuild that dropped members always records its data loss")
   void noHarm() {
-    System.out.printf("sim: %d stories from seed %d on (SEED)%n", SEEDS, CommitSeed.seed());
-    Report played = Simulator.play(CommitSeed.seed(), SEEDS);
+    String seed = System.getenv().getOrDefault("SEED", "");
+    long from = seed.matches("[1-9][0-9]{0,14}") ? Long.parseLong(seed) : 1;
+    System.out.printf("sim: %d stories from seed %d on (SEED)%n", SEEDS, from);
+    Report played = Simulator.play(from, SEEDS);
 
     assertThat(played.wrongs).isEmpty();
     assertThat(List.of("recoveries completed", "members forced", "restores"))

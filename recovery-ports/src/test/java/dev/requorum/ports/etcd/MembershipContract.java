@@ -19,7 +19,7 @@ public abstract class MembershipContract extends EtcdFixture {
 
   @Test
   @Tag("S18")
-  @DisplayName("One member at a time joins as a learner, and is promoted only when it is in sync")
+  @DisplayName("A member joins as a learner, and is promoted only when it is in sync")
   void learnerBecomesVoter() {
     givenVoters(1);
     cluster.put("k", "v");
@@ -27,7 +27,6 @@ public abstract class MembershipContract extends EtcdFixture {
     Member added = named("");
     assertThat(added).isEqualTo(new Member(added.id(), "", List.of(cluster.peerUrl("m1")), true));
 
-    assertRefused(addLearner("m2"), "too many learner members");
     assertRefused(cluster.membership().promote(asked, added.id()), "in sync with leader");
     assertThat(cluster.membership().promote(asked, NOBODY).isDone()).isFalse();
     assertThat(confirmedMembers()).hasSize(2).contains(added);
@@ -40,7 +39,7 @@ public abstract class MembershipContract extends EtcdFixture {
 
   @Test
   @Tag("S06")
-  @DisplayName("An act that was done before is done, and changes nothing again")
+  @DisplayName("A repeated act is done and changes nothing, but a second learner is refused")
   void idempotent() {
     givenVoters(1);
     MemberId voter = named("m0").id();
@@ -49,6 +48,7 @@ public abstract class MembershipContract extends EtcdFixture {
 
     assertDone(addLearner("m1"));
     assertDone(addLearner("m0"));
+    assertRefused(addLearner("m2"), "too many learner members");
     assertDone(cluster.membership().promote(asked, voter));
     assertThat(confirmedMembers()).isEqualTo(withLearner);
 

@@ -12,22 +12,27 @@ public abstract class PodEvictionContract extends WorkloadFixture {
   protected abstract EvictionWorld world();
 
   @Test
-  @DisplayName("Only the pod that was seen is evicted, and no second one before it is back")
+  @DisplayName("Of three members one can be evicted, and no second one before it is back")
   void oneAtATime() {
-    EvictionWorld budgets = world();
-    givenCluster(budgets.workloads(), 3);
-    budgets.protect(cluster, 2);
+    givenThreeOfWhichTwoMustStay();
     PodView spared = pod(first);
     String uid = pod(last).uid();
 
-    assertRefused(workload.evictPod(cluster, first, "of-another-uid"));
-    assertDone(workload.evictPod(cluster, cluster.memberName(7), "any"));
     assertDone(workload.evictPod(cluster, last, uid));
     assertRefused(workload.evictPod(cluster, first, spared.uid()));
-
     world.settle(cluster);
     assertThat(pod(last).uid()).isNotEqualTo(uid);
     assertThat(pod(first)).isEqualTo(spared);
+  }
+
+  @Test
+  @DisplayName("Only the pod that was seen is evicted, and one that is not there needs no eviction")
+  void anotherPod() {
+    givenThreeOfWhichTwoMustStay();
+
+    assertRefused(workload.evictPod(cluster, first, "of-another-uid"));
+    assertThat(pod(first).terminating()).isFalse();
+    assertDone(workload.evictPod(cluster, cluster.memberName(7), "any"));
   }
 
   @Test
@@ -39,5 +44,11 @@ public abstract class PodEvictionContract extends WorkloadFixture {
     assertDone(workload.evictPod(cluster, first, uid));
     world.settle(cluster);
     assertThat(pod(first).uid()).isNotEqualTo(uid);
+  }
+
+  private void givenThreeOfWhichTwoMustStay() {
+    EvictionWorld budgets = world();
+    givenCluster(budgets.workloads(), 3);
+    budgets.protect(cluster, 2);
   }
 }
