@@ -158,7 +158,19 @@ public final class ApiProxy implements AutoCloseable {
     HOP_BY_HOP.forEach(name -> response.headers().remove(name));
     response.setChunked(!in.headers().contains(HttpHeaders.CONTENT_LENGTH));
     response.closeHandler(gone -> in.request().reset());
-    in.pipeTo(response);
+    // pipeTo throws if the operator has given up the call.
+    in.handler(
+        chunk -> {
+          if (!response.closed()) {
+            response.write(chunk);
+          }
+        });
+    in.endHandler(
+        end -> {
+          if (!response.closed()) {
+            response.end();
+          }
+        });
     if (watch) {
       follow(in);
     }
