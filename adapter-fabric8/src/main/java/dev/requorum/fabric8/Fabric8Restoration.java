@@ -8,7 +8,6 @@ import dev.requorum.fabric8.internal.OneRun;
 import dev.requorum.fabric8.internal.Rehearsal;
 import dev.requorum.fabric8.internal.RemainingVolumes;
 import dev.requorum.fabric8.internal.RestorePod;
-import dev.requorum.fabric8.internal.StartTrouble;
 import dev.requorum.fabric8.internal.StatefulSets;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Fact;
@@ -30,6 +29,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Restores and copies with a pod {@code <name>-restore} that runs once on the survivor's claim:
@@ -79,13 +79,19 @@ public final class Fabric8Restoration implements Restoration {
           ? Fact.unknown(stranger(cluster))
           : Fact.known(pod.map(found -> view(cluster, found)));
     } catch (PortFailure e) {
-      return Fact.unknown(e.getMessage());
+      return Fact.unknown(String.valueOf(e.getMessage()));
     }
   }
 
   private RestoreView view(ClusterRef cluster, Pod pod) {
     OneRun run = OneRun.of(pod);
-    boolean starts = run.state() == State.UNDER_WAY && "Pending".equals(pod.getStatus().getPhase());
+    String detail = run.detail();
+    // A pod is also Pending while it fetches a backup. Its Events are of no use then.
+    if (run.state() == State.UNDER_WAY
+        && "Pending".equals(pod.getStatus().getPhase())
+        && OneRun.started(pod).isEmpty()) {
+      detail = new ClusterReader(api, cluster).startTrouble(pod).orElse(detail);
+    }
     return new RestoreView(
         pod.getMetadata().getName(),
         pod.getMetadata().getUid(),
@@ -93,7 +99,7 @@ public final class Fabric8Restoration implements Restoration {
         run.state(),
         Optional.ofNullable(pod.getSpec().getNodeName()).filter(node -> !node.isBlank()),
         pod.isMarkedForDeletion(),
-        starts ? StartTrouble.of(api, cluster, pod).orElse(run.detail()) : run.detail());
+        detail);
   }
 
   private Optional<Pod> pod(ClusterRef cluster) {
@@ -111,27 +117,20 @@ public final class Fabric8Restoration implements Restoration {
 
   @Override
   public Fact<Remains> remains(ClusterRef cluster) {
-    try {
-      Optional<Backup> newest = backups.newest(cluster);
-      if (newest.isEmpty()) {
-        return Fact.known(Remains.nothing());
-      }
-      var all = api.call("list PersistentVolumes", () -> api.client().persistentVolumes().list());
-      return Fact.known(RemainingVolumes.beside(newest.get(), cluster, all.getItems()));
-    } catch (PortFailure e) {
-      return Fact.unknown(e.getMessage());
-    }
+    return ApiServer.fact(
+        () -> backups.newest(cluster).map(one -> beside(one, cluster)).orElseGet(Remains::nothing));
+  }
+
+  private Remains beside(Backup newest, ClusterRef cluster) {
+    var all = api.call("list PersistentVolumes", () -> api.client().persistentVolumes().list());
+    return RemainingVolumes.beside(newest, cluster, all.getItems());
   }
 
   @Override
   public Fact<Optional<String>> rehearse(ClusterRef cluster, Strategy strategy) {
-    try {
-      Optional<StatefulSet> live = new ClusterReader(api, cluster).statefulSet();
-      return Fact.known(
-          live.flatMap(set -> new Rehearsal(api, cluster, set).refusal(strategy, operatorImage)));
-    } catch (PortFailure e) {
-      return Fact.unknown(e.getMessage());
-    }
+    Function<StatefulSet, Optional<String>> refusal =
+        set -> new Rehearsal(api, cluster, set).refusal(strategy, operatorImage);
+    return ApiServer.fact(() -> new ClusterReader(api, cluster).statefulSet().flatMap(refusal));
   }
 
   @Override
@@ -180,7 +179,7 @@ public final class Fabric8Restoration implements Restoration {
     Pod pod = new RestorePod(cluster, set, order).build(operatorImage);
     order.backup().ifPresent(name -> pod.setSpec(backups.fetching(cluster, name, pod.getSpec())));
     String what = "create Pod %s/%s".formatted(cluster.namespace(), RestorePod.name(cluster));
-    return api.unlessOvertaken(what, api.client().resource(pod)::create).isPresent()
+    return api.create(what, pod)
         ? Outcome.done()
         : Outcome.refused(what + ": somebody else made it meanwhile");
   }
@@ -209,12 +208,11 @@ public final class Fabric8Restoration implements Restoration {
     if (after.equals(before)) {
       return Outcome.done();
     }
-    String patch = new JsonPatch().set("/metadata/annotations", after).lockedTo(claim.get());
+    JsonPatch patch = new JsonPatch().set("/metadata/annotations", after);
     String what = "mark PersistentVolumeClaim %s/%s".formatted(cluster.namespace(), name);
-    return api.unlessOvertaken(
-            what, () -> api.client().resource(claim.get()).patch(JsonPatch.CONTEXT, patch))
-        .map(written -> Outcome.done())
-        .orElseGet(() -> Outcome.refused(what + ": it was changed meanwhile"));
+    return api.patch(what, claim.get(), patch)
+        ? Outcome.done()
+        : Outcome.refused(what + ": it was changed meanwhile");
   }
 
   @Override

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -194,7 +195,7 @@ final class Bucket implements AutoCloseable {
   private <T> T call(String attempt, Duration time, Callable<T> request) {
     try {
       if (!abandoned) {
-        return limiter.callWithTimeout(request, time);
+        return Objects.requireNonNull(limiter.callWithTimeout(request, time));
       }
     } catch (TimeoutException e) {
       abandoned = true;

@@ -49,7 +49,7 @@ public record OneRun(State state, String words, String why, String result) {
   private static final Pattern ERROR = Pattern.compile("(?m)^Error: (.*)$");
 
   public static OneRun of(Pod pod) {
-    PodStatus status = pod.getStatus() == null ? new PodStatus() : pod.getStatus();
+    PodStatus status = Pods.status(pod);
     List<ContainerStatus> all = new ArrayList<>(status.getContainerStatuses());
     all.addAll(status.getInitContainerStatuses());
     var waiting = states(all, ContainerState::getWaiting).toList();
@@ -66,6 +66,14 @@ public record OneRun(State state, String words, String why, String result) {
     }
     String log = firstMessage(states(all, ContainerState::getTerminated).filter(OneRun::hasFailed));
     return new OneRun(state, lastWords(log), Pods.detail(pod), firstMessage(ended.stream()));
+  }
+
+  /** The names of the containers that run or have ended. */
+  public static List<String> started(Pod pod) {
+    return Pods.containers(pod)
+        .filter(one -> one.getState() != null && one.getState().getWaiting() == null)
+        .map(ContainerStatus::getName)
+        .toList();
   }
 
   /** Its own words if it has any, otherwise those of Kubernetes. */

@@ -6,6 +6,7 @@ import dev.requorum.backup.Destination;
 import dev.requorum.backup.Json;
 import dev.requorum.backup.Workplace;
 import dev.requorum.fabric8.internal.EtcdContainer;
+import dev.requorum.fabric8.internal.OneRun;
 import dev.requorum.fabric8.internal.TaskPod;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.objects.EtcdTls;
@@ -17,13 +18,11 @@ import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodSpec;
-import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The pod that makes a backup. It saves a snapshot, restores it, lets an etcd serve the result, and
@@ -50,11 +49,8 @@ record BackupPod(EtcdCluster cluster, BackupAsked asked, BackupMembers members, 
 
   /** What the pod does, in words; empty if it has not started. */
   static Optional<String> step(Pod pod) {
-    PodStatus status = pod.getStatus();
-    return Stream.concat(
-            status.getInitContainerStatuses().stream(), status.getContainerStatuses().stream())
-        .filter(container -> container.getState().getWaiting() == null)
-        .map(container -> CONTAINERS.indexOf(container.getName()))
+    return OneRun.started(pod).stream()
+        .map(CONTAINERS::indexOf)
         .filter(step -> step >= 0) // others may be injected
         .max(Integer::compare)
         .map(last -> "step %d of %d: %s".formatted(last + 1, STEPS.size(), STEPS.get(last)));
@@ -67,6 +63,7 @@ record BackupPod(EtcdCluster cluster, BackupAsked asked, BackupMembers members, 
     boolean tls = "https".equals(members.source().getScheme());
     String url = members.source().getScheme() + "://127.0.0.1:" + Workplace.PORT;
     ContainerBuilder save = SnapshotFetch.save(pod, members.source().toString(), tls);
+    save.withVolumeMounts(scratch);
     ContainerBuilder restore = pod.etcd("restore", "etcdutl").withVolumeMounts(scratch);
     restore.withArgs("snapshot", "restore", Workplace.POD.snapshot().toString(), RESTORED);
     ContainerBuilder etcd =
@@ -89,7 +86,7 @@ record BackupPod(EtcdCluster cluster, BackupAsked asked, BackupMembers members, 
         .withNodeSelector(template.getNodeSelector())
         .withAffinity(PodDefaults.affinity(Ownership.selector(cluster)))
         .withInitContainers(save.build(), restore.build(), etcd.build())
-        .withContainers(store.build());
+        .withContainers(store.addToVolumeMounts(scratch).build());
     ObjectMeta metadata = Ownership.metadata(cluster, name(cluster));
     metadata.setLabels(TaskPod.labels("backup", cluster.name()));
     return new PodBuilder().withMetadata(metadata).withSpec(pod.spec().build()).build();

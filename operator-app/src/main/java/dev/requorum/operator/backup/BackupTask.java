@@ -1,7 +1,7 @@
 package dev.requorum.operator.backup;
 
+import dev.requorum.fabric8.internal.ClusterReader;
 import dev.requorum.fabric8.internal.OneRun;
-import dev.requorum.fabric8.internal.StartTrouble;
 import dev.requorum.jetcd.TlsIdentities;
 import dev.requorum.operator.api.EtcdBackup;
 import dev.requorum.operator.api.EtcdCluster;
@@ -78,7 +78,8 @@ record BackupTask(ClusterApi api, String image, TlsIdentities identities) {
     }
     Instant latest = Instant.parse(pod.getMetadata().getCreationTimestamp()).plus(START_LIMIT);
     State troubled = now.isAfter(latest) ? State.FAILED : State.UNDER_WAY;
-    return StartTrouble.of(api.server(), cluster().ref(), pod)
+    return new ClusterReader(api.server(), cluster().ref())
+        .startTrouble(pod)
         .map(trouble -> new Progress(troubled, "its pod does not start: " + trouble))
         .orElse(new Progress(State.UNDER_WAY, "its pod starts"));
   }

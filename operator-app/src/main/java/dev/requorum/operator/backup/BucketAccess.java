@@ -72,8 +72,7 @@ record BucketAccess(DestinationSpec spec) {
   ContainerBuilder container(TaskPod pod, String image, String... command) {
     ContainerBuilder container = pod.operator(image, List.of(command));
     // Java unpacks the native library of OpenDAL in /tmp.
-    container.withVolumeMounts(
-        SnapshotFetch.scratch(pod), pod.scratch("/tmp").edit().withSubPath("tmp").build());
+    container.withVolumeMounts(pod.scratch("/tmp").edit().withSubPath("tmp").build());
     Map<String, String> variables = new TreeMap<>();
     if (hasKeys()) {
       container.addNewEnvFrom().withNewSecretRef(spec.secretRef.getName(), null).endEnvFrom();

@@ -70,8 +70,8 @@ record SnapshotFetch(String image, EtcdCluster cluster, PodSpec restore) {
     ContainerBuilder save = save(pod, url, from.secretRef != null && url.startsWith("https:"));
     if (from.secretRef != null) {
       String secret = from.secretRef.getName();
-      save.addToVolumeMounts(
-          pod.secret("source-keys", secret, Workplace.POD.certificates().toString()));
+      var keys = pod.secret("source-keys", secret, Workplace.POD.certificates().toString());
+      save.withVolumeMounts(url.startsWith("https:") ? List.of(keys) : List.of());
       for (String name : List.of("ETCDCTL_USER", "ETCDCTL_PASSWORD")) {
         var optional = new EnvVarSourceBuilder().withNewSecretKeyRef(name, secret, true).build();
         save.addToEnv(new EnvVar(name, null, optional));
@@ -82,10 +82,10 @@ record SnapshotFetch(String image, EtcdCluster cluster, PodSpec restore) {
 
   private static PodSpec startingWith(ContainerBuilder first, TaskPod pod) {
     pod.spec().editFirstContainer().addToVolumeMounts(scratch(pod)).endContainer();
-    return pod.spec().addToInitContainers(first.build()).build();
+    return pod.spec().addToInitContainers(first.addToVolumeMounts(scratch(pod)).build()).build();
   }
 
-  /** A container that saves a snapshot of an etcd. The caller mounts the certificates. */
+  /** A container that saves a snapshot of an etcd. The caller adds the mounts. */
   static ContainerBuilder save(TaskPod pod, String url, boolean withCertificates) {
     ContainerBuilder save = pod.etcd("save", "etcdctl").withArgs("--endpoints=" + url);
     if (withCertificates) {
@@ -93,8 +93,7 @@ record SnapshotFetch(String image, EtcdCluster cluster, PodSpec restore) {
         save.addToArgs(option.formatted(Workplace.POD.certificates()));
       }
     }
-    return save.addToArgs("snapshot", "save", Workplace.POD.snapshot().toString())
-        .withVolumeMounts(scratch(pod));
+    return save.addToArgs("snapshot", "save", Workplace.POD.snapshot().toString());
   }
 
   /** Where all containers of a pod find the snapshot. */
