@@ -5,6 +5,8 @@
       <pattern>%d{HH:mm:ss.SSS} %-5level %logger{0} %msg%n</pattern>
     </encoder>
   </appender>
+  <!-- OperatorReplacedTest waits for the line that an operator logs when it has started. -->
+  <logger name="dev.requorum.operator.OperatorMain" level="INFO"/>
   <root level="WARN">
     <appender-ref ref="STDERR" />
   </root>

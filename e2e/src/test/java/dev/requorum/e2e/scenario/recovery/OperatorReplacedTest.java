@@ -53,8 +53,7 @@ class OperatorReplacedTest extends Scenario {
     Party leader = LocalOperator.party(namespace);
     operator();
     awaitLeader(leader.name());
-    String logsAsShipped = "-Dlogback.configurationFile=logback.xml";
-    var settings = Map.of("POD_NAME", "standby", "JAVA_TOOL_OPTIONS", logsAsShipped);
+    var settings = Map.of("POD_NAME", "standby");
     var standby = new LocalOperator(site, namespace, OperatorMain.class, settings);
     afterTest(standby::close);
     cluster.await("the standby runs", () -> standby.log().contains("started;"));
