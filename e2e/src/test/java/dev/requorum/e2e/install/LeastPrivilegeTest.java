@@ -100,6 +100,9 @@ class LeastPrivilegeTest extends Scenario {
     cluster.change("size: 2");
     cluster.awaitHealthy();
     cluster.await("its Service is back", () -> client.services().withName("demo").get() != null);
+    // Otherwise admission forbids larger claims, which looks like a missing right.
+    var storageClass = client.storage().v1().storageClasses().withName("standard");
+    Yaml.patch(storageClass, "allowVolumeExpansion: true");
     // Larger volumes need a new StatefulSet. The pod of the backup waits for its claim.
     cluster.change("storageSpec: {volumeSizeRequest: 65Mi}, " + BackupOnDemand.TO_CLAIM);
     new BackupOnDemand(cluster).request("Running");
