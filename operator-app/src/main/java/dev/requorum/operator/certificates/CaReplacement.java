@@ -35,7 +35,7 @@ record CaReplacement(
    */
   CaReplacement advance(Round round, ClusterSecrets secrets, Predicate<X509Certificate> isNew) {
     Instant now = round.now().truncatedTo(ChronoUnit.SECONDS);
-    if (!round.accepted() || !isUnderWay()) {
+    if (!isUnderWay()) {
       return this;
     }
     if (!trusted.containsAll(newest)) {

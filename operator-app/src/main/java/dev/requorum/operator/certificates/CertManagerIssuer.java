@@ -84,7 +84,8 @@ final class CertManagerIssuer {
   }
 
   /**
-   * Copies what the replacement of the CA allows by now.
+   * Copies what the replacement of the CA allows by now. That goes on while the manifest is
+   * refused: nobody renews the certificates of the former CA.
    *
    * @param issued the newest certificates, each with its CA
    */
@@ -92,6 +93,7 @@ final class CertManagerIssuer {
     Set<X509Certificate> certificates =
         Pem.certificates(issued.values().stream().map(TlsIdentity::certificate));
     CaReplacement state = replacement(issued).advance(round, secrets, certificates::contains);
+    secrets.noteStep(state.since());
     issued.forEach(
         (use, newest) -> {
           TlsIdentity allowed = state.newestInUse() ? newest : secrets.identity(use).orElse(newest);
@@ -119,9 +121,20 @@ final class CertManagerIssuer {
     boolean sameCa =
         issued.values().stream()
             .allMatch(one -> Set.copyOf(Pem.certificates(one.trusted())).equals(trusted));
-    boolean copied =
-        issued.entrySet().stream().allMatch(one -> secrets.has(one.getKey(), one.getValue()));
-    return new CaReplacement(trusted, newest, sameCa || copied, secrets.lastChange());
+    boolean renewed =
+        issued.entrySet().stream().allMatch(one -> isRenewal(one.getKey(), one.getValue()));
+    return new CaReplacement(trusted, newest, sameCa || renewed, secrets.lastStep());
+  }
+
+  /** Whether the certificate in use is this one, or has the same signer. */
+  private boolean isRenewal(Use use, TlsIdentity issued) {
+    X509Certificate inUse = secrets.certificates().get(use);
+    List<X509Certificate> chain = Pem.certificates(issued.certificate() + "\n" + issued.trusted());
+    return inUse != null
+        && (chain.contains(inUse)
+            || chain.stream()
+                .map(Set::of)
+                .anyMatch(ca -> Authority.signed(ca, inUse) && Authority.signed(ca, chain.get(0))));
   }
 
   /** A cluster that has its certificates keeps them while cert-manager issues none. */

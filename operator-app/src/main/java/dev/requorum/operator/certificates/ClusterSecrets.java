@@ -15,13 +15,11 @@ import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -37,10 +35,12 @@ final class ClusterSecrets {
   static final String TLS = "tls";
 
   private static final String TRUSTED = "ca.crt";
+  private static final String CA_STEP_AT = "operator.etcd.io/ca-step-at";
 
   private final Round round;
   private final EtcdCluster cluster;
   private final Map<Use, Secret> live = new EnumMap<>(Use.class);
+  private final Map<String, String> notes = new TreeMap<>();
 
   /** More CAs whose clients are accepted; empty if the manifest names a Secret that has none. */
   private final Optional<String> bundle;
@@ -70,11 +70,6 @@ final class ClusterSecrets {
     return live.containsKey(use);
   }
 
-  /** Whether the Secret has the same certificate. */
-  boolean has(Use use, TlsIdentity wanted) {
-    return identity(use).filter(has -> has.certificate().equals(wanted.certificate())).isPresent();
-  }
-
   /** What the Secret says, even if that is no certificate. */
   Optional<TlsIdentity> identity(Use use) {
     return Optional.ofNullable(live.get(use)).map(secret -> read(secret, TLS));
@@ -101,15 +96,16 @@ final class ClusterSecrets {
     return identity(by).map(TlsIdentity::trusted);
   }
 
-  /** When a Secret was last written, by the clock of the API server. */
-  Instant lastChange() {
-    List<String> times = new ArrayList<>();
-    for (Secret secret : live.values()) {
-      times.add(secret.getMetadata().getCreationTimestamp());
-      secret.getMetadata().getManagedFields().forEach(fields -> times.add(fields.getTime()));
-    }
-    return times.stream()
-        .filter(Objects::nonNull)
+  /** Stores the time of a replacement's last step with each Secret that changes from now on. */
+  void noteStep(Instant at) {
+    notes.put(CA_STEP_AT, at.toString());
+  }
+
+  /** When the last step was taken, or else when the last Secret was created. */
+  Instant lastStep() {
+    return live.values().stream()
+        .map(Secret::getMetadata)
+        .map(one -> one.getAnnotations().getOrDefault(CA_STEP_AT, one.getCreationTimestamp()))
         .map(Instant::parse)
         .max(Instant::compareTo)
         .orElse(round.now());
@@ -130,7 +126,9 @@ final class ClusterSecrets {
       throw new NameTakenException(secret);
     }
     if (secret.getMetadata().getOwnerReferences().isEmpty()) {
-      patch(secret, "/metadata/ownerReferences", List.of(Ownership.dependence(cluster)));
+      new JsonPatch()
+          .set("/metadata/ownerReferences", List.of(Ownership.dependence(cluster)))
+          .applyTo(round.client(), secret);
     }
     return Optional.of(read(secret, TLS));
   }
@@ -157,9 +155,7 @@ final class ClusterSecrets {
             .withData(data)
             .build();
     Secret before = live.get(use);
-    live.put(
-        use,
-        before == null ? round.client().resource(wanted).create() : patch(before, "/data", data));
+    live.put(use, before == null ? round.client().resource(wanted).create() : patch(before, data));
   }
 
   /** Reports that all Secrets have these CAs. {@code progress} says how far a CA is replaced. */
@@ -206,8 +202,13 @@ final class ClusterSecrets {
         round.client().secrets().inNamespace(cluster.namespace()).withName(name).get());
   }
 
-  private Secret patch(Secret secret, String path, Object value) {
-    return new JsonPatch().set(path, value).applyTo(round.client(), secret);
+  private Secret patch(Secret secret, Map<String, String> data) {
+    Map<String, String> annotations = new TreeMap<>(secret.getMetadata().getAnnotations());
+    annotations.putAll(notes);
+    return new JsonPatch()
+        .set("/data", data)
+        .set("/metadata/annotations", annotations)
+        .applyTo(round.client(), secret);
   }
 
   static TlsIdentity read(Secret secret, String pair) {

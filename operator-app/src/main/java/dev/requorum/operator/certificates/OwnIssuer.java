@@ -94,7 +94,10 @@ final class OwnIssuer {
         (next.isPresent() ? newest : inUse)
             .stream().map(Authority::created).max(Instant::compareTo).orElse(Instant.EPOCH);
     CaReplacement before = new CaReplacement(trusted, newest, next.isEmpty(), since);
-    CaReplacement state = before.advance(round, secrets, one -> Authority.signed(newest, one));
+    CaReplacement state =
+        round.accepted()
+            ? before.advance(round, secrets, one -> Authority.signed(newest, one))
+            : before;
     if (!state.equals(before)) {
       Map<String, TlsIdentity> cas = new TreeMap<>();
       if (!state.newestInUse()) {

@@ -55,17 +55,20 @@ class CaReplacementTest extends CertificatesFixture implements Members {
 
   @ParameterizedTest(name = "after step {0}, cert-manager: {1}")
   @CsvSource({"1, false", "2, false", "1, true", "2, true"})
-  @DisplayName("goes on when clients had time, the members are ready, and the manifest is accepted")
+  @DisplayName(
+      "goes on when clients had time, and the members are ready. A refused manifest holds only our own CA")
   void goesOn(int step, boolean certManager) {
     restore(step, certManager);
     assertStays(step, true);
     now = now.plus(HOUR);
-    assertStays(step, false);
+    if (!certManager) {
+      assertStays(step, false);
+    }
     membersAt = step - 1;
     assertStays(step, true);
 
     membersAt = step;
-    assertThat(look(true).trust()).contains(AFTER_STEP[step + 1].trust());
+    assertThat(look(!certManager).trust()).contains(AFTER_STEP[step + 1].trust());
     Set<X509Certificate> newCa = Set.copyOf(Pem.certificates(released(3, Use.CA).certificate()));
     for (Use use : Use.MOUNTED) {
       assertThat(stored(use).trusted()).isEqualTo(released(step + 1, use).trusted());
@@ -107,6 +110,35 @@ class CaReplacementTest extends CertificatesFixture implements Members {
     assertStays(1, true);
   }
 
+  @Test
+  @DisplayName("gives clients time after each step, however old the Secrets are")
+  void oldSecrets() {
+    restore(0, true);
+    now = now.plus(Duration.ofDays(1));
+    assertBegins();
+    membersAt = 1;
+    assertStays(1, true);
+    now = now.plus(HOUR);
+    look(true);
+    membersAt = 2;
+    assertStays(2, true);
+  }
+
+  @Test
+  @DisplayName("hands out what cert-manager renews while a member holds up the last step")
+  void renewal() {
+    restore(2, true);
+    membersAt = 0;
+    Authority ca = new Authority(KeyedCertificate.parse(released(3, Use.CA)).orElseThrow());
+    TlsIdentity pair = ca.issue(Profile.ofCa("renewed"), now).pem();
+    issued.put(
+        Use.PEER, new TlsIdentity(pair.certificate(), pair.key(), issued.get(Use.PEER).trusted()));
+
+    look(true);
+
+    assertThat(stored(Use.PEER).certificate()).isEqualTo(pair.certificate());
+  }
+
   private void assertBegins() {
     look(true);
     TlsIdentity before = released(0, Use.PEER);
@@ -139,7 +171,7 @@ class CaReplacementTest extends CertificatesFixture implements Members {
     now = START.plus(HOUR.multipliedBy(step));
     if (certManager) {
       Use.MOUNTED.forEach(use -> issued.put(use, released(3, use)));
-      now = Instant.now(); // these steps are timed by the API server
+      now = Instant.now(); // that release stored no time, so the creation of the Secrets counts
     }
   }
 
