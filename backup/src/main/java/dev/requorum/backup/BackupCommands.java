@@ -39,7 +39,9 @@ public record BackupCommands(Workplace place, PrintStream out, PrintStream err) 
     } catch (BackupFailure | PortFailure | IOException e) {
       err.println(e.getMessage());
       try {
-        place.say(String.valueOf(e.getMessage()));
+        if (!lists) {
+          place.say(String.valueOf(e.getMessage()));
+        }
       } catch (IOException unwritten) {
         err.println("no termination message could be written: " + unwritten);
       }

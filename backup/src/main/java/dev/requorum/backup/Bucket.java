@@ -10,6 +10,7 @@ import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -66,16 +67,17 @@ final class Bucket implements AutoCloseable {
     this.destination = destination;
     this.limit = limit;
     Map<String, String> options = new HashMap<>(destination.options());
-    this.proxy = TlsProxy.startIfNeeded(options);
+    Optional<Path> privateCa = TlsProxy.redirect(options);
     int retries = destination.service().equals("fs") ? 0 : RETRIES;
     try (AsyncOperator plain = AsyncOperator.of(destination.service(), options);
         AsyncOperator retrying = plain.layer(RetryLayer.builder().maxTimes(retries).build())) {
       this.files = retrying.blocking();
       this.unrepeated = plain.blocking();
     } catch (OpenDALException e) {
-      proxy.ifPresent(TlsProxy::close);
       throw new BackupFailure(new BucketErrors(destination).inWords("open a file", e), e);
     }
+    // Last, because its thread would keep the process alive after a failure.
+    this.proxy = privateCa.map(TlsProxy::start);
   }
 
   /** The paths of all files below a directory, which ends with a slash; none if it is missing. */

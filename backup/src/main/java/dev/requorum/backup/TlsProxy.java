@@ -58,18 +58,22 @@ public final class TlsProxy implements AutoCloseable {
   }
 
   /**
-   * Starts it if {@code SSL_CERT_FILE} names a PEM file with private CAs, and the endpoint uses
-   * TLS. Then it changes the endpoint in these options of OpenDAL to plain HTTP.
+   * Returns the file of private CAs if {@code SSL_CERT_FILE} names one, and the endpoint uses TLS.
+   * Then it changes the endpoint in these options of OpenDAL to plain HTTP.
    */
-  static Optional<TlsProxy> startIfNeeded(Map<String, String> options) {
+  static Optional<Path> redirect(Map<String, String> options) {
     String authority = System.getenv("SSL_CERT_FILE");
     String endpoint = options.getOrDefault("endpoint", "");
     if (authority == null || !endpoint.startsWith(TLS)) {
       return Optional.empty();
     }
     options.put("endpoint", endpoint.replaceFirst(TLS, PLAIN));
+    return Optional.of(Path.of(authority));
+  }
+
+  static TlsProxy start(Path authority) {
     try {
-      return Optional.of(new TlsProxy(Path.of(authority)));
+      return new TlsProxy(authority);
     } catch (GeneralSecurityException | IOException e) {
       throw new BackupFailure(
           "the CA of the bucket cannot be used (%s): check ca.crt in the Secret of s3.caSecret"

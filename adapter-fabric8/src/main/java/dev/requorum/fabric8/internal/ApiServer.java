@@ -17,6 +17,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.RequestConfig;
 import io.fabric8.kubernetes.client.RequestConfigBuilder;
 import io.fabric8.kubernetes.client.dsl.Gettable;
+import io.fabric8.kubernetes.client.dsl.Resource;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -85,9 +86,17 @@ public final class ApiServer {
     return find(what, client.resources(kind).inNamespace(namespace).withName(name));
   }
 
+  /** Addresses the object in its own namespace, even if the client is bound to another one. */
+  static <T extends HasMetadata> Resource<T> resource(KubernetesClient client, T object) {
+    String namespace = object.getMetadata().getNamespace();
+    return namespace == null
+        ? client.resource(object)
+        : client.resource(object).inNamespace(namespace);
+  }
+
   /** Creates the object; false if it exists already, or its namespace does not. */
   public boolean create(String what, HasMetadata object) {
-    return unlessOvertaken(what, () -> client.resource(object).create()).isPresent();
+    return unlessOvertaken(what, () -> resource(client, object).create()).isPresent();
   }
 
   /** Patches the object; false if it was changed or deleted since it was read. */

@@ -41,6 +41,6 @@ public final class JsonPatch {
 
   /** Sends the patch, locked to the version of this object. Returns the patched object. */
   public <T extends HasMetadata> T applyTo(KubernetesClient client, T live) {
-    return client.resource(live).patch(CONTEXT, lockedTo(live));
+    return ApiServer.resource(client, live).patch(CONTEXT, lockedTo(live));
   }
 }

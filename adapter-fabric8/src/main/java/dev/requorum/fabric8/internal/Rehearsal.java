@@ -83,12 +83,12 @@ public record Rehearsal(ApiServer api, ClusterRef cluster, StatefulSet set) {
     String what = "change ConfigMap " + live.getMetadata().getName();
     String patch = new JsonPatch().set("/data", Map.of(NAME, "")).lockedTo(live);
     return InitialClusterWriter.whyNotWritable(cluster, live, () -> Optional.of(set))
-        .or(() -> answer(what, () -> api.client().resource(live).patch(DRY_RUN, patch)));
+        .or(() -> answer(what, () -> ApiServer.resource(api.client(), live).patch(DRY_RUN, patch)));
   }
 
   private Optional<String> creation(HasMetadata object) {
     String what = "create %s %s".formatted(object.getKind(), object.getMetadata().getName());
-    return answer(what, () -> api.client().resource(object).dryRun().create());
+    return answer(what, () -> ApiServer.resource(api.client(), object).dryRun().create());
   }
 
   private Optional<String> answer(String what, Runnable request) {

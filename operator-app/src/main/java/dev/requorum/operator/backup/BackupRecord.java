@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Reads, changes and explains {@code status.backup}. */
@@ -26,7 +27,13 @@ record BackupRecord(BackupStatus status) {
   }
 
   Optional<Backup> newest() {
-    return takenAt().map(at -> new Backup(status.latest.file, at, status.latest.revision));
+    return takenAt()
+        .map(
+            at ->
+                new Backup(
+                    Objects.requireNonNull(status.latest.file, "status.backup.latest.file"),
+                    at,
+                    status.latest.revision));
   }
 
   Optional<Instant> takenAt() {
