@@ -1,6 +1,5 @@
 package dev.requorum.ports;
 
-
 /**
  * The result of an action on a port. A refusal is an expected answer, not an error: the
  * precondition no longer held, or etcd or Kubernetes rejected the action. A refused action changes

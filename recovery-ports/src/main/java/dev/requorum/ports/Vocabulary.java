@@ -1,6 +1,5 @@
 package dev.requorum.ports;
 
-
 /**
  * The words by which messages refer to the resource that describes a cluster. An operator with a
  * resource of its own gives its own words. Keep them short: a message should fit in 250 characters.

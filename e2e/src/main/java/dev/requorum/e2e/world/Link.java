@@ -1,6 +1,5 @@
 package dev.requorum.e2e.world;
 
-
 /** The link between a host and the router. The kernel's token bucket filter can slow it down. */
 public record Link(String host) {
   /** A burst is one full packet and a bit. Packets that would wait longer are dropped. */

@@ -1,6 +1,5 @@
 package dev.requorum.e2e.world;
 
-
 /** A party on the network of a world, which can be cut off from another one. */
 public record Party(String kind, String name) {
 

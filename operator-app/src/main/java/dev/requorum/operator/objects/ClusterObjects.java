@@ -1,6 +1,5 @@
 package dev.requorum.operator.objects;
 
-
 import dev.requorum.core.engine.Turn;
 import dev.requorum.core.growth.FirstMembers;
 import dev.requorum.fabric8.InitialClusterData;

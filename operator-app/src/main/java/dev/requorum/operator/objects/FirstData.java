@@ -1,6 +1,5 @@
 package dev.requorum.operator.objects;
 
-
 import static java.util.Objects.requireNonNullElse;
 
 import com.google.common.collect.Maps;

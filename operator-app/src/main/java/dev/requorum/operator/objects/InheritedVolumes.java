@@ -1,6 +1,5 @@
 package dev.requorum.operator.objects;
 
-
 import com.google.common.base.Splitter;
 import com.google.common.collect.Comparators;
 import dev.requorum.fabric8.internal.ClaimAnnotations;

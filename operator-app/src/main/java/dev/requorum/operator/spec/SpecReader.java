@@ -1,6 +1,5 @@
 package dev.requorum.operator.spec;
 
-
 import static java.util.Objects.requireNonNullElse;
 
 import dev.requorum.core.RecoveryPolicy;

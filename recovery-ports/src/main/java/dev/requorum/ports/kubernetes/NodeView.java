@@ -1,6 +1,5 @@
 package dev.requorum.ports.kubernetes;
 
-
 /**
  * A node that exists.
  *

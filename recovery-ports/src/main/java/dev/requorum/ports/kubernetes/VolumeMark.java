@@ -1,6 +1,5 @@
 package dev.requorum.ports.kubernetes;
 
-
 /**
  * Marks for one member's claim.
  *
