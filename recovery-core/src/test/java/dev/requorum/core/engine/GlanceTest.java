@@ -47,7 +47,7 @@ class GlanceTest {
   }
 
   @Test
-  @DisplayName("is told as a turn is")
+  @DisplayName("reaches the listener, and so does a look at a paused cluster")
   void told() {
     List<Decision> told = new ArrayList<>();
     TurnListener listener =
@@ -57,9 +57,10 @@ class GlanceTest {
             told.add(decision);
           }
         };
-    Turn now =
-        new RecoveryEngine(world.ports(), listener).glance(calm, Operator.POLICY).orElseThrow();
-    assertThat(told).containsExactly(now.decision());
+    RecoveryEngine engine = new RecoveryEngine(world.ports(), listener);
+    Turn glance = engine.glance(calm, Operator.POLICY).orElseThrow();
+    Turn paused = engine.paused(world.goal(), Operator.POLICY, world.record());
+    assertThat(told).containsExactly(glance.decision(), paused.decision());
   }
 
   @Test

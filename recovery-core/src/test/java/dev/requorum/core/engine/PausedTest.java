@@ -28,7 +28,9 @@ class PausedTest {
 
     Decision decision = look();
 
-    assertThat(decision.message()).endsWith("Adding demo-3 as a learner");
+    assertThat(decision.message())
+        .startsWith("The cluster is paused")
+        .endsWith("Adding demo-3 as a learner");
     assertThat(decision.blocked()).isFalse();
   }
 

@@ -142,6 +142,17 @@ class TemplateChangeTest {
         .doesNotContain("survivor");
   }
 
+  @Test
+  @DisplayName("has to wait while the quorum is lost")
+  void held() {
+    Sandbox world = steady(3);
+    RecoveryEngine engine = new RecoveryEngine(world.ports(), TurnListener.none());
+    assertThat(engine.holdsTemplate(world.goal(), Operator.POLICY, world.record())).isFalse();
+    world.loseVolume(0);
+    world.loseVolume(1);
+    assertThat(engine.holdsTemplate(world.goal(), Operator.POLICY, world.record())).isTrue();
+  }
+
   private static Sandbox steady(int size) {
     Sandbox world = Sandbox.of(size);
     new Operator(world).untilSteady();

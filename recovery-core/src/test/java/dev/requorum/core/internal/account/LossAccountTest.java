@@ -202,6 +202,8 @@ class LossAccountTest {
             .withHistory(List.of(with(rebuilt, "dataLoss", Optional.of(raised))));
 
     assertThat(LossAccount.lostAtLeast(record, plan, 33)).isEqualTo(11);
+    RecoveryPlan later = with(plan, "backup", Optional.of(with(backup, "takenAt", Look.AT)));
+    assertThat(LossAccount.lostAtLeast(record, later, 1040)).isEqualTo(4);
   }
 
   private static DataLoss lastSeenSurvivor(Look look, long revision, long raftIndex) {

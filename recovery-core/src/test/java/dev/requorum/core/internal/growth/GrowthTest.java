@@ -134,6 +134,7 @@ class GrowthTest {
     NextStep step = look.growth(look.lastKnown());
     assertThat(inWords(step.action())).isEqualTo(act);
     assertThat(step.reason()).isEqualTo(reason);
+    assertThat(step.message()).isNotBlank();
   }
 
   @Test

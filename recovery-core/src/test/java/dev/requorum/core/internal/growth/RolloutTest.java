@@ -37,9 +37,9 @@ class RolloutTest {
           3 voters; 1 pod outdated; data in the pods                        | evict demo-1
           2 voters; 0 1 pod outdated; data in the pods                      | nothing
           3 voters; 1 pod outdated; 1 claim doomed                          | nothing
-          3 voters; 1 2 unwanted                                            | replace demo-2
-          3 voters; 0 1 unwanted                                            | replace demo-1
-          3 voters; 1 pod outdated; 2 unwanted                              | replace demo-2
+          3 voters; 1 2 unwanted                                            | replace demo-2 102
+          3 voters; 0 1 unwanted                                            | replace demo-1 101
+          3 voters; 1 pod outdated; 2 unwanted                              | replace demo-2 102
           2 voters; 1 unwanted                                              | nothing
           3 voters; 1 unwanted; 1 keeps data                                | nothing
           """)
@@ -69,7 +69,7 @@ class RolloutTest {
 
   private static String inWords(NextStep step) {
     if (step.action() instanceof Action.Remove remove) {
-      return "replace " + remove.lost().orElseThrow().member();
+      return "replace " + remove.lost().orElseThrow().member() + " " + remove.member();
     }
     assertThat(step.reason()).isEqualTo(Reason.ROLLING_OUT);
     if (step.action() instanceof Action.MoveLeader move) {

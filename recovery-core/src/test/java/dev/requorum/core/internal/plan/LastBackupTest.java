@@ -9,6 +9,8 @@ import dev.requorum.core.Decision;
 import dev.requorum.core.RecoveryPolicy;
 import dev.requorum.core.model.Look;
 import dev.requorum.core.model.Recorded;
+import dev.requorum.core.quorum.Assessment;
+import dev.requorum.core.quorum.Voter;
 import dev.requorum.ports.Fact;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.RecoveryWish;
@@ -21,6 +23,7 @@ import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.Step;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -155,6 +158,8 @@ class LastBackupTest {
 
     assertThat(bumped(look, record)).isEqualTo(latest + once);
     assertThat(bumped(look, record.withHistory(List.of(begun)))).isEqualTo(latest + 2 * once);
+    Incident ofAnotherLoss = with(begun, "detectedAt", Instant.EPOCH);
+    assertThat(bumped(look, record.withHistory(List.of(ofAnotherLoss)))).isEqualTo(latest + once);
   }
 
   private static long bumped(Look look, RecoveryRecord record) {
@@ -184,6 +189,7 @@ class LastBackupTest {
 
     Decision decision = look.decide(Recorded.rebuilding(look, Step.STOP, plan, 0));
 
+    assertThat(decision.message()).contains("the backup of 2026-01-31T11:50:00Z");
     assertThat(decision.action())
         .isInstanceOfSatisfying(
             Action.Restore.class,
@@ -238,6 +244,47 @@ class LastBackupTest {
     Decision decision = look.decide(Recorded.rebuilding(look, Step.STOP, 2));
 
     assertThat(decision.next().incident().orElseThrow().abandoned()).isTrue();
+  }
+
+  @ParameterizedTest(name = "a learner: {0}")
+  @CsvSource({"false, FRESHER_VOLUME", "true, AWAITING_APPROVAL"})
+  @DisplayName("is not used unasked beside the volume of a member whose claim was never seen")
+  void unknownClaim(boolean learner, Reason reason) {
+    LastKnown known = healthy(3).member(2, learner).noVolume(2).knownNow();
+    Look look = lost(3).remains(left("claim-2"));
+    if (learner) {
+      look.but("2 own volume");
+    }
+    assertThat(look.decide(Recorded.detecting(look, OVER, 50).withLastKnown(known)).reason())
+        .isEqualTo(reason);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"v3.5.9", "latest"})
+  @DisplayName("is not restored by an etcd that may be unable to raise the revision")
+  void version(String tag) {
+    Look look = lost(3).remains(newest(10)).imageTag(Optional.of(tag));
+    assertThat(look.decide(Recorded.detecting(look, OVER, 50)).reason())
+        .isEqualTo(Reason.VERSION_UNSAFE);
+  }
+
+  @Test
+  @DisplayName("is part of the plan's hash, so an approval is for one backup only")
+  void hash() {
+    Optional<Backup> other = Optional.of(with(backup(10), "name", "demo/2"));
+    Look look = lost(3).remains(Fact.known(new Remains(other, Map.of(), Set.of())));
+    Decision decision = look.decide(Recorded.detecting(look, OVER, 50));
+    assertThat(decision.next().incident().flatMap(Incident::plan).orElseThrow().hash())
+        .isNotEqualTo(plan(lost(3)).hash());
+  }
+
+  @Test
+  @DisplayName("goes to the lowest ordinal, whatever the member ids are")
+  void lowestOrdinal() {
+    Look look = lost(3);
+    List<Voter> voters = look.assess().voters();
+    Assessment loss = with(look.assess(), "voters", List.of(voters.get(2), voters.get(1)));
+    assertThat(LastBackup.survivor(look.seen(), loss, backup(10)).ordinal()).isEqualTo(1);
   }
 
   private static Look lost(int size) {

@@ -60,6 +60,8 @@ class ForcedInPlaceTest {
     assertThat(((Action.WriteInitialCluster) sealing.action()).content())
         .isEqualTo(InitialCluster.sealed());
 
+    assertThat(sealing.message()).isEqualTo("Pointing members to the top directory");
+
     Look sealed = serves.initialCluster(Optional.of(InitialCluster.sealed()));
     assertDecided(next(sealed, Step.DISARM), Action.RestartPod.class, Reason.DISARMING);
 

@@ -12,6 +12,7 @@ import dev.requorum.core.Decision;
 import dev.requorum.core.model.Look;
 import dev.requorum.core.model.Recorded;
 import dev.requorum.ports.Fact;
+import dev.requorum.ports.Reason;
 import dev.requorum.ports.kubernetes.InitialCluster;
 import dev.requorum.ports.kubernetes.Remains;
 import dev.requorum.ports.kubernetes.RestoreView;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("S23")
@@ -93,6 +95,32 @@ class FromBackupTest {
 
     assertThat(decision.next().incident().orElseThrow().abandoned()).isFalse();
     assertThat(decision.blocked()).isTrue();
+  }
+
+  @ParameterizedTest(name = "{0}: {1} ({2})")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          0 new volume; restoring                       | None           | RESTORING
+          0 new volume; 0 stranded; 0 no pod; restoring | DiscardRestore | RESTORING
+          0 new volume; 0 claim doomed                  | None           | RESTORING
+          1 node silent                                 | CallOff        | MEMBER_UNREACHABLE
+          """)
+  void meanwhile(String given, String act, Reason reason) {
+    Look look =
+        Rebuilds.look("stopped; 2 gone; " + given, Strategy.RESTORE).remains(left(Map.of()));
+    Decision decision = next(look, Recorded.rebuilding(look, Step.RESTORE, PLAN, 1));
+    assertThat(decision.action().getClass().getSimpleName()).isEqualTo(act);
+    assertThat(decision.reason()).isEqualTo(reason);
+  }
+
+  @Test
+  @DisplayName("is recorded as the member's own with the point of no return")
+  void adopted() {
+    Look look = lost().but("0 new volume").restore(pod(DIRECTORY, RestoreView.State.SUCCEEDED, ""));
+    RecoveryRecord after = next(look, Recorded.rebuilding(look, Step.RESTORE, PLAN, 1)).next();
+    assertThat(after.lastKnown().member(Look.id(0)).orElseThrow().volumeUid()).contains("new");
   }
 
   /** All members, and the StatefulSet runs none. */

@@ -111,6 +111,7 @@ class RebuildTest {
       started; 2 down; 2 pod outdated                    | VERIFY       | both    | RestartPod          | VERIFY       | VERIFYING
       started; 2 new volume                              | VERIFY       | RESTORE | None                | VERIFY       | NO_SURVIVOR
       started; 2 new volume                              | VERIFY       | FORCE   | Disarm              | VERIFY       | DISARMING
+      started; 2 new volume; no flag                     | VERIFY       | FORCE   | WriteInitialCluster | ADOPT        | ADOPTING
       serves; member list fails                          | VERIFY       | both    | None                | VERIFY       | VERIFYING
       serves; 2 knows no leader                          | VERIFY       | both    | None                | VERIFY       | VERIFYING
       serves; 1 node silent                              | VERIFY       | RESTORE | None                |              | RECOVERY_SCALING_OUT
@@ -155,6 +156,7 @@ class RebuildTest {
       assertThat(decision.next().incident().flatMap(Incident::step))
           .isEqualTo(Optional.ofNullable(then));
       assertThat(decision.reason()).isEqualTo(reason);
+      assertThat(decision.message()).isNotBlank();
       assertThat(decision.next().attempts()).isEqualTo(1);
       if (then != null) {
         assertThat(decision.next().incident().orElseThrow().progress().since())
