@@ -35,7 +35,6 @@ class LeastPrivilegeTest extends Scenario {
           // by the API server, if a server-side apply creates the object
           "create /configmaps",
           "create /services",
-          "create apps/statefulsets",
           "create policy/poddisruptionbudgets");
 
   private static final String ON_DELETED_NODE =
