@@ -66,6 +66,14 @@
                 </goals>
                 <configuration>
                   <append>false</append>
+                  <includes>
+                    <include>dev.requorum.core.*</include>
+                  </includes>
+                  <excludes>
+                    <exclude>dev.requorum.core.sim.*</exclude>
+                  </excludes>
+                  <!-- Each planted bug loads the core again. -->
+                  <exclClassLoaders>dev.requorum.core.sim.*</exclClassLoaders>
                 </configuration>
               </execution>
               <execution>
