@@ -1,14 +1,12 @@
 package dev.requorum.operator.api;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 
 /** {@code spec.backup} of an EtcdCluster. */
-@JsonInclude(JsonInclude.Include.NON_NULL)
-public class BackupSpec {
+public class BackupSpec implements SparseJson {
 
   static final String DURATION = "^([0-9]{1,4}d)?([0-9]{1,5}h)?([0-9]{1,6}m)?([0-9]{1,8}s)?$";
 

@@ -1,11 +1,9 @@
 package dev.requorum.operator.api;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 
 /** {@code status.backup} of an EtcdCluster. */
-@JsonInclude(JsonInclude.Include.NON_NULL)
-public class BackupStatus {
+public class BackupStatus implements SparseJson {
 
   @JsonPropertyDescription("The newest backup.")
   public Stored latest;
@@ -23,8 +21,7 @@ public class BackupStatus {
   public String pod;
 
   /** A proven backup. */
-  @JsonInclude(JsonInclude.Include.NON_NULL)
-  public static class Stored {
+  public static class Stored implements SparseJson {
 
     @JsonPropertyDescription("Where it is in the bucket.")
     public String file;

@@ -1,6 +1,5 @@
 package dev.requorum.operator.api;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
@@ -9,13 +8,12 @@ import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import java.util.List;
 
 /** {@code spec.bootstrap} of an EtcdCluster. */
-@JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
     value =
         "[has(self.backup), has(self.snapshot), has(self.etcd), has(self.volumes)].filter(given,"
             + " given).size() == 1",
     message = "spec.bootstrap must have exactly one of backup, snapshot, etcd and volumes")
-public class BootstrapSpec {
+public class BootstrapSpec implements SparseJson {
 
   @JsonPropertyDescription("The newest backup of a cluster.")
   public FromBackup backup;
@@ -30,8 +28,7 @@ public class BootstrapSpec {
       "The data on the claims of this cluster, which are copies of another one's.")
   public FromVolumes volumes;
 
-  @JsonInclude(JsonInclude.Include.NON_NULL)
-  public static class FromBackup {
+  public static class FromBackup implements SparseJson {
 
     @JsonPropertyDescription("The name of the cluster that was backed up.")
     @Required
@@ -51,8 +48,7 @@ public class BootstrapSpec {
     public DestinationSpec destination;
   }
 
-  @JsonInclude(JsonInclude.Include.NON_NULL)
-  public static class FromSnapshot {
+  public static class FromSnapshot implements SparseJson {
 
     @JsonPropertyDescription("Its path in the destination. It may be packed by gzip.")
     @Required
@@ -63,8 +59,7 @@ public class BootstrapSpec {
     public DestinationSpec destination;
   }
 
-  @JsonInclude(JsonInclude.Include.NON_NULL)
-  public static class FromEtcd {
+  public static class FromEtcd implements SparseJson {
 
     @JsonPropertyDescription("The client URL of one member, such as http://old-etcd:2379.")
     @Required
@@ -77,8 +72,7 @@ public class BootstrapSpec {
     public LocalObjectReference secretRef;
   }
 
-  @JsonInclude(JsonInclude.Include.NON_NULL)
-  public static class FromVolumes {
+  public static class FromVolumes implements SparseJson {
 
     @JsonPropertyDescription("The ordinal of the member whose copy is used. The default is 0.")
     public Integer ordinal;

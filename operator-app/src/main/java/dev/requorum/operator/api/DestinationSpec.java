@@ -1,6 +1,5 @@
 package dev.requorum.operator.api;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
@@ -9,7 +8,6 @@ import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 
 /** Where backups are kept, such as {@code spec.backup.destination}. */
-@JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
     value =
         "self.provider == 's3' && has(self.s3) || self.provider == 'gcs' && has(self.gcs) ||"
@@ -18,7 +16,7 @@ import io.fabric8.kubernetes.api.model.LocalObjectReference;
     message =
         "a destination must have the field that its provider names, such as {provider: s3, s3:"
             + " {bucket: etcd-backups, region: eu-central-1}}")
-public class DestinationSpec {
+public class DestinationSpec implements SparseJson {
 
   /** The values of {@link #provider}. */
   public static final String S3 = "s3";
@@ -63,8 +61,7 @@ public class DestinationSpec {
   public ClaimDirectory volume;
 
   /** A bucket of S3, or of a service that speaks its protocol. */
-  @JsonInclude(JsonInclude.Include.NON_NULL)
-  public static class S3Bucket {
+  public static class S3Bucket implements SparseJson {
 
     @Required
     @Pattern(BUCKET)
@@ -90,16 +87,14 @@ public class DestinationSpec {
     public String caSecret;
   }
 
-  @JsonInclude(JsonInclude.Include.NON_NULL)
-  public static class GoogleBucket {
+  public static class GoogleBucket implements SparseJson {
 
     @Required
     @Pattern(BUCKET)
     public String bucket;
   }
 
-  @JsonInclude(JsonInclude.Include.NON_NULL)
-  public static class AzureContainer {
+  public static class AzureContainer implements SparseJson {
 
     @Required
     @Pattern(BUCKET)
@@ -111,8 +106,7 @@ public class DestinationSpec {
     public String account;
   }
 
-  @JsonInclude(JsonInclude.Include.NON_NULL)
-  public static class ClaimDirectory {
+  public static class ClaimDirectory implements SparseJson {
 
     @JsonPropertyDescription("A PersistentVolumeClaim in the namespace of the cluster.")
     @Required

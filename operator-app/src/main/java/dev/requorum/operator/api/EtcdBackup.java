@@ -3,7 +3,6 @@ package dev.requorum.operator.api;
 import static io.fabric8.crd.generator.annotation.AdditionalPrinterColumn.Type.DATE;
 import static io.fabric8.crd.generator.annotation.AdditionalPrinterColumn.Type.INTEGER;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.api.model.Namespaced;
@@ -14,7 +13,6 @@ import io.fabric8.kubernetes.model.annotation.Version;
 /** Asks for one backup of a cluster, beside those that are made on schedule. */
 @Group(EtcdCluster.GROUP)
 @Version("v1alpha1")
-@JsonInclude(JsonInclude.Include.NON_NULL)
 @AdditionalPrinterColumn(name = "Cluster", jsonPath = ".spec.clusterRef")
 @AdditionalPrinterColumn(name = "Phase", jsonPath = ".status.phase")
 @AdditionalPrinterColumn(name = "Taken", jsonPath = ".status.stored.takenAt")
@@ -30,7 +28,7 @@ import io.fabric8.kubernetes.model.annotation.Version;
 @AdditionalPrinterColumn(name = "File", jsonPath = ".status.stored.file", priority = 1)
 @ValidationRule(value = "has(self.spec)", message = "spec is required, such as {clusterRef: demo}")
 public class EtcdBackup extends CustomResource<EtcdBackupSpec, EtcdBackupStatus>
-    implements Namespaced {
+    implements Namespaced, SparseJson {
 
   private static final long serialVersionUID = 1L;
 }

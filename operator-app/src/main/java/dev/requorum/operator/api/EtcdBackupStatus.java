@@ -1,11 +1,9 @@
 package dev.requorum.operator.api;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 
 /** {@code status} of an EtcdBackup. */
-@JsonInclude(JsonInclude.Include.NON_NULL)
-public class EtcdBackupStatus {
+public class EtcdBackupStatus implements SparseJson {
 
   /** The values of {@link #phase}. */
   public static final String PENDING = "Pending";

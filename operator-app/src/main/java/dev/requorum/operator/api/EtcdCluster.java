@@ -3,7 +3,6 @@ package dev.requorum.operator.api;
 import static io.fabric8.crd.generator.annotation.AdditionalPrinterColumn.Type.DATE;
 import static io.fabric8.crd.generator.annotation.AdditionalPrinterColumn.Type.INTEGER;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.requorum.ports.ClusterGoal;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.RecoveryWish;
@@ -19,7 +18,6 @@ import java.util.Optional;
 /** An etcd cluster. Manifests written for etcd-operator apply unchanged. */
 @Group(EtcdCluster.GROUP)
 @Version("v1alpha1")
-@JsonInclude(JsonInclude.Include.NON_NULL)
 @AdditionalPrinterColumn(name = "Size", jsonPath = ".spec.size", type = INTEGER)
 @AdditionalPrinterColumn(name = "Ready", jsonPath = ".status.readyReplicas", type = INTEGER)
 @AdditionalPrinterColumn(
@@ -41,7 +39,7 @@ import java.util.Optional;
     value = "has(self.spec)",
     message = "spec is required: give at least spec.size and spec.version")
 public class EtcdCluster extends CustomResource<EtcdClusterSpec, EtcdClusterStatus>
-    implements Namespaced {
+    implements Namespaced, SparseJson {
 
   private static final long serialVersionUID = 1L;
 

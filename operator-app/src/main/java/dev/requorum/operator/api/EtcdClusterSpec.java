@@ -1,6 +1,5 @@
 package dev.requorum.operator.api;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Max;
@@ -12,7 +11,6 @@ import io.fabric8.generator.annotation.ValidationRule;
 import java.util.List;
 
 /** {@code spec} of an EtcdCluster. */
-@JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
     value = "has(self.storageSpec) == has(oldSelf.storageSpec)",
     message =
@@ -22,7 +20,7 @@ import java.util.List;
     value = "has(self.tls) || !has(oldSelf.tls)",
     message =
         "spec.tls cannot be removed from an existing cluster: create a new cluster and copy the data")
-public class EtcdClusterSpec {
+public class EtcdClusterSpec implements SparseJson {
 
   /** The largest sensible number of members. */
   public static final int LARGEST = 9;

@@ -1,6 +1,5 @@
 package dev.requorum.operator.api;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.requorum.fabric8.status.RecoveryStatus;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -10,8 +9,7 @@ import java.util.List;
  * {@code status} of an EtcdCluster. {@code recovery} belongs to the recovery engine; everything
  * else to the reconciler.
  */
-@JsonInclude(JsonInclude.Include.NON_NULL)
-public class EtcdClusterStatus {
+public class EtcdClusterStatus implements SparseJson {
 
   @JsonPropertyDescription("The generation of the manifest that the operator observed last.")
   public Long observedGeneration;

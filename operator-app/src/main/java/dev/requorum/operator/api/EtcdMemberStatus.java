@@ -1,12 +1,10 @@
 package dev.requorum.operator.api;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Required;
 
 /** One element of {@code status.members} of an EtcdCluster. */
-@JsonInclude(JsonInclude.Include.NON_NULL)
-public class EtcdMemberStatus {
+public class EtcdMemberStatus implements SparseJson {
 
   @JsonPropertyDescription("The name of the member and of its pod.")
   public String name;

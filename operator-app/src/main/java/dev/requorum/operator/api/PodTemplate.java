@@ -1,6 +1,5 @@
 package dev.requorum.operator.api;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
@@ -14,8 +13,7 @@ import java.util.List;
 import java.util.Map;
 
 /** {@code spec.podTemplate} of an EtcdCluster. */
-@JsonInclude(JsonInclude.Include.NON_NULL)
-public class PodTemplate {
+public class PodTemplate implements SparseJson {
 
   @JsonPropertyDescription("Labels and annotations of the pods.")
   public Metadata metadata;
@@ -25,15 +23,13 @@ public class PodTemplate {
           + " operator.")
   public Spec spec;
 
-  @JsonInclude(JsonInclude.Include.NON_NULL)
-  public static class Metadata {
+  public static class Metadata implements SparseJson {
     public Map<String, String> annotations;
     public Map<String, String> labels;
   }
 
   /** The fields of a pod that can be set. */
-  @JsonInclude(JsonInclude.Include.NON_NULL)
-  public static class Spec {
+  public static class Spec implements SparseJson {
 
     @JsonPropertyDescription("Without a podAntiAffinity the members prefer different nodes.")
     public Affinity affinity;
@@ -91,7 +87,6 @@ public class PodTemplate {
   }
 
   /** Of cpu, memory and ephemeral-storage, what a container requests, and the most that it gets. */
-  @JsonInclude(JsonInclude.Include.NON_NULL)
   @ValidationRule(
       value =
           "[has(self.requests) ? self.requests : {}, has(self.limits) ? self.limits : {}].all(r,"
@@ -108,7 +103,7 @@ public class PodTemplate {
       message =
           "spec.podTemplate.spec.resources.requests must not be greater than limits, such as"
               + " memory: 1Gi in both")
-  public static class Resources {
+  public static class Resources implements SparseJson {
     @Size(max = 3)
     public Map<String, Quantity> requests;
 

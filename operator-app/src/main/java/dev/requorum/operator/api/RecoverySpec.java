@@ -1,6 +1,5 @@
 package dev.requorum.operator.api;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Max;
@@ -10,7 +9,6 @@ import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 
 /** {@code spec.recovery} of an EtcdCluster. */
-@JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
     value =
         "!has(self.downGracePeriod) || duration(self.downGracePeriod) == duration('10m') ||"
@@ -19,7 +17,7 @@ import io.fabric8.generator.annotation.ValidationRule;
     message =
         "spec.recovery.downGracePeriod must not be shorter than spec.recovery.gracePeriod, which is"
             + " 60s where it is not given")
-public class RecoverySpec {
+public class RecoverySpec implements SparseJson {
 
   /** The greatest {@link #revisionBump}: nine thousand such restores fit into a revision. */
   public static final long LARGEST_BUMP = 1_000_000_000_000_000L;

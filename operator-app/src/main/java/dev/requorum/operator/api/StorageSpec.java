@@ -1,6 +1,5 @@
 package dev.requorum.operator.api;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
@@ -8,7 +7,6 @@ import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.api.model.Quantity;
 
 /** {@code spec.storageSpec} of an EtcdCluster. */
-@JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
     value =
         "(has(self.accessModes) ? self.accessModes : 'ReadWriteOnce') == (has(oldSelf.accessModes)"
@@ -33,7 +31,7 @@ import io.fabric8.kubernetes.api.model.Quantity;
         "!has(self.accessModes) || self.accessModes != 'ReadWriteMany' || (has(self.pvcName) &&"
             + " self.pvcName != '')",
     message = "spec.storageSpec.pvcName is required where accessModes is ReadWriteMany")
-public class StorageSpec {
+public class StorageSpec implements SparseJson {
 
   /** A value of {@link #accessModes}: one claim for all members. */
   public static final String READ_WRITE_MANY = "ReadWriteMany";

@@ -1,6 +1,5 @@
 package dev.requorum.operator.api;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Size;
@@ -8,7 +7,6 @@ import io.fabric8.generator.annotation.ValidationRule;
 import java.util.List;
 
 /** {@code spec.tls} of an EtcdCluster. */
-@JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(
     value =
         "!has(self.provider) || self.provider != 'cert-manager'"
@@ -16,7 +14,7 @@ import java.util.List;
     message =
         "spec.tls.provider cert-manager needs an issuer in spec.tls.providerCfg.certManagerCfg, such"
             + " as {issuerKind: Issuer, issuerName: etcd-ca}")
-public class TlsSpec {
+public class TlsSpec implements SparseJson {
 
   public static final String CERT_MANAGER = "cert-manager";
 
@@ -29,14 +27,12 @@ public class TlsSpec {
   @JsonPropertyDescription("What the certificates say. Give only the part of the provider.")
   public ProviderConfig providerCfg;
 
-  @JsonInclude(JsonInclude.Include.NON_NULL)
-  public static class ProviderConfig {
+  public static class ProviderConfig implements SparseJson {
     public CertificateConfig autoCfg;
     public CertManagerConfig certManagerCfg;
   }
 
-  @JsonInclude(JsonInclude.Include.NON_NULL)
-  public static class CertificateConfig {
+  public static class CertificateConfig implements SparseJson {
 
     @JsonPropertyDescription(
         "The common name, of up to 64 characters. The default is the name of the cluster.")
@@ -62,7 +58,6 @@ public class TlsSpec {
   }
 
   /** The same, and who issues it. */
-  @JsonInclude(JsonInclude.Include.NON_NULL)
   @ValidationRule(
       value = "has(self.issuerName) && self.issuerName != ''",
       message =
@@ -82,8 +77,7 @@ public class TlsSpec {
     public String issuerName;
   }
 
-  @JsonInclude(JsonInclude.Include.NON_NULL)
-  public static class AltNames {
+  public static class AltNames implements SparseJson {
     public List<String> dnsNames;
     public List<String> ipAddresses;
   }

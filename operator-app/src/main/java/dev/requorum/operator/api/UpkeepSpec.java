@@ -1,14 +1,12 @@
 package dev.requorum.operator.api;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 
 /** {@code spec.upkeep} of an EtcdCluster. */
-@JsonInclude(JsonInclude.Include.NON_NULL)
-public class UpkeepSpec {
+public class UpkeepSpec implements SparseJson {
 
   private static final String WINDOW =
       "^([01][0-9]|2[0-3]):[0-5][0-9]-([01][0-9]|2[0-3]):[0-5][0-9]$";
