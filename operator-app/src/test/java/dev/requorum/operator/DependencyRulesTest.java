@@ -61,8 +61,8 @@ class DependencyRulesTest {
     "backup, Backups|ListingPodCommand",
     "volumes, VolumeUpkeep|VolumeCommands",
     "database, Databases|Quota",
-    "certificates, ClusterCertificates|Secured|Validity",
-    "objects, ClusterObjects|OperatorImage|Ensured|Refusal|MemberDomains|Ownership"
+    "certificates, ClusterCertificates|Secured",
+    "objects, ClusterObjects|OperatorImage|Ensured|MemberDomains|Ownership"
   })
   @DisplayName("The shell of the operator uses each subject only through its door")
   void doors(String subject, String door) {

@@ -3,6 +3,7 @@ package dev.requorum.operator.certificates;
 import dev.requorum.fabric8.internal.ApiFailure;
 import dev.requorum.jetcd.TlsIdentity;
 import dev.requorum.operator.objects.Ensured;
+import dev.requorum.operator.objects.Ensured.Refusal;
 import dev.requorum.operator.spec.IssuerAsked;
 import dev.requorum.ports.Reason;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -166,6 +167,6 @@ final class CertManagerIssuer {
   }
 
   private static Ensured notIssued(String why) {
-    return new Ensured.LeftAlone(Reason.CERTIFICATE_NOT_ISSUED, why);
+    return new Refusal(Reason.CERTIFICATE_NOT_ISSUED, why);
   }
 }

@@ -12,6 +12,7 @@ import dev.requorum.jetcd.TlsIdentity;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.objects.ClusterApi;
 import dev.requorum.operator.objects.Ensured;
+import dev.requorum.operator.objects.Ensured.Refusal;
 import dev.requorum.operator.spec.TlsAsked;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.PortFailure;
@@ -105,7 +106,7 @@ public final class ClusterCertificates implements TlsIdentities {
       return issue(
           new Round(api.client(), cluster, asked.get(), domain, accepted, now, overlap, members));
     } catch (NameTakenException e) {
-      return Secured.only(new Ensured.LeftAlone(Reason.NAME_TAKEN, String.valueOf(e.getMessage())));
+      return Secured.only(new Refusal(Reason.NAME_TAKEN, String.valueOf(e.getMessage())));
     } catch (KubernetesClientException e) {
       return new Secured(
           answer(cluster.ref(), e), Optional.empty(), Optional.of(Validity.unknown()));
@@ -129,14 +130,15 @@ public final class ClusterCertificates implements TlsIdentities {
 
   private static Ensured answer(ClusterRef cluster, KubernetesClientException e) {
     if (ApiFailure.isRefusal(e)) {
-      return new Ensured.Rejected(
+      return new Refusal(
+          Reason.ACT_REFUSED,
           "The certificates of %s are refused: %s".formatted(cluster, ApiFailure.inWords(e)));
     }
     return switch (e.getCode()) {
       case HttpURLConnection.HTTP_CONFLICT, HttpURLConnection.HTTP_NOT_FOUND ->
           new Ensured.Overtaken();
       case HttpURLConnection.HTTP_FORBIDDEN ->
-          new Ensured.LeftAlone(
+          new Refusal(
               Reason.INVALID_SPEC,
               "spec.tls needs the right to get, create and patch Secrets in namespace %s: %s. Grant it as docs/install.md says"
                   .formatted(cluster.namespace(), ApiFailure.inWords(e)));

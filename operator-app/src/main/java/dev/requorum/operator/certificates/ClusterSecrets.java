@@ -7,6 +7,7 @@ import dev.requorum.fabric8.internal.JsonPatch;
 import dev.requorum.jetcd.TlsIdentity;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.objects.Ensured;
+import dev.requorum.operator.objects.Ensured.Refusal;
 import dev.requorum.operator.objects.Ownership;
 import dev.requorum.operator.spec.TlsAsked;
 import dev.requorum.ports.Reason;
@@ -166,7 +167,7 @@ final class ClusterSecrets {
 
   private Ensured missingBundle(TlsAsked asked) {
     String section = asked.issuer().isPresent() ? "certManagerCfg" : "autoCfg";
-    return new Ensured.LeftAlone(
+    return new Refusal(
         Reason.INVALID_SPEC,
         "spec.tls.providerCfg.%s.caBundleSecret must name a Secret with CA certificates in ca.crt, and %s/%s has none"
             .formatted(section, cluster.namespace(), asked.caBundleSecret().orElseThrow()));

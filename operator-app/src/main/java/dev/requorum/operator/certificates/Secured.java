@@ -1,6 +1,7 @@
 package dev.requorum.operator.certificates;
 
 import dev.requorum.operator.objects.Ensured;
+import dev.requorum.operator.status.Finding;
 import java.util.Optional;
 
 /**
@@ -12,6 +13,11 @@ import java.util.Optional;
  * @param validity empty if there are no certificates
  */
 public record Secured(Ensured result, Optional<String> trust, Optional<Validity> validity) {
+
+  /** The condition {@code CertificatesValid}; empty if there are no certificates. */
+  public Optional<Finding> condition() {
+    return validity.map(Validity::finding);
+  }
 
   static Secured only(Ensured result) {
     return new Secured(result, Optional.empty(), Optional.empty());

@@ -3,7 +3,7 @@ package dev.requorum.operator.config;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.primitives.Ints;
-import dev.requorum.operator.spec.GoDuration;
+import dev.requorum.operator.spec.Times;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -37,7 +37,7 @@ record Environment(Map<String, String> variables) {
     return parse(
         name,
         "a duration of whole seconds, 1s or more, such as 15s or 1m30s",
-        text -> GoDuration.parse(text).filter(duration -> !duration.isZero()));
+        text -> Times.duration(text).filter(duration -> !duration.isZero()));
   }
 
   private <T> Optional<T> parse(String name, String valid, Function<String, Optional<T>> parser) {

@@ -1,7 +1,9 @@
 package dev.requorum.operator.objects;
 
 import dev.requorum.fabric8.internal.ApiFailure;
+import dev.requorum.operator.objects.Ensured.Refusal;
 import dev.requorum.ports.PortFailure;
+import dev.requorum.ports.Reason;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
@@ -38,7 +40,7 @@ final class ApplyFailedException extends RuntimeException {
       return new Ensured.Overtaken();
     }
     if (code >= 400 && code < 500 && !ApiFailure.isTooBusy(answer)) {
-      return new Ensured.Rejected(String.valueOf(getMessage()));
+      return new Refusal(Reason.ACT_REFUSED, String.valueOf(getMessage()));
     }
     throw new PortFailure("apply " + object, answer);
   }

@@ -8,6 +8,7 @@ import dev.requorum.fabric8.internal.EtcdContainer;
 import dev.requorum.fabric8.internal.JsonPatch;
 import dev.requorum.fabric8.internal.StatefulSets;
 import dev.requorum.operator.api.EtcdCluster;
+import dev.requorum.operator.objects.Ensured.Refusal;
 import dev.requorum.operator.spec.ClusterRequest;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.Reason;
@@ -171,12 +172,11 @@ public final class ClusterObjects {
     }
     Optional<HasMetadata> taken = foreign(request.cluster(), live, record);
     if (taken.isPresent()) {
-      return Optional.of(
-          new Ensured.LeftAlone(Reason.NAME_TAKEN, Ownership.nameTaken(taken.get())));
+      return Optional.of(new Refusal(Reason.NAME_TAKEN, Ownership.nameTaken(taken.get())));
     }
     Optional<String> forbidden = new ForbiddenChanges(request, set.map(EtcdContainer::of)).first();
     if (forbidden.isPresent()) {
-      return Optional.of(new Ensured.LeftAlone(Reason.INVALID_SPEC, forbidden.get()));
+      return Optional.of(new Refusal(Reason.INVALID_SPEC, forbidden.get()));
     }
     if (live.state().isPresent() || set.isPresent()) {
       return Optional.empty();

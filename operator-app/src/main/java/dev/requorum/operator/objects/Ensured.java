@@ -19,11 +19,14 @@ public sealed interface Ensured {
   /** No member may start yet. Look again soon. */
   record Waiting(String why) implements Ensured {}
 
-  /** No object was changed. The message names the cause and what to do. */
-  record LeftAlone(Reason reason, String why) implements Ensured {}
+  /** Why the manifest is not followed, and what a human can do about it. */
+  record Refusal(Reason reason, String why) implements Ensured {
 
-  /** The API server refused an object. The message names it and quotes the API server. */
-  record Rejected(String why) implements Ensured {}
+    /** Whether the operator changed no object. Otherwise the API server refused one. */
+    public boolean leavesAlone() {
+      return reason != Reason.ACT_REFUSED;
+    }
+  }
 
   /** Which URLs clients can use while the cluster moves to TLS; otherwise empty. */
   default Optional<String> urls() {
@@ -31,11 +34,6 @@ public sealed interface Ensured {
   }
 
   default Optional<Refusal> refusal() {
-    if (this instanceof LeftAlone left) {
-      return Optional.of(new Refusal(left.reason(), left.why()));
-    }
-    return this instanceof Rejected rejected
-        ? Optional.of(new Refusal(Reason.ACT_REFUSED, rejected.why()))
-        : Optional.empty();
+    return this instanceof Refusal refusal ? Optional.of(refusal) : Optional.empty();
   }
 }

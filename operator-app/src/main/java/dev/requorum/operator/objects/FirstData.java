@@ -9,6 +9,7 @@ import dev.requorum.fabric8.internal.OneRun;
 import dev.requorum.fabric8.internal.RestorePod;
 import dev.requorum.operator.api.BootstrapSpec;
 import dev.requorum.operator.api.EtcdCluster;
+import dev.requorum.operator.objects.Ensured.Refusal;
 import dev.requorum.operator.spec.ClusterRequest;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.kubernetes.OrdinalWindow;
@@ -67,7 +68,7 @@ record FirstData(ClusterApi api, ClusterRequest request, OperatorImage image) {
     }
     if (target.isEmpty() && copies) {
       String why = "spec.bootstrap.volumes needs claim %s, with a copy of a member's data";
-      return Optional.of(new Ensured.LeftAlone(Reason.INVALID_SPEC, why.formatted(claimName)));
+      return Optional.of(new Refusal(Reason.INVALID_SPEC, why.formatted(claimName)));
     }
     if (target.isEmpty()) {
       api.create(claim(claimName));
@@ -93,7 +94,7 @@ record FirstData(ClusterApi api, ClusterRequest request, OperatorImage image) {
         if (Instant.parse(pod.getMetadata().getCreationTimestamp()).plus(PAUSE).isBefore(now)) {
           api.deleteAtOnce(pod);
         }
-        yield new Ensured.LeftAlone(
+        yield new Refusal(
             Reason.RESTORE_FAILED,
             "The data that spec.bootstrap names could not be restored: %s. It is tried again every minute"
                 .formatted(run.failure()));

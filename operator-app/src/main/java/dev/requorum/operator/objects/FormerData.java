@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 import dev.requorum.core.internal.account.Words;
 import dev.requorum.fabric8.internal.ClaimAnnotations;
 import dev.requorum.fabric8.internal.TaskPod;
+import dev.requorum.operator.objects.Ensured.Refusal;
 import dev.requorum.operator.spec.ClusterRequest;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Reason;
@@ -50,7 +51,7 @@ public record FormerData(
       claims.keySet().forEach(ordinal -> api.deleteAtOnce(pod(ordinal)));
     }
     return obstacles.stream()
-        .filter(Ensured.LeftAlone.class::isInstance)
+        .filter(Refusal.class::isInstance)
         .findFirst()
         .or(() -> obstacles.stream().findFirst());
   }
@@ -60,7 +61,7 @@ public record FormerData(
     String name = claim.getMetadata().getName();
     Optional<Pod> live = api.find(wanted);
     if (live.isPresent() && !Ownership.isOwned(api.cluster(), live.get())) {
-      return Optional.of(new Ensured.LeftAlone(Reason.NAME_TAKEN, Ownership.nameTaken(live.get())));
+      return Optional.of(new Refusal(Reason.NAME_TAKEN, Ownership.nameTaken(live.get())));
     }
     if (claim.isMarkedForDeletion()) {
       live.ifPresent(api::deleteAtOnce); // it would keep the claim
@@ -88,8 +89,8 @@ public record FormerData(
             .formatted(claim, said, pod);
     return switch (end.getExitCode()) {
       case 0 -> Optional.empty();
-      case COPIED -> Optional.of(new Ensured.LeftAlone(Reason.COPIED_VOLUMES, Words.copied(said)));
-      default -> Optional.of(new Ensured.LeftAlone(Reason.EVIDENCE_INCOMPLETE, unknown));
+      case COPIED -> Optional.of(new Refusal(Reason.COPIED_VOLUMES, Words.copied(said)));
+      default -> Optional.of(new Refusal(Reason.EVIDENCE_INCOMPLETE, unknown));
     };
   }
 

@@ -4,6 +4,7 @@ import com.google.common.base.Strings;
 import dev.requorum.core.engine.Turn;
 import dev.requorum.core.quorum.Verdict;
 import dev.requorum.fabric8.internal.ApiFailure;
+import dev.requorum.operator.objects.Ensured.Refusal;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.kubernetes.Storage;

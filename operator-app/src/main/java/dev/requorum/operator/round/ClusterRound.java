@@ -6,9 +6,8 @@ import dev.requorum.core.engine.Turn;
 import dev.requorum.core.internal.account.Words;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.certificates.Secured;
-import dev.requorum.operator.certificates.Validity;
 import dev.requorum.operator.objects.Ensured;
-import dev.requorum.operator.objects.Refusal;
+import dev.requorum.operator.objects.Ensured.Refusal;
 import dev.requorum.operator.spec.ClusterRequest;
 import dev.requorum.operator.status.StatusReport;
 import dev.requorum.ports.PortFailure;
@@ -80,7 +79,8 @@ record ClusterRound(
       wiring.status.write(cluster, StatusReport.starting(waiting.why()));
       return WHILE_WAITING;
     }
-    if (ensured instanceof Ensured.LeftAlone refused
+    if (ensured instanceof Refusal refused
+        && refused.leavesAlone()
         && (request.isEmpty() || !wiring.objects.canBeRecovered(cluster, record))) {
       return leaveAlone(refused.reason(), refused.why());
     }
@@ -93,7 +93,7 @@ record ClusterRound(
   private Ensured ensureObjects(RecoveryRecord record) {
     Optional<String> invalid = wiring.specs.refusal(cluster);
     if (invalid.isPresent()) {
-      return new Ensured.LeftAlone(Reason.INVALID_SPEC, invalid.get());
+      return new Refusal(Reason.INVALID_SPEC, invalid.get());
     }
     if (!(secured.result() instanceof Ensured.Done)) {
       return secured.result();
@@ -121,7 +121,7 @@ record ClusterRound(
     StatusReport report = report(turn, ensured.urls());
     try {
       Optional<Refusal> budget = wiring.objects.protect(cluster, turn);
-      boolean leftAlone = ensured instanceof Ensured.LeftAlone;
+      boolean leftAlone = refusal.filter(Refusal::leavesAlone).isPresent();
       Optional<Refusal> claims =
           leftAlone ? Optional.empty() : wiring.objects.growClaims(cluster, turn);
       refusal = refusal.or(() -> budget).or(() -> claims);
@@ -182,6 +182,6 @@ record ClusterRound(
   }
 
   private StatusReport report(Turn turn, Optional<String> urls) {
-    return StatusReport.of(turn, secured.validity().map(Validity::finding), urls);
+    return StatusReport.of(turn, secured.condition(), urls);
   }
 }

@@ -24,8 +24,7 @@ final class Objections {
   Optional<Duration> duration(
       String field, String given, String least, String most, String example) {
 
-    Optional<Duration> asked =
-        GoDuration.parseWithDays(given).filter(GoDuration.range(least, most));
+    Optional<Duration> asked = Times.withDays(given).filter(Times.range(least, most));
     require(
         asked.isPresent(),
         "%s must be from %s to %s, such as %s, not \"%s\""

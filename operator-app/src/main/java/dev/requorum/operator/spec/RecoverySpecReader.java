@@ -68,7 +68,7 @@ final class RecoverySpecReader {
     objections.require(
         asked.compareTo(grace) >= 0 || asked.equals(otherwise),
         "spec.recovery.downGracePeriod must not be shorter than spec.recovery.gracePeriod: %s < %s"
-            .formatted(GoDuration.format(asked), GoDuration.format(grace)));
+            .formatted(Times.format(asked), Times.format(grace)));
     return Comparators.max(asked, grace);
   }
 
@@ -77,12 +77,12 @@ final class RecoverySpecReader {
     if (text == null) {
       return otherwise;
     }
-    Duration asked = GoDuration.parse(text).orElse(null);
+    Duration asked = Times.duration(text).orElse(null);
     if (asked == null) {
       refuse(field, "a duration such as 90s or 1h30m", '"' + text + '"');
       return otherwise;
     }
-    Range<Duration> range = GoDuration.range(least, most);
+    Range<Duration> range = Times.range(least, most);
     if (!range.contains(asked)) {
       refuse(field, "from %s to %s".formatted(least, most), text);
     }

@@ -118,7 +118,7 @@ final class TlsSpecReader {
     if (given == null || given.isEmpty()) {
       return DEFAULT_VALIDITY;
     }
-    Duration asked = GoDuration.parseWithDays(given).orElse(null);
+    Duration asked = Times.withDays(given).orElse(null);
     if (asked != null && VALIDITY.contains(asked)) {
       return asked;
     }

@@ -96,7 +96,7 @@ class CaReplacementTest extends CertificatesFixture implements Members {
     restore(3, false);
     assertStays(3, true);
     now = now.plus(Duration.ofHours(3650 * 16));
-    assertThat(look(true).validity().orElseThrow().finding().message()).contains("step 1 of 3");
+    assertThat(look(true).condition().orElseThrow().message()).contains("step 1 of 3");
   }
 
   @Test

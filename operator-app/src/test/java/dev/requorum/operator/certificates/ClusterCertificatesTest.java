@@ -106,7 +106,7 @@ class ClusterCertificatesTest extends CertificatesFixture {
   }
 
   private String condition() {
-    return ensure().validity().orElseThrow().finding().toString();
+    return ensure().condition().orElseThrow().toString();
   }
 
   @Test

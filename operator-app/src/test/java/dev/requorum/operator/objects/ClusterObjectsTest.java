@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.requorum.fabric8.internal.EtcdContainer;
 import dev.requorum.operator.spec.SpecReader;
 import dev.requorum.ports.PortFailure;
+import dev.requorum.ports.Reason;
 import dev.requorum.ports.record.SampleRecords;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.List;
@@ -116,7 +117,7 @@ class ClusterObjectsTest extends ObjectsFixture {
         .forEach(object -> admin.resource(object).delete());
     cluster.getMetadata().setUid("another");
 
-    assertThat(((Ensured.LeftAlone) ensure(NEW)).why())
+    assertThat(refusal(Reason.NAME_TAKEN, ensure(NEW)))
         .startsWith(kind + " " + namespace + "/demo")
         .contains("belongs to EtcdCluster demo");
     assertThat(existing()).extracting("kind").containsExactly(kind);
@@ -127,10 +128,10 @@ class ClusterObjectsTest extends ObjectsFixture {
   void orphans() {
     ensure(NEW);
     existing().forEach(one -> edit(one, live -> live.getMetadata().setOwnerReferences(List.of())));
-    assertThat(ensure(NEW)).isInstanceOf(Ensured.LeftAlone.class);
+    refusal(Reason.NAME_TAKEN, ensure(NEW));
 
     edit(state(), live -> live.getMetadata().getLabels().remove(Ownership.CONTROLLER));
-    assertThat(ensure(SampleRecords.steady())).isInstanceOf(Ensured.LeftAlone.class);
+    refusal(Reason.NAME_TAKEN, ensure(SampleRecords.steady()));
     assertThat(state().getMetadata().getOwnerReferences()).isEmpty();
 
     edit(state(), live -> live.getMetadata().setLabels(Ownership.selector(cluster)));
@@ -143,7 +144,7 @@ class ClusterObjectsTest extends ObjectsFixture {
   void rejected() {
     ask("podTemplate: {metadata: {labels: {team: 'not a label'}}}");
 
-    assertThat(((Ensured.Rejected) ensure(NEW)).why())
+    assertThat(refusal(Reason.ACT_REFUSED, ensure(NEW)))
         .startsWith("StatefulSet " + namespace + "/demo was refused")
         .contains("not a label");
   }
@@ -151,8 +152,7 @@ class ClusterObjectsTest extends ObjectsFixture {
   @Test
   @DisplayName("do not count as refused if the API server is busy or fails, or after a conflict")
   void answers() {
-    assertThat(Stream.of(400, 403, 422).map(this::meaning))
-        .hasOnlyElementsOfType(Ensured.Rejected.class);
+    Stream.of(400, 403, 422).forEach(code -> refusal(Reason.ACT_REFUSED, meaning(code)));
     assertThat(meaning(409)).isInstanceOf(Ensured.Overtaken.class);
     for (int code : List.of(429, 500, 503)) {
       assertThatThrownBy(() -> meaning(code)).isInstanceOf(PortFailure.class);

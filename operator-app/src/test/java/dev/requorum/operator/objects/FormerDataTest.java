@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.fabric8.internal.ClaimAnnotations;
 import dev.requorum.fabric8.internal.StatefulSets;
+import dev.requorum.operator.objects.Ensured.Refusal;
 import dev.requorum.operator.world.OperatorWorld;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.kubernetes.OrdinalWindow;
@@ -54,7 +55,7 @@ class FormerDataTest extends ObjectsFixture {
     leaveClaim("etcd-data-demo-0", Map.of());
     leaveClaim("etcd-data-demo-1", Map.of());
 
-    var left = (Ensured.LeftAlone) end("demo-1", FormerData.COPIED, "a warning\nprod/demo\n");
+    var left = (Refusal) end("demo-1", FormerData.COPIED, "a warning\nprod/demo\n");
 
     assertThat(left.reason()).isEqualTo(Reason.COPIED_VOLUMES);
     assertThat(left.why()).contains("copies of those of cluster prod/demo,");
@@ -68,7 +69,7 @@ class FormerDataTest extends ObjectsFixture {
     String why =
         "It is unknown whose data is on claim etcd-data-demo-0: db ends too early. To try again, delete pod demo-0-check-data";
     assertThat(end("demo-0", 1, "db ends too early"))
-        .isEqualTo(new Ensured.LeftAlone(Reason.EVIDENCE_INCOMPLETE, why));
+        .isEqualTo(new Refusal(Reason.EVIDENCE_INCOMPLETE, why));
 
     edit(claim, live -> live.addFinalizer("test.io/kept"));
     admin.resource(claim).delete();

@@ -12,6 +12,7 @@ import dev.requorum.core.quorum.Assessment;
 import dev.requorum.core.quorum.Verdict;
 import dev.requorum.fabric8.Fabric8Workload;
 import dev.requorum.fabric8.internal.StatefulSets;
+import dev.requorum.operator.objects.Ensured.Refusal;
 import dev.requorum.operator.world.OperatorWorld;
 import dev.requorum.ports.Fact;
 import dev.requorum.ports.Reason;

@@ -9,6 +9,7 @@ import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.spec.ClusterRequest;
 import dev.requorum.operator.spec.SampleClusters;
 import dev.requorum.operator.world.OperatorWorld;
+import dev.requorum.ports.Reason;
 import dev.requorum.ports.record.RecoveryRecord;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Container;
@@ -70,6 +71,12 @@ public abstract class ObjectsFixture {
           assertThat(ensured.get()).isNotInstanceOf(Ensured.Overtaken.class);
         });
     return ensured.get();
+  }
+
+  /** The message of a result that must be a refusal for this reason. */
+  public static String refusal(Reason reason, Ensured result) {
+    assertThat(result.refusal().map(Ensured.Refusal::reason)).as("%s", result).contains(reason);
+    return result.refusal().orElseThrow().why();
   }
 
   /** Edits the newest version, and tries again if a controller was quicker. */
