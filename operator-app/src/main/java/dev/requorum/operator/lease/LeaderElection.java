@@ -41,7 +41,6 @@ public final class LeaderElection implements AutoCloseable {
   private final ExecutorService thread =
       Executors.newSingleThreadExecutor(
           new ThreadFactoryBuilder().setNameFormat("leader-election").setDaemon(true).build());
-
   private CompletableFuture<?> election = CompletableFuture.completedFuture(null);
 
   /** Calls {@code lost} when another process may lead, unless the rounds have stopped before. */
@@ -96,7 +95,7 @@ public final class LeaderElection implements AutoCloseable {
   }
 
   private void end() {
-    boolean inOrder = rounds.areOver();
+    boolean inOrder = rounds.isTerminated();
     rounds.stop(Duration.ZERO);
     if (!inOrder) {
       lost.run();
@@ -116,7 +115,7 @@ public final class LeaderElection implements AutoCloseable {
       return;
     }
     String name = lease.namespace() + "/" + lease.name();
-    if (!rounds.areOver()) {
+    if (!rounds.isTerminated()) {
       LOG.warn("a round is still under way: Lease {} is not given back and has to expire", name);
       return;
     }

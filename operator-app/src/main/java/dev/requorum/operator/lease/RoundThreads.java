@@ -5,7 +5,6 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedTransferQueue;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
@@ -17,16 +16,13 @@ import java.util.concurrent.TimeUnit;
 final class RoundThreads extends ThreadPoolExecutor {
 
   private static final int IDLE_SECONDS = 10;
-  private static final int ALL = Integer.MAX_VALUE;
 
   private final CompletableFuture<Void> begun = new CompletableFuture<>();
-  private final Semaphore underWay = new Semaphore(ALL);
-  private volatile boolean stopped;
 
   RoundThreads(int most) {
     super(0, most, IDLE_SECONDS, TimeUnit.SECONDS, new ToIdleThreads());
     setThreadFactory(new ThreadFactoryBuilder().setNameFormat("round-%d").build());
-    setRejectedExecutionHandler((round, threads) -> ((ToIdleThreads) getQueue()).put(round));
+    setRejectedExecutionHandler((round, threads) -> unlessStopped(() -> getQueue().add(round)));
   }
 
   void begin() {
@@ -35,32 +31,19 @@ final class RoundThreads extends ThreadPoolExecutor {
 
   @Override
   public void execute(Runnable round) {
-    var unused = begun.thenRun(() -> super.execute(() -> runUnlessStopped(round)));
+    var unused = begun.thenRun(() -> super.execute(() -> unlessStopped(round)));
   }
 
-  private void runUnlessStopped(Runnable round) {
-    if (underWay.tryAcquire()) {
-      try {
-        if (!stopped) {
-          round.run();
-        }
-      } finally {
-        underWay.release();
-      }
+  private void unlessStopped(Runnable action) {
+    if (!isShutdown()) {
+      action.run();
     }
   }
 
-  /** Begins no more rounds, and waits for those under way. */
+  /** Begins no more rounds, and waits for those under way. It is terminated when they are over. */
   void stop(Duration limit) {
-    stopped = true;
-    if (Uninterruptibles.tryAcquireUninterruptibly(underWay, ALL, limit)) {
-      underWay.release(ALL);
-    }
-  }
-
-  /** Whether no round is under way, and none will begin. */
-  boolean areOver() {
-    return stopped && underWay.availablePermits() == ALL;
+    shutdown();
+    var unused = Uninterruptibles.awaitTerminationUninterruptibly(this, limit);
   }
 
   /** Takes a round only if a thread is idle. Otherwise the executor starts one, if it may. */

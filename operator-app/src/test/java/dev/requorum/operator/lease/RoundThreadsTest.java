@@ -42,17 +42,17 @@ class RoundThreadsTest {
     assertThat(threads.getPoolSize()).isEqualTo(3);
     mayEnd.complete(null);
     begun.acquire(3);
-    assertThat(threads.areOver()).isFalse();
+    assertThat(threads.isTerminated()).isFalse();
   }
 
   @Test
   @DisplayName("begin no round after a stop, and are over when the last one has ended or failed")
   void stop() {
     threads.stop(Duration.ofMillis(1));
-    assertThat(threads.areOver()).isFalse();
+    assertThat(threads.isTerminated()).isFalse();
     mayEnd.cancel(false);
-    eventually(() -> assertThat(threads.getCompletedTaskCount()).isEqualTo(6));
-    assertThat(threads.areOver()).isTrue();
+    eventually(() -> assertThat(threads.isTerminated()).isTrue());
+    assertThat(threads.getCompletedTaskCount()).isEqualTo(6);
     assertThat(begun.availablePermits()).isZero();
   }
 }
