@@ -14,8 +14,6 @@ import java.io.FileOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.CountDownLatch;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,9 +36,7 @@ public final class OperatorMain {
     }
     SLF4JBridgeHandler.removeHandlersForRootLogger();
     SLF4JBridgeHandler.install();
-    if (!run(System.getenv(), TurnListener.none(), UnaryOperator.identity())) {
-      System.exit(1);
-    }
+    run(TurnListener.none(), UnaryOperator.identity());
   }
 
   private static int command(List<String> arguments) {
@@ -67,34 +63,24 @@ public final class OperatorMain {
   }
 
   /**
-   * Runs the operator with one more listener and other ports, for programs that embed it and for
-   * tests that switch a safety rule off. No environment variable changes the ports.
+   * Runs the operator until the process ends. Tests that switch a safety rule off give it one more
+   * listener and other ports. No environment variable changes the ports.
    *
    * @param decorate takes the operator's ports and returns those that the engine uses
-   * @return false if it could not start. The log says why
    */
-  public static boolean run(
-      Map<String, String> environment, TurnListener listener, UnaryOperator<Ports> decorate)
+  public static void run(TurnListener listener, UnaryOperator<Ports> decorate)
       throws InterruptedException {
-    RequorumOperator operator;
     try {
-      OperatorConfig config = OperatorConfig.of(environment);
-      operator =
+      OperatorConfig config = OperatorConfig.of(System.getenv());
+      var operator =
           new RequorumOperator(config, ApiClient.create(), listener, decorate, OperatorMain::halt);
+      Runtime.getRuntime().addShutdownHook(new Thread(operator::close, "shutdown"));
+      LOG.info("started; /healthz, /readyz and /metrics on port {}", operator.httpPort());
+      Thread.currentThread().join(); // for ever
     } catch (StartFailure e) {
       LOG.error("cannot start: {}", e.getMessage());
-      return false;
+      System.exit(1);
     }
-    CountDownLatch stopped = new CountDownLatch(1);
-    Runnable stop =
-        () -> {
-          operator.close();
-          stopped.countDown();
-        };
-    Runtime.getRuntime().addShutdownHook(new Thread(stop, "shutdown"));
-    LOG.info("started; /healthz, /readyz and /metrics on port {}", operator.httpPort());
-    stopped.await();
-    return true;
   }
 
   /** Ends the process at once: a round under way must not act beside another leader. */

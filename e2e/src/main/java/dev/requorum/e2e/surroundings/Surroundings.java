@@ -40,10 +40,7 @@ public final class Surroundings implements AutoCloseable {
     Path directory = Path.of(System.getenv(DIRECTORY));
     InstantSource clock = () -> Instant.now().plusSeconds(secondsAhead(directory));
     var watched = new WatchedPorts(new CallLog(directory));
-    if (!OperatorMain.run(
-        System.getenv(), TurnListener.none(), real -> watched.around(real, clock))) {
-      System.exit(1);
-    }
+    OperatorMain.run(TurnListener.none(), real -> watched.around(real, clock));
   }
 
   public OperatorHandle operator() {

@@ -34,9 +34,7 @@ public final class SafetyOperator {
   }
 
   public static void main(String[] arguments) throws InterruptedException {
-    if (!OperatorMain.run(System.getenv(), new Gate(), SafetyOperator::deceive)) {
-      System.exit(1);
-    }
+    OperatorMain.run(new Gate(), SafetyOperator::deceive);
   }
 
   private static Ports deceive(Ports real) {

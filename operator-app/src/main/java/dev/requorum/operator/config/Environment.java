@@ -4,14 +4,32 @@ import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.primitives.Ints;
 import dev.requorum.operator.spec.Times;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
-/** Reads environment variables. A blank variable counts as not set. */
+/** Reads what a pod is told: its variables and its DNS domain. A blank variable is not set. */
 record Environment(Map<String, String> variables) {
+
+  /** The kubelet begins it with the pod's namespace, all Services, and the whole cluster. */
+  private static final Pattern SEARCH =
+      Pattern.compile("(?m)^search\\h+\\S+\\.svc\\.(\\S+)\\h+svc\\.\\1\\h+\\1(\\s|$)");
+
+  /** Empty if the file cannot be read or searches for no Services, as outside of Kubernetes. */
+  static Optional<String> clusterDomain(Path resolvConf) {
+    try {
+      var searches = SEARCH.matcher(Files.readString(resolvConf)).results();
+      return searches.map(search -> search.group(1)).findFirst();
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
 
   Optional<String> text(String name) {
     return Optional.ofNullable(variables.get(name)).map(String::trim).filter(v -> !v.isEmpty());

@@ -3,6 +3,7 @@ package dev.requorum.operator.config;
 import dev.requorum.core.RecoveryPolicy;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.etcd.ProbeLimits;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -72,7 +73,7 @@ public record OperatorConfig(
         env.number("HTTP_PORT", 0, 65_535).orElse(8080),
         env.text("IMAGE_REGISTRY").orElse("gcr.io/etcd-development/etcd"),
         env.matching("CLUSTER_DOMAIN", DOMAIN, "a DNS domain such as cluster.local")
-            .or(ResolvConf.ofThisPod()::clusterDomain)
+            .or(() -> Environment.clusterDomain(Path.of("/etc/resolv.conf")))
             .orElse(ClusterRef.DEFAULT_DOMAIN),
         readPolicy(env),
         env.duration("CA_OVERLAP").orElse(Duration.ofHours(1)),

@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.base.Splitter;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -69,9 +73,11 @@ class OperatorConfigTest {
     "domain example.com,",
   })
   @DisplayName("take the DNS domain in which a pod searches for Services")
-  void domain(String search, String domain) {
-    ResolvConf conf = new ResolvConf(List.of("nameserver 10.96.0.10", search, "options ndots:5"));
-    assertThat(conf.clusterDomain().orElse(null)).isEqualTo(domain);
+  void domain(String search, String domain, @TempDir Path etc) throws IOException {
+    Path file = etc.resolve("resolv.conf");
+    assertThat(Environment.clusterDomain(file)).isEmpty();
+    Files.write(file, List.of("nameserver 10.96.0.10", search, "options ndots:5"));
+    assertThat(Environment.clusterDomain(file).orElse(null)).isEqualTo(domain);
   }
 
   private static OperatorConfig with(String variables) {
