@@ -3,9 +3,12 @@ package dev.requorum.operator.api;
 import static io.fabric8.crd.generator.annotation.AdditionalPrinterColumn.Type.DATE;
 import static io.fabric8.crd.generator.annotation.AdditionalPrinterColumn.Type.INTEGER;
 
+import dev.requorum.fabric8.status.RecoveryStatusMapper;
+import dev.requorum.fabric8.status.UnreadableStatusException;
 import dev.requorum.ports.ClusterGoal;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.RecoveryWish;
+import dev.requorum.ports.record.RecoveryRecord;
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -87,6 +90,15 @@ public class EtcdCluster extends CustomResource<EtcdClusterSpec, EtcdClusterStat
     return status == null || status.conditions == null
         ? Optional.empty()
         : status.conditions.stream().filter(one -> type.equals(one.getType())).findFirst();
+  }
+
+  /** The record in the status; an empty one if it cannot be read, so never act on it. */
+  public RecoveryRecord recordOrEmpty() {
+    try {
+      return RecoveryStatusMapper.toRecord(Optional.ofNullable(status).map(all -> all.recovery));
+    } catch (UnreadableStatusException e) {
+      return RecoveryRecord.empty();
+    }
   }
 
   /** Whether the manifest or its annotation asks that the cluster is left alone. */

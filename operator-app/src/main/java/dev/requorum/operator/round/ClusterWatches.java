@@ -16,24 +16,27 @@ import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import io.javaoperatorsdk.operator.api.config.ControllerConfigurationOverrider;
 import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The watches of the objects of all clusters. They tell that an object has changed, but not how: of
- * each one they know only name, labels, owners and version, so that thousands fit in memory.
+ * The watches of all clusters and their objects. They tell that an object has changed, but not how:
+ * of each one they know only name, labels, owners and version, so that thousands fit in memory.
  */
 public final class ClusterWatches implements AutoCloseable {
 
@@ -57,6 +60,7 @@ public final class ClusterWatches implements AutoCloseable {
   private final KubernetesClient client;
   private final Map<Class<?>, InformerEventSource<?, EtcdCluster>> sources =
       new ConcurrentHashMap<>();
+  private volatile Supplier<Stream<EtcdCluster>> clusters = Stream::empty;
 
   /** Watches with the address and the rights of the given client. */
   public ClusterWatches(KubernetesClient client) {
@@ -72,9 +76,26 @@ public final class ClusterWatches implements AutoCloseable {
             .build();
   }
 
-  List<EventSource<?, EtcdCluster>> sources(EventSourceContext<EtcdCluster> context) {
+  public static void configure(ControllerConfigurationOverrider<EtcdCluster> controller) {
+    controller.withName("etcdcluster").withGenerationAware(false);
+    controller.withOnUpdateFilter((now, before) -> !manifest(now).equals(manifest(before)));
+  }
+
+  /** All that starts a round if it changes. The status does not: the operator writes it. */
+  static List<Object> manifest(EtcdCluster cluster) {
+    ObjectMeta its = cluster.getMetadata();
+    return Arrays.asList(
+        its.getUid(), its.getGeneration(), its.getAnnotations(), cluster.isMarkedForDeletion());
+  }
+
+  Stream<EventSource<?, EtcdCluster>> sources(EventSourceContext<EtcdCluster> context) {
+    clusters = context.getPrimaryCache()::list;
     KINDS.forEach(kind -> sources.put(kind, source(kind, context)));
-    return List.copyOf(sources.values());
+    return KINDS.stream().map(sources::get);
+  }
+
+  public List<EtcdCluster> clusters() {
+    return clusters.get().toList();
   }
 
   /** The object of the same kind and name, without its content; empty if there is none. */
@@ -84,15 +105,13 @@ public final class ClusterWatches implements AutoCloseable {
   }
 
   /** Changes with the manifest, its annotations, and every object of the cluster. */
-  static Set<String> versions(EtcdCluster cluster, Context<EtcdCluster> context) {
-    ObjectMeta manifest = cluster.getMetadata();
-    return Stream.concat(
-            Stream.of(
-                manifest.getUid(), manifest.getGeneration() + " " + manifest.getAnnotations()),
-            KINDS.stream()
-                .flatMap(context::getSecondaryResourcesAsStream)
-                .map(HasMetadata::getMetadata)
-                .map(object -> object.getUid() + " " + object.getResourceVersion()))
+  static Set<Object> versions(EtcdCluster cluster, Context<EtcdCluster> context) {
+    Stream<String> objects =
+        KINDS.stream()
+            .flatMap(context::getSecondaryResourcesAsStream)
+            .map(HasMetadata::getMetadata)
+            .map(object -> object.getUid() + " " + object.getResourceVersion());
+    return Stream.concat(Stream.of(manifest(cluster)), objects)
         .collect(Collectors.toUnmodifiableSet());
   }
 

@@ -1,34 +1,52 @@
 package dev.requorum.operator.round;
 
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
+import dev.requorum.core.RecoveryPolicy;
+import dev.requorum.core.engine.Turn;
+import dev.requorum.core.internal.incident.LastKnownUpdate;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.status.StatusReport;
+import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.PortFailure;
-import io.javaoperatorsdk.operator.api.config.ControllerConfigurationOverrider;
+import dev.requorum.ports.record.RecoveryRecord;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Runs a round of a cluster when its manifest or one of its objects changes, and when the last
- * round asked for it. While nothing changes, a calm cluster needs no round. Changes of the status
- * are the operator's own and start no round.
+ * Runs a round of a cluster when a watch reports a change, and when the last round asked for it.
+ *
+ * <p>A cluster is calm if its last round found nothing to do. As long as no watch reports a change,
+ * only its members are asked. Their revisions are kept in memory. Those of one calm cluster are
+ * stored each second, and those of a cluster that is no longer calm at once. If the operator dies,
+ * the stored ones are all that is known.
  */
 public final class EtcdClusterReconciler implements Reconciler<EtcdCluster> {
+
+  private static final Duration FORGOTTEN_AFTER = Duration.ofMinutes(10);
+
+  /** The last look, and what the watches knew then of the objects and the status. */
+  private record Calm(Set<Object> versions, Turn turn, RecoveryPolicy policy, Stored stored) {}
+
+  /** The record in one version of an EtcdCluster. It is read once for each version. */
+  private record Stored(String version, RecoveryRecord record) {
+    static final Stored UNREAD = new Stored("", RecoveryRecord.empty());
+  }
 
   private final Wiring wiring;
   private final ClusterWatches watches;
   private final EventSource<?, EtcdCluster> backups;
-  private final CalmClusters calm;
-  private volatile Supplier<Stream<EtcdCluster>> existing = Stream::empty;
+  private final Cache<ClusterRef, Calm> calm =
+      CacheBuilder.newBuilder().expireAfterWrite(FORGOTTEN_AFTER).build();
 
   /** The source {@code backups} starts a round of each cluster that an EtcdBackup names. */
   public EtcdClusterReconciler(
@@ -36,35 +54,32 @@ public final class EtcdClusterReconciler implements Reconciler<EtcdCluster> {
     this.wiring = wiring;
     this.watches = watches;
     this.backups = backups;
-    this.calm = new CalmClusters(wiring);
   }
 
-  public static void configure(ControllerConfigurationOverrider<EtcdCluster> controller) {
-    controller
-        .withName("etcdcluster")
-        .withGenerationAware(false)
-        .withOnUpdateFilter(EtcdClusterReconciler::needsRound);
-  }
-
-  static boolean needsRound(EtcdCluster now, EtcdCluster before) {
-    return !Objects.equals(now.getMetadata().getGeneration(), before.getMetadata().getGeneration())
-        || !Objects.equals(
-            now.getMetadata().getAnnotations(), before.getMetadata().getAnnotations())
-        || now.isMarkedForDeletion() != before.isMarkedForDeletion();
+  @Override
+  public List<EventSource<?, EtcdCluster>> prepareEventSources(
+      EventSourceContext<EtcdCluster> context) {
+    return Stream.concat(watches.sources(context), Stream.of(backups)).toList();
   }
 
   @Override
   public UpdateControl<EtcdCluster> reconcile(EtcdCluster seen, Context<EtcdCluster> context) {
-    Set<String> versions = ClusterWatches.versions(seen, context);
+    Set<Object> versions = ClusterWatches.versions(seen, context);
     UpdateControl<EtcdCluster> control = UpdateControl.noUpdate();
-    calm.look(seen, versions).or(() -> round(seen, versions)).ifPresent(control::rescheduleAfter);
+    Optional.ofNullable(calm.getIfPresent(seen.ref()))
+        .flatMap(last -> glance(seen, versions, last))
+        .or(() -> round(seen, versions))
+        .ifPresent(control::rescheduleAfter);
     return control;
   }
 
-  private Optional<Duration> round(EtcdCluster seen, Set<String> versions) {
+  private Optional<Duration> round(EtcdCluster seen, Set<Object> versions) {
+    calm.invalidate(seen.ref());
     try {
       return ClusterRound.run(
-          wiring, seen, (turn, policy) -> calm.remember(versions, turn, policy));
+          wiring,
+          seen,
+          (turn, policy) -> calm.put(seen.ref(), new Calm(versions, turn, policy, Stored.UNREAD)));
     } catch (PortFailure e) {
       try {
         wiring.status.write(seen, StatusReport.notObserved(e));
@@ -75,15 +90,53 @@ public final class EtcdClusterReconciler implements Reconciler<EtcdCluster> {
     }
   }
 
-  /** The metrics of the process and of the clusters that exist. */
-  public String metrics() {
-    return wiring.metrics.scrape(existing.get().toList());
+  /**
+   * Returns when to look again; empty if a round is due. If the revisions cannot be stored, they
+   * are kept for the next look.
+   */
+  private Optional<Duration> glance(EtcdCluster cluster, Set<Object> versions, Calm last) {
+    ClusterRef ref = cluster.ref();
+    String version = cluster.getMetadata().getResourceVersion();
+    boolean sameStatus = version.equals(last.stored().version());
+    Stored stored = sameStatus ? last.stored() : new Stored(version, cluster.recordOrEmpty());
+    if (!LastKnownUpdate.isProgress(stored.record(), last.turn().record())) {
+      return Optional.empty();
+    }
+    boolean due = wiring.certificates.areDue(ref) || wiring.backups.isDue(cluster);
+    Optional<Turn> now = Optional.empty();
+    if (!due && last.versions().equals(versions)) {
+      now = wiring.engine.glance(last.turn(), last.policy());
+      now = now.filter(turn -> !wiring.databases.isDue(cluster, turn));
+    }
+    RecoveryRecord record = now.orElse(last.turn()).record();
+    if (!record.equals(stored.record()) && (now.isEmpty() || isDue(stored.record(), record))) {
+      wiring.ports.records().store(ref, record, version);
+    }
+    if (now.isPresent()) {
+      if (!sameStatus || !said(now.get()).equals(said(last.turn()))) {
+        wiring.status.write(cluster, StatusReport.of(now.get()));
+      }
+      calm.put(ref, new Calm(versions, now.get(), last.policy(), stored));
+    }
+    return now.map(Turn::recheckAfter);
   }
 
-  @Override
-  public List<EventSource<?, EtcdCluster>> prepareEventSources(
-      EventSourceContext<EtcdCluster> context) {
-    existing = context.getPrimaryCache()::list;
-    return Stream.concat(watches.sources(context).stream(), Stream.of(backups)).toList();
+  /** What the status tells of the members. */
+  private static List<Object> said(Turn turn) {
+    return turn.assessment().voters().stream()
+        .flatMap(voter -> voter.status().stream())
+        .<Object>map(one -> List.of(one.id(), one.leader(), one.version(), one.errors()))
+        .toList();
+  }
+
+  private boolean isDue(RecoveryRecord stored, RecoveryRecord record) {
+    return !lastSeen(record).isBefore(lastSeen(stored).plusSeconds(calm.size()));
+  }
+
+  private static Instant lastSeen(RecoveryRecord record) {
+    return record.lastKnown().members().stream()
+        .flatMap(member -> member.seenAt().stream())
+        .max(Instant::compareTo)
+        .orElse(Instant.EPOCH);
   }
 }

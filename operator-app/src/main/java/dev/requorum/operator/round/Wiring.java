@@ -1,5 +1,7 @@
 package dev.requorum.operator.round;
 
+import dev.requorum.core.Decision;
+import dev.requorum.core.Observation;
 import dev.requorum.core.engine.Ports;
 import dev.requorum.core.engine.RecoveryEngine;
 import dev.requorum.core.engine.TurnListener;
@@ -22,11 +24,12 @@ import dev.requorum.operator.spec.SpecReader;
 import dev.requorum.operator.status.StatusWriter;
 import dev.requorum.operator.telemetry.OperatorMetrics;
 import dev.requorum.operator.telemetry.TransitionLog;
-import dev.requorum.operator.telemetry.TurnListeners;
 import dev.requorum.operator.volumes.VolumeUpkeep;
+import dev.requorum.ports.record.RecoveryRecord;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -36,6 +39,7 @@ import java.util.function.UnaryOperator;
 public final class Wiring implements AutoCloseable {
 
   public final Backups backups;
+  public final OperatorMetrics metrics;
   final KubernetesClient client;
   final SpecReader specs;
   final ClusterCertificates certificates;
@@ -45,20 +49,19 @@ public final class Wiring implements AutoCloseable {
   final Ports ports;
   final RecoveryEngine engine;
   final StatusWriter status;
-  final OperatorMetrics metrics;
   private final EtcdChannels channels;
 
   /**
    * @param image of the operator, for the pods that copy and remove data
    * @param watched finds the object of the same kind and name in the watches
-   * @param listener called after the log and the metrics
+   * @param listeners called in their order, after the log and the metrics
    */
   public Wiring(
       OperatorConfig config,
       KubernetesClient client,
       String image,
       Function<HasMetadata, Optional<? extends HasMetadata>> watched,
-      TurnListener listener,
+      List<TurnListener> listeners,
       UnaryOperator<Ports> decorate) {
     this.client = client;
     InstantSource clock = InstantSource.system();
@@ -81,8 +84,9 @@ public final class Wiring implements AutoCloseable {
                 new Fabric8RecoveryRecords(client),
                 new Fabric8Announcer(client, config.lease().identity()),
                 clock));
-    List<TurnListener> listeners = List.of(new TransitionLog(), metrics, rebuildsFirst, listener);
-    engine = new RecoveryEngine(ports, new TurnListeners(listeners));
+    List<TurnListener> all = new ArrayList<>(List.of(new TransitionLog(), metrics, rebuildsFirst));
+    all.addAll(listeners);
+    engine = new RecoveryEngine(ports, new InOrder(all));
     volumes = new VolumeUpkeep(ports.restoration(), client, image);
     databases = new Databases(ports.membership(), new JetcdDefragmenter(channels)::start);
     status = new StatusWriter(client, ports.announcer(), clock);
@@ -91,5 +95,23 @@ public final class Wiring implements AutoCloseable {
   @Override
   public void close() {
     channels.close();
+  }
+
+  private record InOrder(List<TurnListener> listeners) implements TurnListener {
+
+    @Override
+    public void decided(Observation seen, RecoveryRecord before, Decision decision) {
+      listeners.forEach(listener -> listener.decided(seen, before, decision));
+    }
+
+    @Override
+    public void recorded(Observation seen, RecoveryRecord before, Decision decision) {
+      listeners.forEach(listener -> listener.recorded(seen, before, decision));
+    }
+
+    @Override
+    public void acted(Observation seen, RecoveryRecord before, Decision decision) {
+      listeners.forEach(listener -> listener.acted(seen, before, decision));
+    }
   }
 }

@@ -4,8 +4,6 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.io.Resources;
 import dev.requorum.core.internal.account.Words;
-import dev.requorum.fabric8.status.RecoveryStatusMapper;
-import dev.requorum.fabric8.status.UnreadableStatusException;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.etcd.Alarm;
@@ -13,7 +11,6 @@ import dev.requorum.ports.record.DataLoss;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.LastSeen;
 import dev.requorum.ports.record.RecoveryPlan;
-import dev.requorum.ports.record.RecoveryRecord;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.io.IOException;
 import java.io.InputStream;
@@ -39,13 +36,11 @@ public final class ExplainCommand {
           + " --cert=/etc/etcd-certs/server/tls.crt --key=/etc/etcd-certs/server/tls.key";
 
   private final EtcdCluster cluster;
-  private final String namespace;
   private final PrintStream out;
   private String last = "";
 
   private ExplainCommand(EtcdCluster cluster, PrintStream out) {
     this.cluster = cluster;
-    this.namespace = cluster.namespace();
     this.out = out;
   }
 
@@ -68,7 +63,7 @@ public final class ExplainCommand {
     Condition available = cluster.condition("Available").orElse(null);
     if (available == null) {
       line("Available", "Unknown: no operator has observed this cluster yet.");
-      line("To do", "Check that the operator runs and watches namespace %s.", namespace);
+      line("To do", "Check that the operator runs and watches namespace %s.", cluster.namespace());
       return;
     }
     String since = available.getLastTransitionTime();
@@ -85,7 +80,7 @@ public final class ExplainCommand {
     warning("Backup", "BackedUp", Reason.BACKED_UP);
     warning("Space", "SpaceLeft", Reason.DATABASE_HAS_ROOM);
     ifTrue("RecoveryBlocked").or(() -> cluster.condition("Progressing")).ifPresent(this::operator);
-    record().incidents().filter(Incident::unacknowledged).forEach(this::loss);
+    cluster.recordOrEmpty().incidents().filter(Incident::unacknowledged).forEach(this::loss);
   }
 
   private void warning(String label, String type, Reason fine) {
@@ -105,7 +100,8 @@ public final class ExplainCommand {
             .findFirst()
             .orElse(cluster.name() + "-0");
     String tls = cluster.getSpec() == null || cluster.getSpec().tls == null ? "" : OVER_TLS;
-    command("ctl() { kubectl -n %s exec %s -- etcdctl%s \"$@\"; }", namespace, leader, tls);
+    command(
+        "ctl() { kubectl -n %s exec %s -- etcdctl%s \"$@\"; }", cluster.namespace(), leader, tls);
     command(
         "ctl compact $(ctl endpoint status --write-out=fields | awk '/\"Revision\"/ {print $3}')");
     command("ctl defrag --cluster --command-timeout=5m");
@@ -113,7 +109,7 @@ public final class ExplainCommand {
   }
 
   private void operator(Condition now) {
-    Optional<RecoveryPlan> plan = record().ongoing().flatMap(Incident::plan);
+    Optional<RecoveryPlan> plan = cluster.recordOrEmpty().ongoing().flatMap(Incident::plan);
     if (plan.isPresent() && Reason.AWAITING_APPROVAL.word().equals(now.getReason())) {
       if (plan.get().backup().isPresent()) {
         line("Operator", "%s", now.getMessage());
@@ -170,8 +166,8 @@ public final class ExplainCommand {
   }
 
   private void annotate(String key, String value) {
-    String name = cluster.name();
-    command("kubectl -n %s annotate etcdcluster %s %s=%s --overwrite", namespace, name, key, value);
+    String annotate = "kubectl -n %s annotate etcdcluster %s %s=%s --overwrite";
+    command(annotate, cluster.namespace(), cluster.name(), key, value);
   }
 
   private void command(String format, Object... values) {
@@ -181,15 +177,6 @@ public final class ExplainCommand {
   private void line(String label, String format, Object... values) {
     out.printf("%-11s%s%n", label.equals(last) ? "" : label, format.formatted(values));
     last = label;
-  }
-
-  /** Empty if it cannot be read: the conditions say so. */
-  private RecoveryRecord record() {
-    try {
-      return RecoveryStatusMapper.toRecord(Optional.ofNullable(cluster.getStatus().recovery));
-    } catch (UnreadableStatusException e) {
-      return RecoveryRecord.empty();
-    }
   }
 
   private Optional<Condition> ifTrue(String type) {

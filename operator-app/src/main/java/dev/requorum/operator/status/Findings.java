@@ -126,32 +126,26 @@ record Findings(Turn turn, Assessment assessment, Decision decision, MemberTroub
 
   private Finding degraded(Finding available) {
     if (!assessment.missing().isEmpty()) {
+      String who = troubles.missing(available.message() + decision.message());
       Reason reason =
-          restarts()
-              ? Reason.ROLLING_OUT
-              : assessment.verdict() == Verdict.LOST ? Reason.QUORUM_LOST : Reason.MEMBER_UNHEALTHY;
-      return DEGRADED.is(TRUE, reason, troubles.missing(available.message() + decision.message()));
+          assessment.verdict() == Verdict.LOST ? Reason.QUORUM_LOST : Reason.MEMBER_UNHEALTHY;
+      return DEGRADED.is(TRUE, restarts() ? Reason.ROLLING_OUT : reason, who);
     }
     if (turn.record().ongoing().isPresent()) {
-      return DEGRADED.is(
-          TRUE,
-          Reason.RECOVERY_STARTED,
-          "The cluster has %d of %d voters."
-              .formatted(assessment.voters().size(), turn.observation().goal().size()));
+      int size = turn.observation().goal().size();
+      String message =
+          "The cluster has %d of %d voters.".formatted(assessment.voters().size(), size);
+      return DEGRADED.is(TRUE, Reason.RECOVERY_STARTED, message);
     }
-    String errors = troubles.errors();
-    if (!errors.isEmpty()) {
-      return DEGRADED.is(
-          TRUE,
-          assessment.alarms().isEmpty() ? Reason.MEMBER_UNHEALTHY : Reason.ALARM_RAISED,
-          errors);
+    if (!troubles.errors().isEmpty()) {
+      Reason reason = assessment.alarms().isEmpty() ? Reason.MEMBER_UNHEALTHY : Reason.ALARM_RAISED;
+      return DEGRADED.is(TRUE, reason, troubles.errors());
     }
-    return assessment.members().isEmpty()
-        ? DEGRADED.is(
-            UNKNOWN,
-            Reason.MEMBER_LIST_UNUSABLE,
-            "No quorum confirmed the member list, so members may be missing.")
-        : DEGRADED.is(FALSE, Reason.QUORATE, "No member is missing or reports an error.");
+    if (assessment.members().isEmpty()) {
+      String message = "No quorum confirmed the member list, so members may be missing.";
+      return DEGRADED.is(UNKNOWN, Reason.MEMBER_LIST_UNUSABLE, message);
+    }
+    return DEGRADED.is(FALSE, Reason.QUORATE, "No member is missing or reports an error.");
   }
 
   private Finding recovering() {
@@ -187,20 +181,15 @@ record Findings(Turn turn, Assessment assessment, Decision decision, MemberTroub
     Optional<Incident> open =
         Streams.findLast(turn.record().incidents().filter(Incident::unacknowledged));
     if (open.isPresent()) {
-      return DATA_LOSS_POSSIBLE.is(TRUE, Reason.POSSIBLE_DATA_LOSS, account(open.get()));
+      long kept = open.get().dataLoss().orElseThrow().retainedRevision();
+      String message =
+          "Writes after revision %d may be lost. To acknowledge that, and delete the former data, annotate the EtcdCluster with %s=%s."
+              .formatted(kept, EtcdCluster.ACKNOWLEDGE_DATA_LOSS, open.get().id());
+      return DATA_LOSS_POSSIBLE.is(TRUE, Reason.POSSIBLE_DATA_LOSS, message);
     }
     return turn.record().incidents().anyMatch(incident -> incident.acknowledgedAt().isPresent())
         ? DATA_LOSS_POSSIBLE.is(
             FALSE, Reason.DATA_LOSS_ACKNOWLEDGED, "Every data loss was acknowledged.")
         : DATA_LOSS_POSSIBLE.is(FALSE, Reason.NO_DATA_LOSS, "No recovery has put data at risk.");
-  }
-
-  private static String account(Incident incident) {
-    return ("Writes after revision %d may be lost. To acknowledge that, and delete the former data,"
-            + " annotate the EtcdCluster with %s=%s.")
-        .formatted(
-            incident.dataLoss().orElseThrow().retainedRevision(),
-            EtcdCluster.ACKNOWLEDGE_DATA_LOSS,
-            incident.id());
   }
 }

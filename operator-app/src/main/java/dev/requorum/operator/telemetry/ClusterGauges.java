@@ -4,6 +4,8 @@ import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.backup.Backups;
 import dev.requorum.operator.database.Quota;
 import dev.requorum.ports.Reason;
+import dev.requorum.ports.etcd.EtcdView;
+import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.ports.etcd.MemberStatus;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.Phase;
@@ -23,6 +25,9 @@ import java.util.stream.Stream;
 /** The gauges of all clusters in one scrape. Between scrapes they take no memory. */
 final class ClusterGauges implements MultiCollector {
 
+  /** What is kept of the last look at a cluster. The leader is the last one that was seen. */
+  record Look(RecoveryRecord record, boolean blocked, EtcdView etcd, Optional<MemberId> leader) {}
+
   private final Instant now;
   private final Map<String, GaugeSnapshot.Builder> gauges = new TreeMap<>();
 
@@ -33,12 +38,12 @@ final class ClusterGauges implements MultiCollector {
     this.now = now;
   }
 
-  void measure(EtcdCluster cluster, LastLook look, Optional<Instant> certificatesEnd) {
+  void measure(EtcdCluster cluster, Look look, Optional<Instant> certificatesEnd) {
     labels = Labels.of("namespace", cluster.namespace(), "name", cluster.name());
-    recovery(look.record, look.blocked);
-    members(look.answering);
+    recovery(look.record(), look.blocked());
+    members(look.etcd());
     manifest(cluster);
-    conditions(cluster, look.record.lastKnown().bootstrapped());
+    conditions(cluster, look.record().lastKnown().bootstrapped());
     add(
         "requorum_certificate_expiration_timestamp_seconds",
         "When the first certificate of the cluster ends, in seconds since 1970",
@@ -47,12 +52,9 @@ final class ClusterGauges implements MultiCollector {
 
   private void recovery(RecoveryRecord record, boolean blocked) {
     for (Phase phase : Phase.values()) {
-      add(
-          "requorum_recovery_phase",
-          "1 for the phase of the cluster's incident, else 0",
-          record.incident().filter(incident -> incident.phase() == phase).isPresent() ? 1 : 0,
-          "phase",
-          phase.word());
+      boolean isNow = record.incident().filter(incident -> incident.phase() == phase).isPresent();
+      String help = "1 for the phase of the cluster's incident, else 0";
+      add("requorum_recovery_phase", help, isNow ? 1 : 0, "phase", phase.word());
     }
     add("requorum_recovery_attempts", "Rebuilds since the cluster was created", record.attempts());
     add(
@@ -66,40 +68,39 @@ final class ClusterGauges implements MultiCollector {
     add("requorum_data_loss_unacknowledged", "Incidents with an unacknowledged data loss", losses);
   }
 
-  private void members(Map<String, MemberStatus> answering) {
-    long voters = answering.values().stream().filter(member -> !member.learner()).count();
+  private void members(EtcdView etcd) {
+    var answers = answers(etcd).toList();
+    long voters = answers.stream().filter(member -> !member.learner()).count();
     add("requorum_members_answering", "Voters that answer", voters);
-    var revision = answering.values().stream().map(MemberStatus::revision).max(Long::compare);
+    var revision = answers.stream().map(MemberStatus::revision).max(Long::compare);
     add("requorum_revision", "The highest revision of a member", revision);
-    for (Map.Entry<String, MemberStatus> answer : answering.entrySet()) {
-      String[] member = {"member", answer.getKey()};
-      long size = answer.getValue().dbSize();
-      add("requorum_database_size_bytes", "The size of a member's database", size, member);
-      add(
-          "requorum_database_in_use_bytes",
-          "How much of a member's database is not free",
-          answer.getValue().dbSizeInUse(),
-          member);
-    }
+    etcd.answers().keySet().forEach(name -> etcd.status(name).ifPresent(is -> database(name, is)));
+  }
+
+  static Stream<MemberStatus> answers(EtcdView etcd) {
+    return etcd.answers().values().stream().flatMap(answer -> answer.status().value().stream());
+  }
+
+  private void database(String name, MemberStatus status) {
+    String[] member = {"member", name};
+    add("requorum_database_size_bytes", "The size of a member's database", status.dbSize(), member);
+    String inUse = "How much of a member's database is not free";
+    add("requorum_database_in_use_bytes", inUse, status.dbSizeInUse(), member);
   }
 
   private void manifest(EtcdCluster cluster) {
-
     add("requorum_paused", "1 while the cluster is paused, else 0", cluster.paused() ? 1 : 0);
     Optional<Integer> size = Optional.ofNullable(cluster.getSpec()).map(spec -> spec.size);
     add("requorum_members_desired", "The size in the manifest", size);
     long quota = Quota.of(cluster).bytes();
     add("requorum_database_quota_bytes", "The size at which etcd refuses writes", quota);
     if (cluster.getSpec() != null && cluster.getSpec().backup != null) {
-
       add(
           "requorum_backup_timestamp_seconds",
           "When the newest backup was taken, in seconds since 1970; 0 if there is none",
           Backups.takenAt(cluster).orElse(Instant.EPOCH).getEpochSecond());
-      add(
-          "requorum_backup_failures",
-          "Tries that failed since the newest backup",
-          Backups.failures(cluster));
+      int failures = Backups.failures(cluster);
+      add("requorum_backup_failures", "Tries that failed since the newest backup", failures);
     }
   }
 

@@ -31,17 +31,15 @@ public final class JsonLog extends ContextAwareBase implements Configurator {
     levels.start();
     logback.addListener(levels);
     // warns that v1alpha1 is an unstable version, which is so on purpose
-    setLevel(logback, "io.fabric8.kubernetes.client.dsl.internal.VersionUsageUtils", Level.ERROR);
+    String versions = "io.fabric8.kubernetes.client.dsl.internal.VersionUsageUtils";
+    logback.getLogger(versions).setLevel(Level.ERROR);
     // tells at INFO which transport it chose
-    setLevel(logback, "io.grpc", Level.WARN);
+    logback.getLogger("io.grpc").setLevel(Level.WARN);
     String level = System.getProperty(LEVEL, System.getenv().getOrDefault(LEVEL, ""));
-    setLevel(logback, Logger.ROOT_LOGGER_NAME, Level.toLevel(level, Level.INFO));
-    logback.getLogger(Logger.ROOT_LOGGER_NAME).addAppender(standardOutput(logback));
+    Logger root = logback.getLogger(Logger.ROOT_LOGGER_NAME);
+    root.setLevel(Level.toLevel(level, Level.INFO));
+    root.addAppender(standardOutput(logback));
     return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
-  }
-
-  private static void setLevel(LoggerContext logback, String logger, Level level) {
-    logback.getLogger(logger).setLevel(level);
   }
 
   private static ConsoleAppender<ILoggingEvent> standardOutput(LoggerContext logback) {

@@ -5,10 +5,13 @@ import dev.requorum.core.Decision;
 import dev.requorum.core.Observation;
 import dev.requorum.core.engine.TurnListener;
 import dev.requorum.operator.api.EtcdCluster;
+import dev.requorum.operator.telemetry.ClusterGauges.Look;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.etcd.EtcdView;
 import dev.requorum.ports.etcd.MemberEndpoint;
+import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.ports.etcd.MemberProbe;
+import dev.requorum.ports.etcd.MemberStatus;
 import dev.requorum.ports.etcd.ProbeLimits;
 import dev.requorum.ports.record.RecoveryRecord;
 import io.micrometer.core.instrument.Counter;
@@ -39,7 +42,7 @@ public final class OperatorMetrics implements TurnListener {
 
   private final PrometheusMeterRegistry registry =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-  private final Map<ClusterRef, LastLook> looks = new ConcurrentHashMap<>();
+  private final Map<ClusterRef, Look> looks = new ConcurrentHashMap<>();
   private final AtomicBoolean turned = new AtomicBoolean();
   private final InstantSource clock;
   private final Function<ClusterRef, Optional<Instant>> certificatesEnd;
@@ -83,18 +86,22 @@ public final class OperatorMetrics implements TurnListener {
           .description("From the start of the JVM to the first decision on a cluster")
           .register(registry);
     }
-    LastLook look = lastLook(seen);
-    look.record = before;
-    look.blocked = decision.blocked();
-    boolean newLeader = look.see(seen.etcd());
-    Tags tags = tags(seen.goal().cluster());
+    ClusterRef cluster = seen.goal().cluster();
+    Optional<MemberId> former = Optional.ofNullable(looks.get(cluster)).flatMap(Look::leader);
+    var leaders = ClusterGauges.answers(seen.etcd()).filter(MemberStatus::leadsItself);
+    var leader = leaders.max(MemberStatus.FRESHNESS).map(MemberStatus::id).or(() -> former);
+    looks.put(cluster, new Look(before, decision.blocked(), seen.etcd(), leader));
+    boolean newLeader = former.isPresent() && !former.equals(leader);
+    Tags tags = tags(cluster);
     count("requorum.leader.changes", "Looks that found another leader", tags, newLeader ? 1 : 0);
     count("requorum.turns", "Looks at a cluster", tags.and("reason", decision.reason().word()), 1);
   }
 
   @Override
   public void recorded(Observation seen, RecoveryRecord before, Decision decision) {
-    lastLook(seen).record = decision.next();
+    looks.computeIfPresent(
+        seen.goal().cluster(),
+        (any, look) -> new Look(decision.next(), look.blocked(), look.etcd(), look.leader()));
     if (decision.next().attempts() > before.attempts()) {
       count("requorum.rebuilds.started", "Rebuilds started", tags(seen.goal().cluster()), 1);
     }
@@ -123,10 +130,6 @@ public final class OperatorMetrics implements TurnListener {
     } finally {
       registry.getPrometheusRegistry().unregister(gauges);
     }
-  }
-
-  private LastLook lastLook(Observation seen) {
-    return looks.computeIfAbsent(seen.goal().cluster(), any -> new LastLook());
   }
 
   private void count(String name, String description, Tags tags, int amount) {

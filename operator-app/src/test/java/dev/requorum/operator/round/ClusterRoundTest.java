@@ -1,5 +1,6 @@
 package dev.requorum.operator.round;
 
+import static dev.requorum.operator.round.ClusterWatches.manifest;
 import static dev.requorum.operator.world.OperatorWorld.patchStatus;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -40,7 +41,7 @@ class ClusterRoundTest {
           client,
           "no image",
           this::find,
-          TestOperator.listener(() -> turns++),
+          List.of(TestOperator.listener(() -> turns++)),
           ports -> ports);
 
   @Test
@@ -50,12 +51,12 @@ class ClusterRoundTest {
     demo.create("");
     EtcdCluster created = demo.get();
     run(created);
-    assertThat(EtcdClusterReconciler.needsRound(demo.get(), created)).isFalse();
+    assertThat(manifest(demo.get())).isEqualTo(manifest(created));
     demo.edit(cluster -> cluster.getSpec().size = 5);
     EtcdCluster larger = demo.get();
-    assertThat(EtcdClusterReconciler.needsRound(larger, created)).isTrue();
+    assertThat(manifest(larger)).isNotEqualTo(manifest(created));
     demo.edit(cluster -> cluster.getMetadata().setAnnotations(Map.of("look", "again")));
-    assertThat(EtcdClusterReconciler.needsRound(demo.get(), larger)).isTrue();
+    assertThat(manifest(demo.get())).isNotEqualTo(manifest(larger));
   }
 
   @Test
