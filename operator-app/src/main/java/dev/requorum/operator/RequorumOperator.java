@@ -54,13 +54,12 @@ public final class RequorumOperator implements AutoCloseable {
     List<TurnListener> listeners = List.of(listener, election.guard());
     Wiring wiring = new Wiring(config, client, image, watches::find, listeners, decorate);
     Controllers controllers = new Controllers(client, config.namespaces(), election.rounds());
-    EtcdBackupController backups = new EtcdBackupController(controllers, wiring.backups);
-    var clusters = new EtcdClusterReconciler(wiring, watches, backups.clusters());
+    var clusters = new EtcdClusterReconciler(wiring, watches, wiring.backups.rounds());
     Operator operator = controllers.of(clusters, ClusterWatches::configure);
     Supplier<String> metrics = () -> wiring.metrics.scrape(watches.clusters());
     http = new HttpEndpoints(config.httpPort(), () -> unreadiness(operator), metrics);
     stops.put("the rounds", election::stopRounds);
-    stops.put("the controller of EtcdBackups", backups::close);
+    stops.put("the controller of EtcdBackups", wiring.backups::stopWatching);
     stops.put("the controller", operator::stop);
     stops.put("the etcd channels", wiring::close);
     stops.put("the leader election", election::close);
@@ -69,7 +68,9 @@ public final class RequorumOperator implements AutoCloseable {
     stops.put("the Kubernetes client", client::close);
     try {
       operator.start();
-      backups.begin();
+      wiring.backups.watch(
+          config.namespaces(),
+          requests -> controllers.of(requests, it -> it.withName("etcdbackup")));
       election.start();
     } catch (OperatorException e) {
       close();

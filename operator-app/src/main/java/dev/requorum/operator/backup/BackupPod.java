@@ -2,34 +2,45 @@ package dev.requorum.operator.backup;
 
 import dev.requorum.backup.BackupCommands;
 import dev.requorum.backup.BackupOrder;
-import dev.requorum.backup.Destination;
 import dev.requorum.backup.Json;
 import dev.requorum.backup.Workplace;
+import dev.requorum.fabric8.internal.ClusterReader;
 import dev.requorum.fabric8.internal.EtcdContainer;
 import dev.requorum.fabric8.internal.OneRun;
 import dev.requorum.fabric8.internal.TaskPod;
+import dev.requorum.jetcd.TlsIdentities;
+import dev.requorum.jetcd.TlsIdentity;
+import dev.requorum.operator.api.EtcdBackup;
 import dev.requorum.operator.api.EtcdCluster;
+import dev.requorum.operator.objects.ClusterApi;
 import dev.requorum.operator.objects.EtcdTls;
 import dev.requorum.operator.objects.Ownership;
 import dev.requorum.operator.objects.PodDefaults;
 import dev.requorum.operator.spec.BackupAsked;
+import dev.requorum.ports.PortFailure;
+import dev.requorum.ports.kubernetes.RestoreView.State;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
  * The pod that makes a backup. It saves a snapshot, restores it, lets an etcd serve the result, and
  * compares that with the members. Only then it stores the snapshot. All of this runs once, with the
  * cluster's own image of etcd, in scratch space.
+ *
+ * @param image the operator's
  */
-record BackupPod(EtcdCluster cluster, BackupAsked asked, BackupMembers members, Instant now) {
+record BackupPod(ClusterApi api, String image, TlsIdentities identities) {
 
   private static final List<String> CONTAINERS =
       List.of("save", "restore", "etcd", BackupCommands.MAKE);
@@ -42,21 +53,51 @@ record BackupPod(EtcdCluster cluster, BackupAsked asked, BackupMembers members, 
   private static final String RESTORED = "--data-dir=" + Workplace.POD.scratch() + "/restored";
   private static final long SHORTEST_LIMIT_SECONDS = 3600;
 
+  /** Says which EtcdBackups a pod is for, by their uids. */
+  private static final String REQUESTS = "operator.etcd.io/requested-by";
+
+  /** Kubernetes takes annotations of 256 KB. */
+  private static final int MOST_REQUESTS = 5000;
+
+  /** New nodes and volumes may take some minutes. */
+  private static final Duration START_LIMIT = Duration.ofMinutes(5);
+
+  /** The words say what a pod does or why it failed. If it succeeded, they are its result. */
+  record Progress(State state, String words) {}
+
+  EtcdCluster cluster() {
+    return api.cluster();
+  }
+
   /** The name of the pod, and of the Secret with which it speaks to members over TLS. */
-  static String name(EtcdCluster cluster) {
-    return cluster.name() + "-backup";
+  private String name() {
+    return cluster().name() + "-backup";
   }
 
-  /** What the pod does, in words; empty if it has not started. */
-  static Optional<String> step(Pod pod) {
-    return OneRun.started(pod).stream()
-        .map(CONTAINERS::indexOf)
-        .filter(step -> step >= 0) // others may be injected
-        .max(Integer::compare)
-        .map(last -> "step %d of %d: %s".formatted(last + 1, STEPS.size(), STEPS.get(last)));
+  Optional<Pod> find() {
+    Optional<Pod> pod = api.find(Pod.class, name());
+    if (pod.isPresent() && !Ownership.isOwned(cluster(), pod.get())) {
+      throw new PortFailure("make a backup", Ownership.nameTaken(pod.get()));
+    }
+    return pod;
   }
 
-  Pod build(StatefulSet live, String operatorImage) {
+  void start(BackupAsked asked, BackupMembers members, List<EtcdBackup> requests, Instant now) {
+    ObjectMeta metadata = Ownership.metadata(cluster(), name());
+    metadata.setLabels(TaskPod.labels("backup", cluster().name()));
+    if (!requests.isEmpty()) {
+      var uids = requests.stream().limit(MOST_REQUESTS).map(one -> one.getMetadata().getUid());
+      metadata.setAnnotations(Map.of(REQUESTS, String.join(",", uids.toList())));
+    }
+    Pod pod = new PodBuilder().withMetadata(metadata).withSpec(spec(asked, members, now)).build();
+    var resource = api.server().client().resource(pod);
+    identify(api.server().call("create " + Ownership.describe(pod), resource::create));
+  }
+
+  private PodSpec spec(BackupAsked asked, BackupMembers members, Instant now) {
+    StatefulSet live =
+        api.statefulSet()
+            .orElseThrow(() -> new PortFailure("make a backup", "the StatefulSet does not exist"));
     PodSpec template = live.getSpec().getTemplate().getSpec();
     TaskPod pod = new TaskPod(template);
     VolumeMount scratch = SnapshotFetch.scratch(pod);
@@ -72,32 +113,73 @@ record BackupPod(EtcdCluster cluster, BackupAsked asked, BackupMembers members, 
             .withArgs(RESTORED, "--listen-client-urls=" + url, "--advertise-client-urls=" + url)
             .addToArgs("--unsafe-no-fsync")
             .withVolumeMounts(scratch);
-    ContainerBuilder store =
-        store(pod, operatorImage, EtcdContainer.of(live).imageTag().orElse(""));
+    BucketAccess bucket = new BucketAccess(asked.destination());
+    String version = EtcdContainer.of(live).imageTag().orElse("");
+    var to = bucket.destination();
+    var order =
+        new BackupOrder(
+            cluster().ref(), cluster().uid(), now, version, asked.retention(), members.all(), to);
+    ContainerBuilder store = bucket.container(pod, image, BackupCommands.MAKE, Json.write(order));
     if (tls) {
-      pod.spec().addAllToVolumes(EtcdTls.volumes(cluster));
+      pod.spec().addAllToVolumes(EtcdTls.volumes(cluster()));
       etcd.addAllToArgs(EtcdTls.clientArgs().toList()).addAllToVolumeMounts(EtcdTls.mounts());
-      var identity = pod.secret("client", name(cluster), Workplace.POD.certificates().toString());
+      var identity = pod.secret("client", name(), Workplace.POD.certificates().toString());
       save.addToVolumeMounts(identity);
       store.addToVolumeMounts(identity);
     }
-    pod.spec()
+    return pod.spec()
         .withActiveDeadlineSeconds(Math.max(2 * asked.every().toSeconds(), SHORTEST_LIMIT_SECONDS))
         .withNodeSelector(template.getNodeSelector())
-        .withAffinity(PodDefaults.affinity(Ownership.selector(cluster)))
+        .withAffinity(PodDefaults.affinity(Ownership.selector(cluster())))
         .withInitContainers(save.build(), restore.build(), etcd.build())
-        .withContainers(store.addToVolumeMounts(scratch).build());
-    ObjectMeta metadata = Ownership.metadata(cluster, name(cluster));
-    metadata.setLabels(TaskPod.labels("backup", cluster.name()));
-    return new PodBuilder().withMetadata(metadata).withSpec(pod.spec().build()).build();
+        .withContainers(store.addToVolumeMounts(scratch).build())
+        .build();
   }
 
-  private ContainerBuilder store(TaskPod pod, String image, String version) {
-    BucketAccess bucket = new BucketAccess(asked.destination());
-    Destination to = bucket.destination();
-    BackupOrder order =
-        new BackupOrder(
-            cluster.ref(), cluster.uid(), now, version, asked.retention(), members.all(), to);
-    return bucket.container(pod, image, BackupCommands.MAKE, Json.write(order));
+  static boolean isFor(EtcdBackup request, Pod pod) {
+    String uids = pod.getMetadata().getAnnotations().getOrDefault(REQUESTS, "");
+    return uids.contains(request.getMetadata().getUid());
+  }
+
+  /** A pod that cannot start has failed after some minutes. */
+  Progress progress(Pod pod, Instant now) {
+    OneRun run = OneRun.of(pod);
+    if (run.state() != State.UNDER_WAY) {
+      String words = run.state() == State.SUCCEEDED ? run.result() : run.failure();
+      return new Progress(run.state(), words);
+    }
+    int last = OneRun.started(pod).stream().mapToInt(CONTAINERS::indexOf).max().orElse(-1);
+    if (last >= 0) { // other containers may be injected
+      String step = "step %d of %d: %s".formatted(last + 1, STEPS.size(), STEPS.get(last));
+      return new Progress(State.UNDER_WAY, step);
+    }
+    Instant latest = Instant.parse(pod.getMetadata().getCreationTimestamp()).plus(START_LIMIT);
+    State troubled = now.isAfter(latest) ? State.FAILED : State.UNDER_WAY;
+    return new ClusterReader(api.server(), cluster().ref())
+        .startTrouble(pod)
+        .map(trouble -> new Progress(troubled, "its pod does not start: " + trouble))
+        .orElse(new Progress(State.UNDER_WAY, "its pod starts"));
+  }
+
+  /**
+   * Gives a pod the operator's certificate, if members serve over TLS. It may read all data, so its
+   * Secret is deleted with the pod.
+   */
+  void identify(Pod pod) {
+    if (cluster().getSpec().tls != null) {
+      identities.find(cluster().ref()).ifPresent(own -> createSecret(pod, own));
+    }
+  }
+
+  private void createSecret(Pod pod, TlsIdentity own) {
+    Secret secret = new Secret();
+    secret.setMetadata(new ObjectMeta());
+    secret.getMetadata().setNamespace(cluster().namespace());
+    secret.getMetadata().setName(name());
+    secret.addOwnerReference(pod);
+    secret.setType("kubernetes.io/tls");
+    secret.setStringData(
+        Map.of("tls.crt", own.certificate(), "tls.key", own.key(), "ca.crt", own.trusted()));
+    api.server().create("create " + Ownership.describe(secret), secret);
   }
 }

@@ -2,11 +2,14 @@ package dev.requorum.operator.backup;
 
 import com.google.common.base.Strings;
 import dev.requorum.backup.BackupResult;
+import dev.requorum.backup.Json;
 import dev.requorum.operator.api.BackupStatus;
 import dev.requorum.operator.api.EtcdCluster;
+import dev.requorum.operator.status.Finding;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.record.Backup;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import java.io.IOException;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
@@ -27,13 +30,11 @@ record BackupRecord(BackupStatus status) {
   }
 
   Optional<Backup> newest() {
-    return takenAt()
-        .map(
-            at ->
-                new Backup(
-                    Objects.requireNonNull(status.latest.file, "status.backup.latest.file"),
-                    at,
-                    status.latest.revision));
+    return takenAt().map(at -> new Backup(newestFile(), at, status.latest.revision));
+  }
+
+  private String newestFile() {
+    return Objects.requireNonNull(status.latest.file, "status.backup.latest.file");
   }
 
   Optional<Instant> takenAt() {
@@ -56,7 +57,8 @@ record BackupRecord(BackupStatus status) {
     status.nextAt = next.truncatedTo(ChronoUnit.SECONDS).toString();
   }
 
-  void succeed(String podUid, BackupResult result) {
+  void succeed(String podUid, String json) throws IOException {
+    BackupResult result = Json.read(json, BackupResult.class);
     status.latest = new BackupStatus.Stored();
     status.latest.file = result.backup().file();
     status.latest.takenAt = result.backup().takenAt().toString();
@@ -75,14 +77,11 @@ record BackupRecord(BackupStatus status) {
   }
 
   /** A backup counts if it was taken after this time. */
-  Reason reason(Instant oldest) {
-    if (takenAt().filter(oldest::isBefore).isPresent()) {
-      return Reason.BACKED_UP;
-    }
-    if (failures() > 0) {
-      return Reason.BACKUP_FAILED;
-    }
-    return status.latest == null ? Reason.BACKUP_AWAITED : Reason.BACKUP_OVERDUE;
+  Finding finding(Instant oldest) {
+    boolean counts = takenAt().filter(oldest::isBefore).isPresent();
+    Reason missing = status.latest == null ? Reason.BACKUP_AWAITED : Reason.BACKUP_OVERDUE;
+    Reason whyNot = failures() > 0 ? Reason.BACKUP_FAILED : missing;
+    return Finding.Type.BACKED_UP.is(counts, counts ? Reason.BACKED_UP : whyNot, message());
   }
 
   String message() {

@@ -7,40 +7,107 @@ import static dev.requorum.operator.api.EtcdBackupStatus.SUCCEEDED;
 import com.google.common.collect.HashMultimap;
 import com.google.common.collect.Multimaps;
 import com.google.common.collect.SetMultimap;
+import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import dev.requorum.backup.Json;
+import dev.requorum.fabric8.internal.ApiFailure;
 import dev.requorum.fabric8.internal.ApiServer;
 import dev.requorum.operator.api.BackupStatus;
 import dev.requorum.operator.api.EtcdBackup;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.spec.BackupAsked;
 import dev.requorum.ports.ClusterRef;
+import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.javaoperatorsdk.operator.Operator;
+import io.javaoperatorsdk.operator.OperatorException;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
+import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import io.javaoperatorsdk.operator.processing.event.source.inbound.SimpleInboundEventSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * The EtcdBackups without a result. Each is tried once: a result is never changed again, not even
- * by an operator that does not know yet that another one leads.
+ * Watches the EtcdBackups, and writes their status. Each is tried once: a result is never changed
+ * again, not even by an operator that does not know yet that another one leads.
  */
-final class BackupRequests {
+final class BackupRequests implements Reconciler<EtcdBackup> {
 
+  private static final Logger LOG = LoggerFactory.getLogger(BackupRequests.class);
+  private static final long AGAIN_SECONDS = 10;
+
+  final SimpleInboundEventSource<EtcdCluster> rounds = new SimpleInboundEventSource<>("etcdbackup");
+  private final KubernetesClient client;
   private final ApiServer api;
-  private final SetMultimap<ClusterRef, String> names =
+  private final SetMultimap<ClusterRef, String> withoutResult =
       Multimaps.synchronizedSetMultimap(HashMultimap.create());
+  private final ScheduledExecutorService starter =
+      Executors.newSingleThreadScheduledExecutor(
+          new ThreadFactoryBuilder().setNameFormat("etcdbackups").setDaemon(true).build());
+  private volatile Optional<Operator> running = Optional.empty();
+  private boolean warned;
 
-  BackupRequests(ApiServer api) {
-    this.api = api;
+  BackupRequests(KubernetesClient client) {
+    this.client = client;
+    this.api = new ApiServer(client);
   }
 
-  Optional<ClusterRef> receive(EtcdBackup seen) {
+  void watch(Set<String> namespaces, Supplier<Operator> controller) {
+    Runnable attempt = () -> tryToWatch(namespaces, controller);
+    var unused = starter.scheduleWithFixedDelay(attempt, 0, AGAIN_SECONDS, TimeUnit.SECONDS);
+  }
+
+  /** Lists first, because a controller that cannot start fills the log. */
+  private void tryToWatch(Set<String> namespaces, Supplier<Operator> controller) {
+    try {
+      var all = client.resources(EtcdBackup.class);
+      var one = new ListOptionsBuilder().withLimit(1L).build();
+      if (namespaces.isEmpty()) {
+        all.inAnyNamespace().list(one);
+      }
+      namespaces.forEach(namespace -> all.inNamespace(namespace).list(one));
+      Operator operator = controller.get();
+      operator.start();
+      running = Optional.of(operator);
+      starter.shutdown();
+    } catch (KubernetesClientException | OperatorException e) {
+      if (!warned) {
+        LOG.warn(
+            "The operator cannot watch etcdbackups: {}. Until it can, it makes backups only on"
+                + " schedule. Apply the other objects of this release, too: kubectl apply -f"
+                + " deploy/install.yaml, or a namespace's: see deploy/namespaced",
+            e instanceof KubernetesClientException why ? ApiFailure.inWords(why) : e.getMessage());
+      }
+      warned = true;
+    }
+  }
+
+  void stopWatching() {
+    starter.shutdownNow();
+    running.ifPresent(Operator::stop);
+  }
+
+  /** Looks again until there is a result, because the cluster may be deleted. */
+  @Override
+  public UpdateControl<EtcdBackup> reconcile(EtcdBackup seen, Context<EtcdBackup> context) {
     ClusterRef ref = new ClusterRef(seen.getMetadata().getNamespace(), seen.getSpec().clusterRef);
     String name = seen.getMetadata().getName();
     if (hasResult(seen)) {
-      names.remove(ref, name);
-      return Optional.empty();
+      withoutResult.remove(ref, name);
+      return UpdateControl.noUpdate();
     }
     String none = "there is no EtcdCluster " + ref.name() + " in namespace " + ref.namespace();
     Optional<String> refusal =
@@ -49,28 +116,29 @@ final class BackupRequests {
             .map(cluster -> BackupAsked.refusal(cluster))
             .orElse(Optional.of(none));
     if (refusal.isPresent()) {
-      names.remove(ref, name);
-      tell(seen, FAILED, refusal.get());
+      withoutResult.remove(ref, name);
+      tell(List.of(seen), FAILED, refusal.get());
     } else {
-      names.put(ref, name);
+      withoutResult.put(ref, name);
       if (seen.getStatus() == null || seen.getStatus().phase == null) {
-        tell(seen, PENDING, "waiting for EtcdCluster " + ref.name());
+        tell(List.of(seen), PENDING, "waiting for EtcdCluster " + ref.name());
       }
     }
-    return Optional.of(ref);
+    rounds.propagateEvent(new ResourceID(ref.name(), ref.namespace()));
+    return UpdateControl.<EtcdBackup>noUpdate().rescheduleAfter(AGAIN_SECONDS, TimeUnit.SECONDS);
   }
 
   boolean exist(ClusterRef cluster) {
-    return names.containsKey(cluster);
+    return withoutResult.containsKey(cluster);
   }
 
-  /** Reads those for this cluster from the API server. */
+  /** Reads those of this cluster that have no result from the API server. */
   List<EtcdBackup> of(ClusterRef cluster) {
     List<EtcdBackup> open = new ArrayList<>();
-    for (String name : List.copyOf(names.get(cluster))) {
+    for (String name : List.copyOf(withoutResult.get(cluster))) {
       api.find(EtcdBackup.class, cluster.namespace(), name)
           .filter(found -> found.getSpec().clusterRef.equals(cluster.name()) && !hasResult(found))
-          .ifPresentOrElse(open::add, () -> names.remove(cluster, name));
+          .ifPresentOrElse(open::add, () -> withoutResult.remove(cluster, name));
     }
     return open;
   }
@@ -83,10 +151,10 @@ final class BackupRequests {
     return isIn(SUCCEEDED, request) || isIn(FAILED, request);
   }
 
-  void tell(EtcdBackup request, String phase, String message) {
-    if (!isIn(phase, request) || !message.equals(request.getStatus().message)) {
-      write(request, Map.of("phase", phase, "message", message));
-    }
+  void tell(List<EtcdBackup> requests, String phase, String message) {
+    requests.stream()
+        .filter(request -> !isIn(phase, request) || !message.equals(request.getStatus().message))
+        .forEach(request -> write(request, Map.of("phase", phase, "message", message)));
   }
 
   void succeed(EtcdBackup request, BackupStatus.Stored stored) {

@@ -4,12 +4,10 @@ import static dev.requorum.operator.api.EtcdBackupStatus.FAILED;
 import static dev.requorum.operator.api.EtcdBackupStatus.PENDING;
 import static dev.requorum.operator.api.EtcdBackupStatus.RUNNING;
 
-import dev.requorum.backup.BackupResult;
-import dev.requorum.backup.Json;
+import com.google.common.collect.Multimaps;
 import dev.requorum.core.engine.Turn;
 import dev.requorum.operator.api.EtcdBackup;
 import dev.requorum.operator.spec.BackupAsked;
-import dev.requorum.operator.status.Finding;
 import dev.requorum.operator.status.StatusReport;
 import dev.requorum.ports.PortRefusal;
 import dev.requorum.ports.Reason;
@@ -17,8 +15,6 @@ import dev.requorum.ports.kubernetes.RestoreView.State;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -29,107 +25,83 @@ import java.util.Optional;
  *
  * <p>No backup begins during an incident, and nothing here deletes one.
  */
-final class BackupRound {
-
-  private static final String NOT_NOW =
-      "waiting until the cluster has a quorum and no recovery is under way";
-
-  private final BackupTask task;
-  private final BackupRequests requests;
-  private final BackupAsked asked;
-  private final Instant now;
-  private final BackupSchedule schedule;
-  private final BackupRecord record;
-
-  BackupRound(BackupTask task, BackupRequests requests, BackupAsked asked, Instant now) {
-    this.task = task;
-    this.requests = requests;
-    this.asked = asked;
-    this.now = now.truncatedTo(ChronoUnit.SECONDS);
-    this.schedule = new BackupSchedule(task.cluster().uid(), asked.every());
-    this.record = BackupRecord.of(task.cluster()).copy();
-  }
+record BackupRound(
+    BackupPod pod,
+    BackupRequests requests,
+    BackupAsked asked,
+    Instant now,
+    BackupRecord record,
+    StatusReport report) {
 
   /** Returns whether a backup is under way. */
-  boolean run(Turn turn, StatusReport report) {
+  boolean run(Turn turn) {
     // Nothing is planned yet, or the interval became shorter.
     if (record.nextAt().orElse(Instant.MAX).isAfter(now.plus(asked.every()))) {
-      record.plan(record.status().latest == null ? schedule.first(now) : schedule.next(now));
+      record.plan(record.status().latest == null ? schedule().first(now) : schedule().next(now));
     }
-    List<EtcdBackup> open = requests.of(task.cluster().ref());
-    Optional<Pod> pod = task.find();
-    pod.ifPresent(found -> follow(found, open, report));
-    boolean underWay = pod.isPresent() || begin(turn, open, report);
+    List<EtcdBackup> open = requests.of(pod.cluster().ref());
+    Optional<Pod> live = pod.find();
+    live.ifPresent(found -> follow(found, open));
+    boolean underWay = live.isPresent() || begin(turn, open);
     if (underWay) {
       report.busy();
     }
-    Reason reason = record.reason(now.minus(asked.every().multipliedBy(2)));
-    report.set(Finding.Type.BACKED_UP.is(reason == Reason.BACKED_UP, reason, record.message()));
+    report.set(record.finding(now.minus(asked.every().multipliedBy(2))));
     report.backup(record.status());
     return underWay;
   }
 
-  private boolean begin(Turn turn, List<EtcdBackup> open, StatusReport report) {
-    List<EtcdBackup> waiting = new ArrayList<>();
-    for (EtcdBackup request : open) {
-      if (BackupRequests.isIn(RUNNING, request)) {
-        requests.tell(request, FAILED, "its pod was deleted before it ended");
-      } else {
-        waiting.add(request);
-      }
-    }
+  private boolean begin(Turn turn, List<EtcdBackup> open) {
+    var running = Multimaps.index(open, request -> BackupRequests.isIn(RUNNING, request));
+    requests.tell(running.get(true), FAILED, "its pod was deleted before it ended");
+    List<EtcdBackup> waiting = running.get(false);
     if (waiting.isEmpty() && !record.isDue(now)) {
       return false;
     }
     Optional<BackupMembers> members = BackupMembers.of(turn);
     if (members.isEmpty()) {
-      waiting.forEach(request -> requests.tell(request, PENDING, NOT_NOW));
+      String why = "waiting until the cluster has a quorum and no recovery is under way";
+      requests.tell(waiting, PENDING, why);
       return false;
     }
     try {
-      task.start(asked, members.get(), waiting, now);
+      pod.start(asked, members.get(), waiting, now);
       return true;
     } catch (PortRefusal e) {
-      fail("refused-" + now.getEpochSecond(), String.valueOf(e.getMessage()));
-      end(waiting, report);
+      fail("refused-" + now.getEpochSecond(), e.getMessage());
+      end(waiting);
       return false;
     }
   }
 
-  private void follow(Pod pod, List<EtcdBackup> open, StatusReport report) {
-    List<EtcdBackup> served = new ArrayList<>();
-    for (EtcdBackup request : open) {
-      if (BackupTask.isFor(request, pod)) {
-        served.add(request);
-      } else {
-        requests.tell(request, PENDING, "waiting for another backup to end");
-      }
-    }
-    boolean recorded = pod.getMetadata().getUid().equals(record.status().pod);
+  private void follow(Pod live, List<EtcdBackup> open) {
+    var ofPod = Multimaps.index(open, request -> BackupPod.isFor(request, live));
+    requests.tell(ofPod.get(false), PENDING, "waiting for another backup to end");
+    List<EtcdBackup> served = ofPod.get(true);
+    String uid = live.getMetadata().getUid();
+    boolean recorded = uid.equals(record.status().pod);
     if (recorded && served.isEmpty()) {
-      task.api().deleteAtOnce(pod);
+      pod.api().deleteAtOnce(live);
       return;
     }
-    BackupTask.Progress progress = task.progress(pod, now);
+    BackupPod.Progress progress = pod.progress(live, now);
     if (progress.state() == State.UNDER_WAY) {
-      task.identify(pod);
-      served.forEach(request -> requests.tell(request, RUNNING, progress.words()));
+      pod.identify(live);
+      requests.tell(served, RUNNING, progress.words());
       return;
     }
-    if (!recorded) {
-      record(pod.getMetadata().getUid(), progress);
+    if (!recorded && progress.state() == State.SUCCEEDED) {
+      succeed(uid, progress.words());
+    } else if (!recorded) {
+      fail(uid, progress.words());
     }
-    end(served, report);
+    end(served);
   }
 
-  private void record(String podUid, BackupTask.Progress end) {
-    if (end.state() != State.SUCCEEDED) {
-      fail(podUid, end.words());
-      return;
-    }
+  private void succeed(String podUid, String result) {
     try {
-      record.succeed(podUid, Json.read(end.words(), BackupResult.class));
-      record.plan(schedule.next(now));
+      record.succeed(podUid, result);
+      record.plan(schedule().next(now));
     } catch (IOException e) {
       fail(podUid, "the pod does not say what it stored: " + e.getMessage());
     }
@@ -139,16 +111,20 @@ final class BackupRound {
   private void fail(String podUid, String why) {
     record.fail(podUid, why);
     if (record.isDue(now)) {
-      record.plan(schedule.retry(now, record.failures()));
+      record.plan(schedule().retry(now, record.failures()));
     }
   }
 
-  private void end(List<EtcdBackup> served, StatusReport report) {
+  private void end(List<EtcdBackup> served) {
     if (record.failures() > 0) {
-      served.forEach(request -> requests.tell(request, FAILED, record.status().failure));
+      requests.tell(served, FAILED, record.status().failure);
       report.warn("backup-" + record.status().pod, Reason.BACKUP_FAILED, record.message());
     } else {
       served.forEach(request -> requests.succeed(request, record.status().latest));
     }
+  }
+
+  private BackupSchedule schedule() {
+    return new BackupSchedule(pod.cluster().uid(), asked.every());
   }
 }

@@ -14,9 +14,15 @@ import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.record.Backup;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.javaoperatorsdk.operator.Operator;
+import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
+import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 
 /**
  * Makes the backups of all clusters, and offers the newest one to a rebuild. The operator never
@@ -41,7 +47,7 @@ public final class Backups implements BackupSource {
     this.image = image;
     this.identities = identities;
     this.clock = clock;
-    this.requests = new BackupRequests(api);
+    this.requests = new BackupRequests(client);
   }
 
   /** When the newest backup was taken; empty if there is none. */
@@ -55,12 +61,20 @@ public final class Backups implements BackupSource {
   }
 
   /**
-   * Accepts an EtcdBackup, or says in its status why no cluster can be backed up for it.
-   *
-   * @return the cluster whose next round makes the backup; empty if the EtcdBackup had a result
+   * Watches the EtcdBackups in these namespaces, or else in all, as soon as that is possible: while
+   * only the operator is upgraded, their definition and the rights are missing. Returns at once.
    */
-  public Optional<ClusterRef> receive(EtcdBackup seen) {
-    return requests.receive(seen);
+  public void watch(Set<String> namespaces, Function<Reconciler<EtcdBackup>, Operator> controller) {
+    requests.watch(namespaces, () -> controller.apply(requests));
+  }
+
+  public void stopWatching() {
+    requests.stopWatching();
+  }
+
+  /** Starts a round of each cluster that an EtcdBackup names. */
+  public EventSource<?, EtcdCluster> rounds() {
+    return requests.rounds;
   }
 
   /** Whether {@link #tend} should be called, though no object of the cluster has changed. */
@@ -71,15 +85,17 @@ public final class Backups implements BackupSource {
 
   /** Does what is due after a turn of the engine. Returns whether a backup is under way. */
   public boolean tend(EtcdCluster cluster, Turn turn, StatusReport report) {
-    BackupTask task = new BackupTask(new ClusterApi(api, cluster), image, identities);
+    BackupPod pod = new BackupPod(new ClusterApi(api, cluster), image, identities);
+    BackupRecord record = BackupRecord.of(cluster);
     Optional<BackupAsked> asked = BackupAsked.by(cluster);
-    if (asked.isEmpty() && BackupRecord.of(cluster).nextAt().isPresent()) {
-      task.find().ifPresent(task.api()::deleteAtOnce);
+    if (asked.isEmpty() && record.nextAt().isPresent()) {
+      pod.find().ifPresent(pod.api()::deleteAtOnce);
     }
     if (asked.isEmpty() || asked.get().refusal().isPresent()) {
       return false;
     }
-    return new BackupRound(task, requests, asked.get(), clock.instant()).run(turn, report);
+    Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
+    return new BackupRound(pod, requests, asked.get(), now, record.copy(), report).run(turn);
   }
 
   @Override
