@@ -47,14 +47,7 @@ public class DataLossStatus {
   public String message;
 
   /** A member as it was last seen before the loss. */
-  @JsonInclude(JsonInclude.Include.NON_NULL)
-  public static class LastSeen {
-
-    @JsonPropertyDescription("The member's id, in hexadecimal as etcd writes it.")
-    public String memberId;
-
-    @JsonPropertyDescription("The member's name, which is its pod's.")
-    public String name;
+  public static class LastSeen extends IncidentStatus.Member {
 
     @JsonPropertyDescription("The newest revision it had; 0 where it was never seen.")
     public Long revision;

@@ -121,7 +121,6 @@ public class IncidentStatus {
     public String madeAt;
   }
 
-  /** What speaks for a loss. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public static class Evidence {
 
@@ -140,15 +139,19 @@ public class IncidentStatus {
     public List<MissingVoter> missing = new ArrayList<>();
   }
 
-  /** A voter that did not answer. */
+  /** The fields that name a member, wherever the status lists one. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
-  public static class MissingVoter {
+  public abstract static class Member {
 
     @JsonPropertyDescription("The member's id, in hexadecimal as etcd writes it.")
     public String memberId;
 
     @JsonPropertyDescription("The member's name, which is its pod's.")
     public String name;
+  }
+
+  /** A voter that did not answer. */
+  public static class MissingVoter extends Member {
 
     @JsonPropertyDescription(
         "Why it does not answer, by Kubernetes' account: Gone (its data is lost), Down (it may come"
@@ -160,14 +163,7 @@ public class IncidentStatus {
   }
 
   /** The voter that the cluster is rebuilt from. */
-  @JsonInclude(JsonInclude.Include.NON_NULL)
-  public static class Survivor {
-
-    @JsonPropertyDescription("The member's id, in hexadecimal as etcd writes it.")
-    public String memberId;
-
-    @JsonPropertyDescription("The member's name, which is its pod's.")
-    public String name;
+  public static class Survivor extends Member {
 
     @JsonPropertyDescription("The pod's ordinal in the StatefulSet.")
     public Integer ordinal;

@@ -40,7 +40,6 @@ public class PlanStatus {
           + " vain.")
   public List<PassedOver> passedOver = new ArrayList<>();
 
-  /** A backup. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public static class BackupSource {
 
@@ -55,14 +54,7 @@ public class PlanStatus {
   }
 
   /** A member with later data than the survivor's. */
-  @JsonInclude(JsonInclude.Include.NON_NULL)
-  public static class PassedOver {
-
-    @JsonPropertyDescription("The member's id, in hexadecimal as etcd writes it.")
-    public String memberId;
-
-    @JsonPropertyDescription("The member's name, which is its pod's.")
-    public String name;
+  public static class PassedOver extends IncidentStatus.Member {
 
     @JsonPropertyDescription("The uid of the claim with its data.")
     public String volumeUid;

@@ -6,11 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The whole of {@code status.recovery} of an EtcdCluster (S07): the current or last incident's
- * fields at the top level, and what outlives incidents. A wire format and nothing else; the
+ * The whole of {@code status.recovery} of an EtcdCluster: the current or last incident's fields at
+ * the top level, and what outlives incidents. A wire format and nothing else; the
  * CustomResourceDefinition's schema is generated from it.
  */
-@JsonInclude(JsonInclude.Include.NON_NULL)
 public class RecoveryStatus extends IncidentStatus {
 
   @JsonPropertyDescription(
@@ -24,7 +23,6 @@ public class RecoveryStatus extends IncidentStatus {
   @JsonPropertyDescription("What was last known good: the membership that a quorum confirmed.")
   public LastKnown lastKnown;
 
-  /** What was last known good. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public static class LastKnown {
 
@@ -45,14 +43,7 @@ public class RecoveryStatus extends IncidentStatus {
   }
 
   /** A member as it was last seen while the cluster had a quorum. */
-  @JsonInclude(JsonInclude.Include.NON_NULL)
-  public static class KnownMember {
-
-    @JsonPropertyDescription("The member's id, in hexadecimal as etcd writes it.")
-    public String memberId;
-
-    @JsonPropertyDescription("The member's name, which is its pod's.")
-    public String name;
+  public static class KnownMember extends Member {
 
     @JsonPropertyDescription("Whether it is a learner, which has no vote.")
     public Boolean learner;
