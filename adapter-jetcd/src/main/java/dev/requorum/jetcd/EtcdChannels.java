@@ -61,7 +61,7 @@ public final class EtcdChannels implements AutoCloseable {
           TimeUnit.SECONDS,
           new LinkedBlockingQueue<>(),
           new DefaultThreadFactory("etcd-names", true));
-  private final Set<MemberChannel> open = ConcurrentHashMap.newKeySet();
+  final Set<MemberChannel> inUse = ConcurrentHashMap.newKeySet();
   private final Cache<URI, ManagedChannel> kept =
       CacheBuilder.newBuilder()
           .expireAfterWrite(KEPT_MAX)
@@ -98,7 +98,7 @@ public final class EtcdChannels implements AutoCloseable {
     }
     ManagedChannel grpc = before == null ? build(endpoint) : before;
     var channel = new MemberChannel(endpoint, grpc, before != null, used -> release(url, used));
-    open.add(channel);
+    inUse.add(channel);
     return channel;
   }
 
@@ -107,12 +107,12 @@ public final class EtcdChannels implements AutoCloseable {
       MemberEndpoint member, MethodDescriptor<Q, R> method, Q request, Duration bound) {
     Limit limit = Limit.of(bound);
     try (MemberChannel channel = open(member)) {
-      return limit.answer(channel.ask(method, request, limit, answer -> answer));
+      return limit.answer(channel.ask(method, request, limit));
     }
   }
 
   private void release(URI url, MemberChannel channel) {
-    if (!open.remove(channel)) {
+    if (!inUse.remove(channel)) {
       return;
     }
     if (channel.isSound() && !closed) {
@@ -134,11 +134,6 @@ public final class EtcdChannels implements AutoCloseable {
         .peerUrl()
         .map(url -> new PeerPort(url, MemberTls.of(identities, endpoint, url)).ask(io, limit))
         .orElseGet(() -> CompletableFuture.completedFuture(PeerPort.Answer.NONE));
-  }
-
-  /** How many channels are in use now. */
-  int openChannels() {
-    return open.size();
   }
 
   private ManagedChannel build(MemberEndpoint endpoint) {
@@ -198,7 +193,7 @@ public final class EtcdChannels implements AutoCloseable {
   @Override
   public void close() {
     closed = true;
-    open.forEach(MemberChannel::close);
+    inUse.forEach(MemberChannel::close);
     kept.asMap().values().forEach(ManagedChannel::shutdownNow);
     io.shutdownGracefully(0, CLOSE_SECONDS_MAX, TimeUnit.SECONDS)
         .awaitUninterruptibly(CLOSE_SECONDS_MAX, TimeUnit.SECONDS);

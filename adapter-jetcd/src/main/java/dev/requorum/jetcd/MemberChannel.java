@@ -2,8 +2,19 @@ package dev.requorum.jetcd;
 
 import com.google.common.util.concurrent.Futures;
 import com.google.common.util.concurrent.ListenableFuture;
+import com.google.protobuf.UnknownFieldSet;
 import dev.requorum.ports.Fact;
+import dev.requorum.ports.etcd.ClusterId;
+import dev.requorum.ports.etcd.Member;
 import dev.requorum.ports.etcd.MemberEndpoint;
+import dev.requorum.ports.etcd.MemberId;
+import dev.requorum.ports.etcd.MemberStatus;
+import io.etcd.jetcd.api.ClusterGrpc;
+import io.etcd.jetcd.api.MaintenanceGrpc;
+import io.etcd.jetcd.api.MemberListRequest;
+import io.etcd.jetcd.api.MemberListResponse;
+import io.etcd.jetcd.api.StatusRequest;
+import io.etcd.jetcd.api.StatusResponse;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.ConnectivityState;
@@ -13,19 +24,32 @@ import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
-import java.util.function.Function;
 
 /** The calls to one member over one connection, which may have served an earlier look. */
 final class MemberChannel implements AutoCloseable {
 
   private static final Metadata.Key<String> HAS_LEADER =
       Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER);
+
+  /** Sets {@code bool linearizable = 1} by its number, because jetcd 0.8.7 lacks the field. */
+  private static final MemberListRequest LINEARIZABLE =
+      MemberListRequest.newBuilder()
+          .setUnknownFields(
+              UnknownFieldSet.newBuilder()
+                  .addField(1, UnknownFieldSet.Field.newBuilder().addVarint(1).build())
+                  .build())
+          .build();
+
+  private static final Duration ASK_AGAIN = Duration.ofMillis(500);
 
   private final MemberEndpoint endpoint;
   private final ManagedChannel channel;
@@ -48,9 +72,35 @@ final class MemberChannel implements AutoCloseable {
   }
 
   /** What the member says, or why it is unknown; the future itself never fails. */
-  <Q, R, T> CompletableFuture<Fact<T>> ask(
-      MethodDescriptor<Q, R> method, Q request, Limit limit, Function<R, T> reading) {
-    return fact(call(method, request, limit, new Metadata()).thenApply(reading), limit);
+  <Q, R> CompletableFuture<Fact<R>> ask(MethodDescriptor<Q, R> method, Q request, Limit limit) {
+    return fact(call(method, request, limit, new Metadata()), limit);
+  }
+
+  CompletableFuture<Fact<MemberStatus>> status(Limit limit) {
+    StatusRequest request = StatusRequest.getDefaultInstance();
+    var reply = call(MaintenanceGrpc.getStatusMethod(), request, limit, new Metadata());
+    return fact(reply.thenApply(MemberChannel::readStatus), limit);
+  }
+
+  /** The members as this one knows them, with or without a quorum. */
+  CompletableFuture<Fact<List<Member>>> members(Limit limit) {
+    MemberListRequest request = MemberListRequest.getDefaultInstance();
+    var reply = call(ClusterGrpc.getMemberListMethod(), request, limit, new Metadata());
+    return fact(reply.thenApply(MemberChannel::readMembers), limit);
+  }
+
+  /**
+   * The members as a quorum confirms them. A member that loses its leader while it is asked says so
+   * only after 7 s, but at once if it is asked again.
+   */
+  @SuppressWarnings("FutureReturnValueIgnored") // a future of a Fact never fails
+  CompletableFuture<Fact<List<Member>>> confirmed(Limit limit) {
+    var reply = order(ClusterGrpc.getMemberListMethod(), LINEARIZABLE, limit);
+    var list = fact(reply.thenApply(MemberChannel::readMembers), limit);
+    Limit.timer(ASK_AGAIN)
+        .thenCompose(now -> list.isDone() ? list : confirmed(limit))
+        .thenAccept(list::complete);
+    return list;
   }
 
   /** A call that needs a leader. It fails at once if the member knows none. */
@@ -60,7 +110,7 @@ final class MemberChannel implements AutoCloseable {
     return call(method, request, limit, headers);
   }
 
-  <T> CompletableFuture<Fact<T>> fact(CompletableFuture<T> reply, Limit limit) {
+  private <T> CompletableFuture<Fact<T>> fact(CompletableFuture<T> reply, Limit limit) {
     return reply.thenApply(Fact::known).exceptionally(error -> Fact.unknown(why(error, limit)));
   }
 
@@ -127,5 +177,30 @@ final class MemberChannel implements AutoCloseable {
     closed = true;
     onClose.accept(this);
     underWay.forEach(call -> call.cancel("nobody waits for it any more", null));
+  }
+
+  private static MemberStatus readStatus(StatusResponse response) {
+    return new MemberStatus(
+        new MemberId(response.getHeader().getMemberId()),
+        new ClusterId(response.getHeader().getClusterId()),
+        Optional.of(response.getLeader()).filter(id -> id != 0).map(MemberId::new),
+        response.getRaftTerm(),
+        response.getRaftIndex(),
+        response.getRaftAppliedIndex(),
+        response.getHeader().getRevision(),
+        response.getIsLearner(),
+        response.getVersion(),
+        response.getDbSize(),
+        response.getErrorsList(),
+        response.getDbSizeInUse());
+  }
+
+  private static List<Member> readMembers(MemberListResponse response) {
+    return response.getMembersList().stream().map(MemberChannel::readMember).sorted().toList();
+  }
+
+  private static Member readMember(io.etcd.jetcd.api.Member member) {
+    List<URI> urls = member.getPeerURLsList().stream().map(URI::create).toList();
+    return new Member(new MemberId(member.getID()), member.getName(), urls, member.getIsLearner());
   }
 }

@@ -54,11 +54,8 @@ public record MemberContent(EtcdChannels channels) {
   }
 
   private StatusResponse status(MemberEndpoint member) {
-    return ask(
-        member,
-        MaintenanceGrpc.getStatusMethod(),
-        StatusRequest.getDefaultInstance(),
-        STATUS_BOUND);
+    StatusRequest request = StatusRequest.getDefaultInstance();
+    return ask(member, MaintenanceGrpc.getStatusMethod(), request, STATUS_BOUND);
   }
 
   private <Q, R> R ask(

@@ -49,11 +49,11 @@ final class MemberLook implements AutoCloseable {
           if (!open.isServed()) {
             peers = channels.askPeerPort(endpoint, perMember);
           }
-          members = Questions.members(open, perMember);
-          confirmed = Questions.confirmed(open, list);
+          members = open.members(perMember);
+          confirmed = open.confirmed(list);
           Stopwatch asked = Stopwatch.createStarted();
           servesPeersOnly = peers.thenCompose(answer -> staysMute(answer, asked.elapsed()));
-          status = Questions.status(open, perMember);
+          status = open.status(perMember);
         });
   }
 
@@ -64,14 +64,14 @@ final class MemberLook implements AutoCloseable {
         channels,
         open -> {
           members = completedFuture(before.membersAsKnown());
-          confirmed = led ? Questions.confirmed(open, list) : unknown("only the leader was asked");
-          status = Questions.status(open, perMember);
+          confirmed = led ? open.confirmed(list) : unknown("only the leader was asked");
+          status = open.status(perMember);
         });
   }
 
   /** Asks only for the list that a quorum confirms. */
   MemberLook askQuorum(EtcdChannels channels) {
-    return ask(channels, open -> confirmed = Questions.confirmed(open, list));
+    return ask(channels, open -> confirmed = open.confirmed(list));
   }
 
   private MemberLook ask(EtcdChannels channels, Consumer<MemberChannel> questions) {

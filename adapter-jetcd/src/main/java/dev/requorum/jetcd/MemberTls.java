@@ -37,9 +37,7 @@ record MemberTls(String host, Contexts contexts) {
     if (identity.isEmpty()) {
       throw failure(endpoint, "no certificates are known for its cluster");
     }
-    Contexts known = IN_USE.getIfPresent(identity.get());
-    Contexts contexts = known != null ? known : load(identity.get(), endpoint);
-    IN_USE.put(identity.get(), contexts);
+    Contexts contexts = IN_USE.asMap().computeIfAbsent(identity.get(), one -> load(one, endpoint));
     return endpoint.cluster().map(ref -> new MemberTls(ref.hostOf(endpoint.name()), contexts));
   }
 

@@ -39,7 +39,7 @@ class EtcdChannelsTest {
       assertThat(cluster.probe().probe(dying, brief).status("silent")).isEmpty();
     }
 
-    assertThat(cluster.channels.openChannels()).isZero();
+    assertThat(cluster.channels.inUse).isEmpty();
     eventually("no more files", WAIT_MAX, system::getOpenFileDescriptorCount, n -> n <= before);
     assertThat(threads()).hasSizeBetween(1, 2).allMatch(name -> name.startsWith("etcd-io"));
   }
@@ -73,7 +73,7 @@ class EtcdChannelsTest {
 
   private ManagedChannel use(MemberEndpoint member) {
     try (MemberChannel channel = cluster.channels.open(member)) {
-      Questions.status(channel, Limit.of(WAIT_MAX)).join();
+      channel.status(Limit.of(WAIT_MAX)).join();
       return channel.channel();
     }
   }

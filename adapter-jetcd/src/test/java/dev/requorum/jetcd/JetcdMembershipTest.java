@@ -47,7 +47,7 @@ class JetcdMembershipTest extends MembershipContract {
       cluster.start("m1");
       assertThat(patient.promote(all, learner)).isEqualTo(Outcome.done());
       assertThat(patient.addLearner(all, cluster.peerUrl("m2"))).isEqualTo(Outcome.done());
-      assertThat(cluster.channels.openChannels()).isZero();
+      assertThat(cluster.channels.inUse).isEmpty();
     }
   }
 
@@ -60,7 +60,7 @@ class JetcdMembershipTest extends MembershipContract {
       assertThatThrownBy(() -> membership.remove(endpoints, MemberId.parse("1")))
           .isInstanceOf(PortFailure.class)
           .hasMessageContainingAll("TLS", "silent", "no answer within 300 ms");
-      assertThat(channels.openChannels()).isZero();
+      assertThat(channels.inUse).isEmpty();
     }
   }
 }
