@@ -1,10 +1,11 @@
 package dev.requorum.fabric8.internal;
 
-import com.google.common.base.Suppliers;
-import dev.requorum.ports.PortFailure;
+import com.google.common.base.Throwables;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Sends one request at a time, and one for all callers that come while another is under way. Each
@@ -15,18 +16,25 @@ final class SharedRead<T> {
   private final Supplier<T> request;
   private final ReentrantLock oneAtATime = new ReentrantLock(true);
 
-  /** The request that is sent next; null as long as no caller needs one. */
-  private @Nullable Supplier<Supplier<T>> next;
+  /** The answer to the request that is sent next. */
+  private volatile CompletableFuture<T> next = new CompletableFuture<>();
 
   SharedRead(Supplier<T> request) {
     this.request = request;
   }
 
   T get() {
-    Supplier<Supplier<T>> mine = join();
+    CompletableFuture<T> mine = next;
     oneAtATime.lock();
     try {
-      return mine.get().get();
+      if (!mine.isDone()) {
+        next = new CompletableFuture<>();
+        return mine.completeAsync(request, Runnable::run).join();
+      }
+      return mine.join();
+    } catch (CompletionException e) {
+      Throwables.throwIfUnchecked(Objects.requireNonNullElse(e.getCause(), e));
+      throw e;
     } finally {
       oneAtATime.unlock();
     }
@@ -35,26 +43,5 @@ final class SharedRead<T> {
   /** How many callers wait now, about. */
   int waiting() {
     return oneAtATime.getQueueLength();
-  }
-
-  private synchronized Supplier<Supplier<T>> join() {
-    if (next == null) {
-      next = Suppliers.memoize(this::send);
-    }
-    return next;
-  }
-
-  private Supplier<T> send() {
-    synchronized (this) {
-      next = null;
-    }
-    try {
-      T read = request.get();
-      return () -> read;
-    } catch (PortFailure failure) {
-      return () -> {
-        throw failure;
-      };
-    }
   }
 }
