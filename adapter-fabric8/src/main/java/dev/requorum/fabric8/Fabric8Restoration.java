@@ -6,13 +6,12 @@ import dev.requorum.fabric8.internal.ClusterReader;
 import dev.requorum.fabric8.internal.JsonPatch;
 import dev.requorum.fabric8.internal.OneRun;
 import dev.requorum.fabric8.internal.Rehearsal;
-import dev.requorum.fabric8.internal.RemainingVolumes;
 import dev.requorum.fabric8.internal.RestorePod;
 import dev.requorum.fabric8.internal.StatefulSets;
+import dev.requorum.fabric8.internal.Volumes;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Fact;
 import dev.requorum.ports.Outcome;
-import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.kubernetes.Remains;
 import dev.requorum.ports.kubernetes.Restoration;
 import dev.requorum.ports.kubernetes.RestoreOrder;
@@ -45,7 +44,7 @@ import java.util.function.Function;
  *
  * <p>RBAC: {@code statefulsets} (apps) get; {@code pods} get, list, create, delete; {@code
  * persistentvolumeclaims} get, create, patch; {@code configmaps} get, patch; {@code
- * persistentvolumes} list.
+ * persistentvolumes} and {@code events} list.
  */
 public final class Fabric8Restoration implements Restoration {
 
@@ -73,14 +72,10 @@ public final class Fabric8Restoration implements Restoration {
 
   @Override
   public Fact<Optional<RestoreView>> find(ClusterRef cluster) {
-    try {
-      Optional<Pod> pod = pod(cluster);
-      return pod.isPresent() && !isRestore(cluster, pod.get())
-          ? Fact.unknown(stranger(cluster))
-          : Fact.known(pod.map(found -> view(cluster, found)));
-    } catch (PortFailure e) {
-      return Fact.unknown(String.valueOf(e.getMessage()));
-    }
+    Fact<Optional<Pod>> pod = ApiServer.fact(() -> pod(cluster));
+    return pod.value().flatMap(live -> live).filter(live -> !isRestore(cluster, live)).isPresent()
+        ? Fact.unknown(stranger(cluster))
+        : pod.map(live -> live.map(found -> view(cluster, found)));
   }
 
   private RestoreView view(ClusterRef cluster, Pod pod) {
@@ -123,7 +118,7 @@ public final class Fabric8Restoration implements Restoration {
 
   private Remains beside(Backup newest, ClusterRef cluster) {
     var all = api.call("list PersistentVolumes", () -> api.client().persistentVolumes().list());
-    return RemainingVolumes.beside(newest, cluster, all.getItems());
+    return Volumes.remaining(newest, cluster, all.getItems());
   }
 
   @Override
@@ -165,8 +160,7 @@ public final class Fabric8Restoration implements Restoration {
     if (running.isPresent()) {
       return Outcome.refused(running.get());
     }
-    String claimName = ClusterReader.claimName(order.survivor());
-    PersistentVolumeClaim claim = objects.claim(claimName).orElse(null);
+    PersistentVolumeClaim claim = objects.claimOf(order.survivor()).orElse(null);
     if (claim == null && order.backup().isPresent() && order.volumeUid().isEmpty()) {
       objects.makeClaim(set, order.survivor());
     } else if (claim == null
@@ -174,7 +168,7 @@ public final class Fabric8Restoration implements Restoration {
         || !claim.getMetadata().getUid().equals(order.volumeUid())) {
       return Outcome.refused(
           "PersistentVolumeClaim %s is not the one of uid %s any more, or is being deleted"
-              .formatted(claimName, order.volumeUid()));
+              .formatted(ClusterReader.claimName(order.survivor()), order.volumeUid()));
     }
     Pod pod = new RestorePod(cluster, set, order).build(operatorImage);
     order.backup().ifPresent(name -> pod.setSpec(backups.fetching(cluster, name, pod.getSpec())));
@@ -186,33 +180,21 @@ public final class Fabric8Restoration implements Restoration {
 
   @Override
   public Outcome mark(ClusterRef cluster, List<VolumeMark> marks) {
+    ClusterReader objects = new ClusterReader(api, cluster);
     for (VolumeMark mark : marks) {
-      Outcome outcome = mark(cluster, mark);
-      if (!outcome.isDone()) {
-        return outcome;
+      String name = objects.describeClaim(mark.member());
+      PersistentVolumeClaim claim = objects.claimOf(mark.member()).orElse(null);
+      if (claim == null || !claim.getMetadata().getUid().equals(mark.uid())) {
+        return ApiServer.replaced(name, mark.uid());
+      }
+      Map<String, String> before = claim.getMetadata().getAnnotations();
+      Map<String, String> after = ClaimAnnotations.with(before, mark.marks());
+      JsonPatch patch = new JsonPatch().set("/metadata/annotations", after);
+      if (!after.equals(before) && !api.patch("mark " + name, claim, patch)) {
+        return Outcome.refused("mark " + name + ": it was changed meanwhile");
       }
     }
     return Outcome.done();
-  }
-
-  private Outcome mark(ClusterRef cluster, VolumeMark mark) {
-    String name = ClusterReader.claimName(mark.member());
-    Optional<PersistentVolumeClaim> claim = new ClusterReader(api, cluster).claim(name);
-    if (claim.filter(live -> live.getMetadata().getUid().equals(mark.uid())).isEmpty()) {
-      return Outcome.refused(
-          "PersistentVolumeClaim %s/%s is not the one of uid %s any more"
-              .formatted(cluster.namespace(), name, mark.uid()));
-    }
-    Map<String, String> before = claim.get().getMetadata().getAnnotations();
-    Map<String, String> after = ClaimAnnotations.with(before, mark.marks());
-    if (after.equals(before)) {
-      return Outcome.done();
-    }
-    JsonPatch patch = new JsonPatch().set("/metadata/annotations", after);
-    String what = "mark PersistentVolumeClaim %s/%s".formatted(cluster.namespace(), name);
-    return api.patch(what, claim.get(), patch)
-        ? Outcome.done()
-        : Outcome.refused(what + ": it was changed meanwhile");
   }
 
   @Override

@@ -1,10 +1,14 @@
 package dev.requorum.fabric8;
 
 import dev.requorum.fabric8.internal.ApiServer;
-import dev.requorum.fabric8.internal.ClaimRemoval;
+import dev.requorum.fabric8.internal.ClaimAnnotations;
+import dev.requorum.fabric8.internal.ClusterReader;
 import dev.requorum.fabric8.internal.InitialClusterWriter;
-import dev.requorum.fabric8.internal.PodRemoval;
+import dev.requorum.fabric8.internal.JsonPatch;
+import dev.requorum.fabric8.internal.Nodes;
 import dev.requorum.fabric8.internal.StatefulSetWriter;
+import dev.requorum.fabric8.internal.StatefulSets;
+import dev.requorum.fabric8.internal.Volumes;
 import dev.requorum.fabric8.internal.WorkloadLook;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Outcome;
@@ -13,8 +17,14 @@ import dev.requorum.ports.kubernetes.OrdinalWindow;
 import dev.requorum.ports.kubernetes.StatefulSetView;
 import dev.requorum.ports.kubernetes.Workload;
 import dev.requorum.ports.kubernetes.WorkloadView;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.PersistentVolume;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * The workload of an etcd cluster on Kubernetes: StatefulSet {@code <name>}, its pods and claims
@@ -70,23 +80,95 @@ public final class Fabric8Workload implements Workload {
     return new InitialClusterWriter(api, cluster).write(seen, content);
   }
 
+  /** If the nodes cannot be listed, an orphaned pod gets its grace period too. */
   @Override
   public Outcome restartPod(ClusterRef cluster, String pod, String uid) {
-    return new PodRemoval(api, cluster, pod, uid).delete();
+    if (cluster.ordinalOf(pod).isEmpty()) {
+      return Outcome.refused("%s is no member's pod of EtcdCluster %s".formatted(pod, cluster));
+    }
+    Pod live = new ClusterReader(api, cluster).pod(pod).orElse(null);
+    if (live == null) {
+      return Outcome.done();
+    }
+    if (!live.getMetadata().getUid().equals(uid)) {
+      return ApiServer.replaced("Pod " + cluster.namespace() + "/" + pod, uid);
+    }
+    boolean orphaned =
+        ApiServer.fact(api::nodes).value().filter(all -> Nodes.isOrphaned(live, all)).isPresent();
+    return live.isMarkedForDeletion() && !orphaned ? Outcome.done() : api.delete(live, orphaned);
   }
 
+  /** Deletes the pod if its PodDisruptionBudget cannot be asked. */
   @Override
   public Outcome evictPod(ClusterRef cluster, String pod, String uid) {
-    return new PodRemoval(api, cluster, pod, uid).evict();
+    return api.evict(cluster.namespace(), pod, uid, false)
+        .orElseGet(() -> restartPod(cluster, pod, uid));
   }
 
+  /** Kubernetes keeps the claim for a pod that is created after the checks, until that ends. */
   @Override
   public Outcome discardVolume(ClusterRef cluster, String member, String uid) {
-    return new ClaimRemoval(api, cluster, member, uid).discard();
+    OptionalInt ordinal = cluster.ordinalOf(member);
+    if (ordinal.isEmpty()) {
+      return Outcome.refused("%s is no member of EtcdCluster %s".formatted(member, cluster));
+    }
+    ClusterReader objects = new ClusterReader(api, cluster);
+    PersistentVolumeClaim claim = objects.claimOf(member).orElse(null);
+    if (claim == null) {
+      return Outcome.done();
+    }
+    if (!claim.getMetadata().getUid().equals(uid)) {
+      return ApiServer.replaced(objects.describeClaim(member), uid);
+    }
+    if (objects.statefulSet().stream()
+        .anyMatch(set -> StatefulSets.window(set).contains(ordinal.getAsInt()))) {
+      return Outcome.refused("the StatefulSet runs ordinal " + ordinal.getAsInt());
+    }
+    if (objects.pod(member).isPresent()) {
+      return Outcome.refused("Pod %s/%s exists".formatted(cluster.namespace(), member));
+    }
+    return claim.isMarkedForDeletion() ? Outcome.done() : api.delete(claim, false);
   }
 
   @Override
   public Outcome replaceVolume(ClusterRef cluster, String member, String uid) {
-    return new ClaimRemoval(api, cluster, member, uid).replace();
+    ClusterReader objects = new ClusterReader(api, cluster);
+    PersistentVolumeClaim claim = objects.claimOf(member).orElse(null);
+    if (claim == null || !claim.getMetadata().getUid().equals(uid)) {
+      return Outcome.done();
+    }
+    String bound = Volumes.boundTo(claim).orElse(null);
+    if (bound == null) {
+      return Outcome.refused(objects.describeClaim(member) + " is bound to no volume");
+    }
+    Optional<Pod> pod = objects.pod(member);
+    List<Node> nodes = api.nodes();
+    Optional<PersistentVolume> volume = objects.persistentVolume(bound);
+    if (!objects.reach(volume, pod, nodes).isStranded()) {
+      if (!ClaimAnnotations.isUnwanted(claim)) {
+        return Outcome.refused("a node in service can mount PersistentVolume " + bound + " by now");
+      }
+      Outcome budget =
+          pod.flatMap(
+                  live -> api.evict(cluster.namespace(), member, live.getMetadata().getUid(), true))
+              .orElseGet(Outcome::done);
+      if (!budget.isDone()) {
+        return budget;
+      }
+    }
+    if (volume.isPresent() && !retain(volume.get())) {
+      return Outcome.refused(
+          "PersistentVolume " + bound + " was changed meanwhile, and is not kept yet");
+    }
+    api.delete(claim, false);
+    // A claim stays while a pod uses it.
+    pod.ifPresent(live -> api.delete(live, Nodes.isOrphaned(live, nodes)));
+    return Outcome.done();
+  }
+
+  private boolean retain(PersistentVolume volume) {
+    JsonPatch patch = new JsonPatch().set("/spec/persistentVolumeReclaimPolicy", "Retain");
+    return "Retain".equals(volume.getSpec().getPersistentVolumeReclaimPolicy())
+        || api.patch("keep PersistentVolume " + volume.getMetadata().getName(), volume, patch);
   }
 }

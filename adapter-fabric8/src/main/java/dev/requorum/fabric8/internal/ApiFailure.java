@@ -1,6 +1,8 @@
 package dev.requorum.fabric8.internal;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -36,5 +38,14 @@ public final class ApiFailure {
     }
     Throwable cause = e.getCause() == null ? e : e.getCause();
     return cause.getMessage() == null ? cause.toString() : cause.getMessage();
+  }
+
+  /** The words of each PodDisruptionBudget that has refused an eviction. */
+  static List<String> refusingBudgets(KubernetesClientException e) {
+    return Optional.ofNullable(e.getStatus()).map(status -> status.getDetails()).stream()
+        .flatMap(details -> details.getCauses().stream())
+        .filter(cause -> "DisruptionBudget".equals(cause.getReason()))
+        .map(cause -> cause.getMessage())
+        .toList();
   }
 }

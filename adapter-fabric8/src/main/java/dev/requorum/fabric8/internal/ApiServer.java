@@ -5,13 +5,12 @@ import dev.requorum.ports.Fact;
 import dev.requorum.ports.Outcome;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.PortRefusal;
-import io.fabric8.kubernetes.api.model.DeleteOptions;
+import io.fabric8.kubernetes.api.model.DeleteOptionsBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.ListOptions;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.api.model.Node;
-import io.fabric8.kubernetes.api.model.NodeList;
-import io.fabric8.kubernetes.api.model.Preconditions;
+import io.fabric8.kubernetes.api.model.policy.v1.Eviction;
+import io.fabric8.kubernetes.api.model.policy.v1.EvictionBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.RequestConfig;
@@ -24,6 +23,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Calls the API server. Each request is bounded in time and sent once, because the next turn asks
@@ -38,9 +39,18 @@ public final class ApiServer {
   private static final long NODES_PER_PAGE = 500;
 
   private static final int TRIES = 5;
+  private static final String PATH = "/api/v1/namespaces/%s/%s/%s";
+  private static final Logger LOG = LoggerFactory.getLogger(ApiServer.class);
+
+  /**
+   * Part of what the API server says if it never evicts this pod, or this operator has the roles of
+   * an earlier release. It has no reasons for them that a program could read.
+   */
+  private static final List<String> CANNOT_EVICT =
+      List.of("more than one PodDisruptionBudget", "cannot create resource \"pods/eviction\"");
 
   private final KubernetesClient client;
-  private final SharedRead<List<Node>> nodes;
+  private final SharedRead<List<Node>> nodes = new SharedRead<>(() -> readNodes(NODES_PER_PAGE));
 
   public ApiServer(KubernetesClient client) {
     RequestConfig bounded =
@@ -49,7 +59,6 @@ public final class ApiServer {
             .withRequestRetryBackoffLimit(0)
             .build();
     this.client = client.newClient(bounded).adapt(KubernetesClient.class);
-    this.nodes = new SharedRead<>(() -> readNodes(NODES_PER_PAGE));
   }
 
   /** A client whose requests are bounded in the same way. */
@@ -71,7 +80,7 @@ public final class ApiServer {
     try {
       return Fact.known(read.get());
     } catch (PortFailure e) {
-      return Fact.unknown(String.valueOf(e.getMessage()));
+      return Fact.unknown(e.getMessage());
     }
   }
 
@@ -89,9 +98,8 @@ public final class ApiServer {
   /** Addresses the object in its own namespace, even if the client is bound to another one. */
   static <T extends HasMetadata> Resource<T> resource(KubernetesClient client, T object) {
     String namespace = object.getMetadata().getNamespace();
-    return namespace == null
-        ? client.resource(object)
-        : client.resource(object).inNamespace(namespace);
+    var resource = client.resource(object);
+    return namespace == null ? resource : resource.inNamespace(namespace);
   }
 
   /** Creates the object; false if it exists already, or its namespace does not. */
@@ -129,7 +137,7 @@ public final class ApiServer {
   }
 
   /** Lists all nodes. Concurrent callers share the list: 5,000 nodes have 75 MB. */
-  List<Node> nodes() {
+  public List<Node> nodes() {
     return nodes.get();
   }
 
@@ -137,8 +145,8 @@ public final class ApiServer {
     List<Node> all = new ArrayList<>();
     String next = "";
     do {
-      ListOptions page = new ListOptionsBuilder().withLimit(perPage).withContinue(next).build();
-      NodeList read = call("list Nodes", () -> client.nodes().list(page));
+      var page = new ListOptionsBuilder().withLimit(perPage).withContinue(next).build();
+      var read = call("list Nodes", () -> client.nodes().list(page));
       all.addAll(read.getItems());
       next = Strings.nullToEmpty(read.getMetadata().getContinue());
     } while (!next.isEmpty());
@@ -146,28 +154,63 @@ public final class ApiServer {
   }
 
   /**
-   * Deletes an object of the core API group, such as a pod.
+   * Deletes an object of the core API group, such as a pod. Refused if an object with another uid
+   * has its name by now.
    *
    * @param atOnce without a grace period, so that no kubelet has to confirm the end of a pod
-   * @return false if an object with another uid has its name by now
    */
-  public boolean delete(HasMetadata live, boolean atOnce) {
-    String namespace = live.getMetadata().getNamespace();
-    String name = live.getMetadata().getName();
-    DeleteOptions options = new DeleteOptions();
-    options.setPreconditions(new Preconditions(null, live.getMetadata().getUid()));
-    options.setGracePeriodSeconds(atOnce ? 0L : null);
+  public Outcome delete(HasMetadata live, boolean atOnce) {
+    var of = live.getMetadata();
+    String what = "%s %s/%s".formatted(live.getKind(), of.getNamespace(), of.getName());
+    String path = PATH.formatted(of.getNamespace(), live.getPlural(), of.getName());
     try {
-      String path = "/api/v1/namespaces/%s/%s/%s".formatted(namespace, live.getPlural(), name);
-      client.raw(path, "DELETE", options);
-      return true;
+      client.raw(
+          path, "DELETE", only(of.getUid()).withGracePeriodSeconds(atOnce ? 0L : null).build());
+      return Outcome.done();
     } catch (KubernetesClientException e) {
-      return switch (e.getCode()) {
-        case HttpURLConnection.HTTP_NOT_FOUND -> true;
-        case HttpURLConnection.HTTP_CONFLICT -> false;
-        default -> throw failure("delete %s %s/%s".formatted(live.getKind(), namespace, name), e);
-      };
+      return notRemoved("delete " + what, e, replaced(what, of.getUid()));
     }
+  }
+
+  /**
+   * Evicts the pod of this uid if its PodDisruptionBudget allows it; empty if that cannot be asked.
+   */
+  public Optional<Outcome> evict(String namespace, String pod, String uid, boolean dryRun) {
+    Eviction eviction = new EvictionBuilder().withNewMetadata().withName(pod).endMetadata().build();
+    eviction.setDeleteOptions(only(uid).withDryRun(dryRun ? List.of("All") : List.of()).build());
+    try {
+      client.raw(PATH.formatted(namespace, "pods", pod) + "/eviction", "POST", eviction);
+      return Optional.of(Outcome.done());
+    } catch (KubernetesClientException e) {
+      List<String> budgets = ApiFailure.refusingBudgets(e);
+      if (!budgets.isEmpty()) {
+        return Optional.of(Outcome.refused(String.join("; ", budgets)));
+      }
+      String why = ApiFailure.inWords(e);
+      if (CANNOT_EVICT.stream().anyMatch(why::contains)) {
+        String name = namespace + "/" + pod;
+        LOG.warn("{} is restarted though its PodDisruptionBudget cannot be asked: {}", name, why);
+        return Optional.empty();
+      }
+      return Optional.of(notRemoved("evict pod " + pod, e, Outcome.refused(why)));
+    }
+  }
+
+  private static DeleteOptionsBuilder only(String uid) {
+    return new DeleteOptionsBuilder().withNewPreconditions(null, uid);
+  }
+
+  private static Outcome notRemoved(String what, KubernetesClientException e, Outcome conflict) {
+    return switch (e.getCode()) {
+      case HttpURLConnection.HTTP_NOT_FOUND -> Outcome.done();
+      case HttpURLConnection.HTTP_CONFLICT -> conflict;
+      default -> throw failure(what, e);
+    };
+  }
+
+  /** Refuses an act because the object that was seen no longer has this name. */
+  public static Outcome replaced(String object, String uid) {
+    return Outcome.refused(object + " is not the one of uid " + uid + " any more");
   }
 
   static PortFailure failure(String what, KubernetesClientException e) {

@@ -1,5 +1,7 @@
 package dev.requorum.fabric8.internal;
 
+import com.google.common.collect.Streams;
+import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -40,6 +42,34 @@ record Causes(StatefulSet set, Function<HasMetadata, List<Event>> events) {
       Set.of(
           "WaitForFirstConsumer", "WaitForPodScheduled", "Provisioning", "ProvisioningSucceeded");
 
+  /** Above it, a signal ended the container, and nothing that etcd said explains that. */
+  private static final int LAST_EXIT_CODE = 127;
+
+  /** etcd logs JSON. The line that is cut off first may lack its beginning. */
+  private static final String ERROR = "\"error\":\"((?:\\\\.|[^\"\\\\])*)\"";
+
+  /** The errors in etcd's log, the most telling first. */
+  private static final List<Pattern> ERRORS =
+      List.of(
+          Pattern.compile("\"level\":\"(?:fatal|panic)\".*?" + ERROR),
+          Pattern.compile("(?m)^(?:panic|fatal error): (.+)$"),
+          Pattern.compile(ERROR),
+          // An option that is not understood is told before the log begins.
+          Pattern.compile("\\A\\s*(\\S.*)\\n+Usage:"));
+
+  private static final int LONGEST_QUOTE = 250;
+
+  /** Each matches a secret and what stands before it, which is kept. */
+  private static final List<Pattern> SECRETS =
+      List.of(
+          Pattern.compile("(://)[^/ @]+(?=@)"),
+          Pattern.compile(
+              "(?i)((?:password|passwd|secret|token|credentials?|api-?key)[\\w-]*[\"']?[=:][\"']?)"
+                  + "[^ \"',]+"),
+          Pattern.compile("(?i)(bearer )[^ \"',]+"),
+          Pattern.compile("()\\beyJ[\\w-]+\\.[\\w.-]+"),
+          Pattern.compile("(-----BEGIN )(?:.*-----END [^-]*-----|.*)"));
+
   /** Returns the known causes. All keys, and the wanted names, are those of pods. */
   Map<String, String> of(
       Set<String> wanted, Map<String, Pod> pods, Map<String, PersistentVolumeClaim> claims) {
@@ -50,7 +80,7 @@ record Causes(StatefulSet set, Function<HasMetadata, List<Event>> events) {
     if (!missing.isEmpty()) {
       refusal(missing).ifPresent(cause -> missing.forEach(name -> causes.put(name, cause)));
     }
-    causes.replaceAll((name, cause) -> Quotation.of(cause));
+    causes.replaceAll((name, cause) -> quote(cause));
     return causes;
   }
 
@@ -71,12 +101,14 @@ record Causes(StatefulSet set, Function<HasMetadata, List<Event>> events) {
       return Optional.empty();
     }
     if (pod.getSpec().getNodeName() != null) {
-      return Pods.isBeingCreated(pod) ? lastWarning(events.apply(pod)) : Pods.lastWords(pod);
+      return Pods.isBeingCreated(pod)
+          ? lastWarning(events.apply(pod))
+          : Pods.lastExit(pod).flatMap(Causes::lastWords);
     }
     if (claim == null) {
       return refusal(List.of(pod.getMetadata().getName()));
     }
-    return Claims.volumeName(claim).isEmpty() ? unbound(claim) : Optional.empty();
+    return Volumes.boundTo(claim).isEmpty() ? unbound(claim) : Optional.empty();
   }
 
   private Optional<String> unbound(PersistentVolumeClaim claim) {
@@ -92,6 +124,33 @@ record Causes(StatefulSet set, Function<HasMetadata, List<Event>> events) {
         .max(Comparator.comparing(Causes::at).thenComparing(Causes::isWarning))
         .filter(Causes::isWarning)
         .map(Event::getMessage);
+  }
+
+  /**
+   * Kubernetes keeps the end of the log with {@code terminationMessagePolicy:
+   * FallbackToLogsOnError}.
+   */
+  private static Optional<String> lastWords(ContainerStateTerminated ended) {
+    int code = ended.getExitCode() == null ? 0 : ended.getExitCode();
+    if (ended.getMessage() == null || code <= 0 || code > LAST_EXIT_CODE) {
+      return Optional.empty();
+    }
+    return ERRORS.stream()
+        .flatMap(error -> Streams.findLast(error.matcher(ended.getMessage()).results()).stream())
+        .findFirst()
+        .map(found -> found.group(1).replaceAll("\\\\[nt]", " ").replaceAll("\\\\(.)", "$1"));
+  }
+
+  /**
+   * Makes it fit for a terminal: one line, without control characters and secrets, and not too
+   * long.
+   */
+  static String quote(String said) {
+    String line = said.replaceAll("[\\p{C}\\p{Z}]+", " ").strip();
+    for (Pattern secret : SECRETS) {
+      line = secret.matcher(line).replaceAll("$1***");
+    }
+    return line.length() <= LONGEST_QUOTE ? line : line.substring(0, LONGEST_QUOTE - 1) + "…";
   }
 
   private static boolean isWarning(Event event) {

@@ -62,7 +62,7 @@ public final class ClaimAnnotations {
     return word.equals(TOP) || isLeaf(word);
   }
 
-  static boolean isUnwanted(PersistentVolumeClaim claim) {
+  public static boolean isUnwanted(PersistentVolumeClaim claim) {
     return annotation(claim, REPLACE).equals(Optional.of("true"));
   }
 

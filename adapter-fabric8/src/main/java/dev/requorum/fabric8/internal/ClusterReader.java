@@ -65,8 +65,17 @@ public record ClusterReader(ApiServer api, ClusterRef cluster) {
     return api.find(Pod.class, cluster.namespace(), name);
   }
 
-  public Optional<PersistentVolumeClaim> claim(String name) {
+  Optional<PersistentVolumeClaim> claim(String name) {
     return api.find(PersistentVolumeClaim.class, cluster.namespace(), name);
+  }
+
+  public Optional<PersistentVolumeClaim> claimOf(String member) {
+    return claim(claimName(member));
+  }
+
+  /** Names the member's claim in a message. */
+  public String describeClaim(String member) {
+    return "PersistentVolumeClaim " + cluster.namespace() + "/" + claimName(member);
   }
 
   Optional<ConfigMap> initialCluster() {
@@ -74,7 +83,7 @@ public record ClusterReader(ApiServer api, ClusterRef cluster) {
         ConfigMap.class, cluster.namespace(), InitialClusterData.configMapName(cluster));
   }
 
-  Optional<PersistentVolume> persistentVolume(String name) {
+  public Optional<PersistentVolume> persistentVolume(String name) {
     return api.find("PersistentVolume " + name, api.client().persistentVolumes().withName(name));
   }
 
@@ -90,11 +99,11 @@ public record ClusterReader(ApiServer api, ClusterRef cluster) {
     return ApiServer.fact(() -> events(pod))
         .value()
         .flatMap(Causes::lastWarning)
-        .map(Quotation::of);
+        .map(Causes::quote);
   }
 
   /** Whether a pod can mount a volume, which is empty if it was deleted. */
-  Reach reach(Optional<PersistentVolume> volume, Optional<Pod> pod, List<Node> nodes) {
+  public Reach reach(Optional<PersistentVolume> volume, Optional<Pod> pod, List<Node> nodes) {
     Reach reach = VolumeReach.of(volume, nodes);
     boolean notFound = !reach.isStranded() && pod.filter(this::missesItsPath).isPresent();
     return notFound ? Reach.NOT_FOUND : reach;
@@ -144,11 +153,10 @@ public record ClusterReader(ApiServer api, ClusterRef cluster) {
   Map<String, PersistentVolumeClaim> claims(Map<String, String> labels, Set<String> members) {
     Map<String, PersistentVolumeClaim> claims = new TreeMap<>();
     for (PersistentVolumeClaim claim : list(PersistentVolumeClaim.class, labels)) {
-      Claims.member(cluster, claim.getMetadata().getName())
+      Volumes.member(cluster, claim.getMetadata().getName())
           .ifPresent(member -> claims.put(member, claim));
     }
-    members.forEach(
-        member -> claims.computeIfAbsent(member, name -> claim(claimName(name)).orElse(null)));
+    members.forEach(member -> claims.computeIfAbsent(member, name -> claimOf(name).orElse(null)));
     return claims;
   }
 

@@ -104,7 +104,7 @@ public record InitialClusterWriter(ApiServer api, ClusterRef cluster) {
         owner.getApiVersion(), true, true, owner.getKind(), cluster.name(), uid);
   }
 
-  private static String name(ClusterRef cluster) {
+  static String name(ClusterRef cluster) {
     return "ConfigMap " + cluster.namespace() + "/" + InitialClusterData.configMapName(cluster);
   }
 }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Describes nodes in the terms of the ports. */
-final class Nodes {
+public final class Nodes {
 
   private Nodes() {}
 
@@ -36,7 +36,7 @@ final class Nodes {
   }
 
   /** See {@link dev.requorum.ports.kubernetes.WorkloadView#isOrphaned}. */
-  static boolean isOrphaned(Pod pod, List<Node> nodes) {
+  public static boolean isOrphaned(Pod pod, List<Node> nodes) {
     return pod.getSpec().getNodeName() != null
         && of(pod, nodes).filter(Nodes::isInService).isEmpty();
   }

@@ -2,6 +2,7 @@ package dev.requorum.fabric8.internal;
 
 import static com.google.common.base.Strings.nullToEmpty;
 
+import com.google.common.collect.Streams;
 import dev.requorum.ports.kubernetes.RestoreView.State;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
@@ -14,7 +15,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -105,11 +105,8 @@ public record OneRun(State state, String words, String why, String result) {
   }
 
   private static String lastWords(String message) {
-    Matcher error = ERROR.matcher(message);
-    String words = message.strip();
-    while (error.find()) {
-      words = error.group(1).strip();
-    }
+    var error = Streams.findLast(ERROR.matcher(message).results());
+    String words = error.map(found -> found.group(1)).orElse(message).strip();
     return words.length() > LONGEST_DETAIL
         ? "..." + words.substring(words.length() - LONGEST_DETAIL)
         : words;

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Describes pods in the terms of the ports. */
-public final class Pods {
+final class Pods {
 
   /** The phases that a pod never leaves. */
   private static final Set<String> ENDED = Set.of("Succeeded", "Failed");
@@ -47,9 +47,9 @@ public final class Pods {
     return etcd(pod).map(ContainerStatus::getState).map(ContainerState::getRunning).isPresent();
   }
 
-  /** What its etcd said when it last ended with an error; empty if that is not known. */
-  static Optional<String> lastWords(Pod pod) {
-    return etcd(pod).stream().flatMap(Pods::exits).findFirst().flatMap(LastWords::of);
+  /** How its etcd last ended; empty if that is not known. */
+  static Optional<ContainerStateTerminated> lastExit(Pod pod) {
+    return etcd(pod).stream().flatMap(Pods::exits).findFirst();
   }
 
   /** Whether its node has yet to make its etcd container, for which it needs the volumes. */

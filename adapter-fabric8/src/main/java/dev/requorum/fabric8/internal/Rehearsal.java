@@ -1,5 +1,6 @@
 package dev.requorum.fabric8.internal;
 
+import com.google.common.base.Splitter;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.kubernetes.RestoreOrder;
 import dev.requorum.ports.record.Strategy;
@@ -7,10 +8,12 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.math.BigDecimal;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.util.Collection;
@@ -18,6 +21,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -31,6 +36,10 @@ public record Rehearsal(ApiServer api, ClusterRef cluster, StatefulSet set) {
 
   private static final String NAME = "rehearsal";
 
+  /** The refusal of an object for which a ResourceQuota has no room now. */
+  private static final Pattern OVER_QUOTA =
+      Pattern.compile("exceeded quota: \\S+, requested: (\\S+), used: (\\S+), limited: (\\S+)");
+
   private static final PatchContext DRY_RUN =
       new PatchContext.Builder().withPatchType(PatchType.JSON).withDryRun(List.of("All")).build();
 
@@ -42,7 +51,7 @@ public record Rehearsal(ApiServer api, ClusterRef cluster, StatefulSet set) {
     Pod restore = new RestorePod(cluster, set, order(strategy)).build(operatorImage);
     restore.getMetadata().setName(name);
     return Stream.of(restore, member(name))
-        .flatMap(pod -> creation(pod).filter(why -> !QuotaExcess.endsWith(why, members)).stream())
+        .flatMap(pod -> creation(pod).filter(why -> !fitsWithout(members, why)).stream())
         .findFirst()
         .or(() -> ofClaim(name))
         .or(() -> objects.initialCluster().flatMap(this::change));
@@ -76,7 +85,7 @@ public record Rehearsal(ApiServer api, ClusterRef cluster, StatefulSet set) {
   private Optional<String> ofClaim(String member) {
     return StatefulSets.newClaim(set, member)
         .flatMap(this::creation)
-        .filter(why -> !why.contains("cannot create resource") && !QuotaExcess.isOne(why));
+        .filter(why -> !why.contains("cannot create resource") && !OVER_QUOTA.matcher(why).find());
   }
 
   private Optional<String> change(ConfigMap live) {
@@ -106,5 +115,41 @@ public record Rehearsal(ApiServer api, ClusterRef cluster, StatefulSet set) {
       }
       throw ApiServer.failure(what, e);
     }
+  }
+
+  /** Whether a quota refused the object, and has room for it as soon as these pods are gone. */
+  static boolean fitsWithout(Collection<Pod> pods, String refusal) {
+    Matcher words = OVER_QUOTA.matcher(refusal);
+    if (!words.find()) {
+      return false;
+    }
+    for (String resource : amounts(words.group(1)).keySet()) {
+      BigDecimal needed = amount(words.group(1), resource).add(amount(words.group(2), resource));
+      if (needed.subtract(held(resource, pods)).compareTo(amount(words.group(3), resource)) > 0) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private static Map<String, String> amounts(String list) {
+    return Splitter.on(',').withKeyValueSeparator('=').split(list);
+  }
+
+  private static BigDecimal amount(String list, String resource) {
+    return Quantity.parse(amounts(list).get(resource)).getNumericalAmount();
+  }
+
+  private static BigDecimal held(String resource, Collection<Pod> pods) {
+    if (resource.equals("pods") || resource.equals("count/pods")) {
+      return BigDecimal.valueOf(pods.size());
+    }
+    return pods.stream()
+        .flatMap(pod -> pod.getSpec().getContainers().stream())
+        .flatMap(container -> Stream.ofNullable(container.getResources()))
+        .map(all -> resource.startsWith("limits.") ? all.getLimits() : all.getRequests())
+        .flatMap(all -> Stream.ofNullable(all.get(resource.replaceAll("(limits|requests)\\.", ""))))
+        .map(Quantity::getNumericalAmount)
+        .reduce(BigDecimal.ZERO, BigDecimal::add);
   }
 }

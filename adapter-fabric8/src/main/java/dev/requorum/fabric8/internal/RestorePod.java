@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodSpec;
@@ -41,6 +42,8 @@ public record RestorePod(ClusterRef cluster, StatefulSet set, RestoreOrder order
    * @throws PortFailure if etcd does not mount the volume with its data in the template
    */
   public Pod build(String operatorImage) {
+    var of = set.getMetadata();
+    var owner = new OwnerReference("apps/v1", null, null, "StatefulSet", of.getName(), of.getUid());
     return new PodBuilder()
         .withNewMetadata()
         .withName(name(cluster))
@@ -48,12 +51,7 @@ public record RestorePod(ClusterRef cluster, StatefulSet set, RestoreOrder order
         .addToLabels("app.kubernetes.io/name", "etcd-restore")
         .addToLabels(Fabric8Restoration.LABEL, cluster.name())
         .addToAnnotations(INTO, order.directory())
-        .addNewOwnerReference()
-        .withApiVersion("apps/v1")
-        .withKind("StatefulSet")
-        .withName(set.getMetadata().getName())
-        .withUid(set.getMetadata().getUid())
-        .endOwnerReference()
+        .withOwnerReferences(owner)
         .endMetadata()
         .withSpec(spec(set.getSpec().getTemplate().getSpec(), operatorImage))
         .build();

@@ -78,9 +78,8 @@ public record StatefulSetWriter(ApiServer api, ClusterRef cluster, StatefulSetVi
         && told.directory().isPresent()) {
       return Optional.empty();
     }
-    return Optional.of(
-        "ConfigMap %s/%s does not name %s alone, with state new and a directory of its own"
-            .formatted(cluster.namespace(), InitialClusterData.configMapName(cluster), survivor));
+    String why = "%s does not name %s alone, with state new and a directory of its own";
+    return Optional.of(why.formatted(InitialClusterWriter.name(cluster), survivor));
   }
 
   private ClusterReader objects() {

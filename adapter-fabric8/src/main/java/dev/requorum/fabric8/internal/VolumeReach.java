@@ -3,11 +3,9 @@ package dev.requorum.fabric8.internal;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.kubernetes.PersistentVolumeView.Reach;
 import io.fabric8.kubernetes.api.model.Node;
-import io.fabric8.kubernetes.api.model.NodeSelector;
 import io.fabric8.kubernetes.api.model.NodeSelectorRequirement;
 import io.fabric8.kubernetes.api.model.NodeSelectorTerm;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
-import io.fabric8.kubernetes.api.model.VolumeNodeAffinity;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -77,10 +75,9 @@ final class VolumeReach {
 
   /** None where any node can mount it. */
   private static List<NodeSelectorTerm> terms(PersistentVolume volume) {
-    return Optional.ofNullable(volume.getSpec().getNodeAffinity())
-        .map(VolumeNodeAffinity::getRequired)
-        .map(NodeSelector::getNodeSelectorTerms)
-        .orElseGet(List::of);
+    var affinity = volume.getSpec().getNodeAffinity();
+    boolean anywhere = affinity == null || affinity.getRequired() == null;
+    return anywhere ? List.of() : affinity.getRequired().getNodeSelectorTerms();
   }
 
   private static boolean admits(List<NodeSelectorTerm> terms, Node node) {

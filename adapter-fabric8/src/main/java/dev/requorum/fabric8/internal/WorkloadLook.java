@@ -89,16 +89,16 @@ public final class WorkloadLook {
 
   private Fact<List<VolumeView>> sharedVolumes(StatefulSet set, Map<String, Pod> all) {
     return read("the shared claim", () -> StatefulSets.sharedClaim(set).flatMap(objects::claim))
-        .map(live -> live.map(claim -> each(all, (name, pod) -> Claims.view(name, claim, false))))
+        .map(live -> live.map(claim -> each(all, (name, pod) -> Volumes.view(name, claim, false))))
         .map(volumes -> volumes.orElse(List.of()));
   }
 
   private VolumeView ownVolume(String member, PersistentVolumeClaim claim) {
     boolean younger =
         found(statefulSet).filter(set -> !made(claim).isBefore(made(set))).isPresent();
-    VolumeView volume = Claims.view(member, claim, younger);
+    VolumeView volume = Volumes.view(member, claim, younger);
     Optional<Pod> pod = pods.value().map(all -> all.get(member));
-    return Claims.volumeName(claim)
+    return Volumes.boundTo(claim)
         .map(name -> volume.boundTo(persistentVolume(name, pod)))
         .orElse(volume);
   }

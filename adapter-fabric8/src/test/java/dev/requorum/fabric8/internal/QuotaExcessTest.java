@@ -34,6 +34,6 @@ class QuotaExcessTest {
     String words =
         "pods \"demo-restore\" is forbidden: exceeded quota: team-a, requested: %s, used: %s, limited: %s"
             .formatted(requested, used, limited);
-    assertThat(QuotaExcess.endsWith(words, List.of(MEMBER, MEMBER, MEMBER))).isEqualTo(ends);
+    assertThat(Rehearsal.fitsWithout(List.of(MEMBER, MEMBER, MEMBER), words)).isEqualTo(ends);
   }
 }

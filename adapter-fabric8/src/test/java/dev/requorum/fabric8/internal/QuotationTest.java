@@ -24,20 +24,20 @@ class QuotationTest {
   })
   @DisplayName("without secrets, and otherwise unchanged")
   void secrets(String said, String told) {
-    assertThat(Quotation.of(said)).isEqualTo(told);
+    assertThat(Causes.quote(said)).isEqualTo(told);
   }
 
   @Test
   @DisplayName("in one line that a terminal only prints")
   void oneLine() {
-    assertThat(Quotation.of("\u001b[2Jfirst\n\tsecond\u202e \u0000third\r\n"))
+    assertThat(Causes.quote("\u001b[2Jfirst\n\tsecond\u202e \u0000third\r\n"))
         .isEqualTo("[2Jfirst second third");
   }
 
   @Test
   @DisplayName("in 250 characters at most")
   void length() {
-    assertThat(Quotation.of("x".repeat(250))).doesNotContain("…");
-    assertThat(Quotation.of("x".repeat(251))).hasSize(250).endsWith("x…");
+    assertThat(Causes.quote("x".repeat(250))).doesNotContain("…");
+    assertThat(Causes.quote("x".repeat(251))).hasSize(250).endsWith("x…");
   }
 }

@@ -36,7 +36,7 @@ class RemainingVolumesTest {
         """;
     var volume = parse(PersistentVolume.class, manifest, namespace, claim, phase, since);
 
-    var remains = RemainingVolumes.beside(AT_NOON, new ClusterRef("etcd", "demo"), List.of(volume));
+    var remains = Volumes.remaining(AT_NOON, new ClusterRef("etcd", "demo"), List.of(volume));
 
     assertThat(remains.usedSince().contains("claim")).isEqualTo(used);
   }
