@@ -9,12 +9,12 @@ import dev.requorum.core.internal.NextStep;
 import dev.requorum.core.internal.account.Announcements;
 import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.internal.growth.TemplateChange;
+import dev.requorum.core.internal.incident.Incidents;
 import dev.requorum.core.internal.incident.LastKnownUpdate;
 import dev.requorum.core.internal.quorum.QuorumAssessor;
 import dev.requorum.core.internal.recovery.Recovery;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.core.rebuild.SurvivorHealth;
-import dev.requorum.ports.Announcement;
 import dev.requorum.ports.ClusterGoal;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Fact;
@@ -22,15 +22,14 @@ import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.etcd.EtcdView;
 import dev.requorum.ports.kubernetes.RestoreView;
+import dev.requorum.ports.kubernetes.StatefulSetView;
 import dev.requorum.ports.kubernetes.WorkloadView;
 import dev.requorum.ports.record.Incident;
-import dev.requorum.ports.record.Phase;
 import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.RecoveryRecords.Versioned;
 import dev.requorum.ports.record.UnreadableRecord;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -92,23 +91,19 @@ public final class RecoveryEngine {
    * @throws PortFailure as {@link #turn(ClusterGoal, RecoveryPolicy)}
    */
   public Optional<Turn> next(Turn last, RecoveryPolicy policy) {
-    ClusterGoal goal = last.observation().goal();
-    Versioned stored = ports.records().load(goal.cluster());
-    Optional<Observation> seen =
-        last.trouble().isEmpty() && stored.record().equals(last.record())
-            ? after(last, policy)
-            : Optional.empty();
-    return seen.isPresent() ? turn(seen.get(), stored, policy) : turn(goal, policy, stored);
-  }
-
-  private Optional<Observation> after(Turn last, RecoveryPolicy policy) {
     Observation seen = last.observation();
+    Versioned stored = ports.records().load(seen.goal().cluster());
+    if (last.trouble().isPresent() || !stored.record().equals(last.record())) {
+      return turn(seen.goal(), policy, stored);
+    }
     Action done = last.decision().action();
     if (done instanceof Action.AddLearner || done instanceof Action.Promote) {
       EtcdView etcd = probe(seen.goal().cluster(), seen.workload(), policy);
-      return Optional.of(seen.with(ports.clock().instant(), etcd));
+      return turn(seen.with(ports.clock().instant(), etcd), stored, policy);
     }
-    return seen.after(done);
+    Observation next =
+        seen.after(done).orElseGet(() -> observe(seen.goal(), stored.record(), policy));
+    return turn(next, stored, policy);
   }
 
   private Optional<Turn> turn(Observation look, Versioned stored, RecoveryPolicy policy) {
@@ -129,14 +124,13 @@ public final class RecoveryEngine {
     listener.recorded(seen, before, decision);
     Optional<Turn.Trouble> trouble = effects.act(seen, decision.action());
     listener.acted(seen, before, decision);
-    List<Announcement> announcements = new ArrayList<>(decision.announcements());
-    seen.workload().risks().forEach(risk -> announcements.add(Announcements.risk(risk, seen.at())));
-    if (trouble.isEmpty()) {
-      Announcements.replaced(decision, seen.at()).ifPresent(announcements::add);
-    }
-    Optional<Turn.Trouble> unannounced = effects.announce(cluster, announcements);
+    Optional<Turn.Trouble> unannounced =
+        effects.announce(cluster, Announcements.ofTurn(seen, decision, trouble.isEmpty()));
     Optional<Turn.Trouble> any = trouble.or(() -> unannounced);
-    Duration recheck = any.map(one -> after(one, policy)).orElseGet(decision::recheckAfter);
+    // etcd refuses what comes seconds too early, such as the next member after a promotion.
+    Duration recheck =
+        any.map(one -> policy.incidentInterval().dividedBy(one.refused() ? 2 : 1))
+            .orElse(decision.recheckAfter());
     return Optional.of(new Turn(seen, recovery.assessment(), decision, any, recheck));
   }
 
@@ -145,22 +139,16 @@ public final class RecoveryEngine {
    * After the point of no return, only stopping the survivor can still wait.
    */
   private static boolean needsNewPods(RecoveryRecord before, Decision decision) {
-    Optional<Incident> rebuild =
-        rebuilding(decision.next()).filter(incident -> !incident.abandoned());
-    Action action = decision.action();
-    if (rebuild.isEmpty()) {
+    Optional<Incident> rebuild = Incidents.rebuilding(decision.next());
+    if (rebuild.isEmpty() || rebuild.get().abandoned()) {
       return false;
     }
+    Action action = decision.action();
     if (rebuild.get().noReturnAt().isPresent()) {
       return action instanceof Action.Resize resize && resize.window().replicas() == 0;
     }
-    return rebuilding(before).isEmpty()
-        || action instanceof Action.Resize
-        || action instanceof Action.Restore;
-  }
-
-  private static Optional<Incident> rebuilding(RecoveryRecord record) {
-    return record.ongoing().filter(incident -> incident.phase() == Phase.REBUILDING);
+    boolean begins = Incidents.rebuilding(before).isEmpty();
+    return begins || action instanceof Action.Resize || action instanceof Action.Restore;
   }
 
   /** A survivor that serves no clients cannot be asked what its etcd lets the operator do. */
@@ -172,11 +160,6 @@ public final class RecoveryEngine {
         .map(answer -> ports.membership().denial(answer.endpoint()))
         .filter(denial -> !denial.equals(Fact.known(Optional.empty())))
         .orElseGet(() -> ports.restoration().rehearse(seen.goal().cluster(), plan.strategy()));
-  }
-
-  /** etcd refuses what comes seconds too early, such as the next member after a promotion. */
-  private static Duration after(Turn.Trouble trouble, RecoveryPolicy policy) {
-    return trouble.refused() ? policy.incidentInterval().dividedBy(2) : policy.incidentInterval();
   }
 
   /**
@@ -206,8 +189,8 @@ public final class RecoveryEngine {
     Observation seen = withRemains(observe(goal, record, policy), record);
     Decision otherwise = new Recovery(seen, record, policy, health).decide();
     boolean needed = otherwise.blocked() || otherwise.next().ongoing().isPresent();
-    NextStep wait = NextStep.hold(Reason.PAUSED, Words.paused(otherwise.message()));
-    return standBy(seen, record, wait.blockedIf(needed), policy);
+    String message = Words.paused(otherwise.message());
+    return standBy(seen, record, NextStep.hold(Reason.PAUSED, message).blockedIf(needed), policy);
   }
 
   private Turn standBy(
@@ -241,12 +224,14 @@ public final class RecoveryEngine {
     return Optional.of(now);
   }
 
+  /** New members serve as the StatefulSet says, whatever a manifest that is refused asks for. */
   private Observation observe(ClusterGoal asked, RecoveryRecord record, RecoveryPolicy policy) {
     WorkloadView workload = ports.workload().observe(asked.cluster());
-    ClusterGoal goal = asServed(asked, workload);
+    Optional<StatefulSetView> set = workload.statefulSet().value().flatMap(found -> found);
+    ClusterGoal goal = set.map(found -> asked.with(found.serving().scheme())).orElse(asked);
     EtcdView etcd = probe(goal.cluster(), workload, policy);
     Fact<Optional<RestoreView>> restore =
-        rebuilding(record).isPresent()
+        Incidents.rebuilding(record).isPresent()
             ? ports.restoration().find(goal.cluster())
             : Fact.unknown("not looked for");
     return new Observation(ports.clock().instant(), goal, workload, etcd, restore);
@@ -260,15 +245,5 @@ public final class RecoveryEngine {
 
   private EtcdView probe(ClusterRef cluster, WorkloadView workload, RecoveryPolicy policy) {
     return ports.probe().probe(Endpoints.of(cluster, workload), policy.probeLimits());
-  }
-
-  /** New members serve as the StatefulSet says, whatever a manifest that is refused asks for. */
-  private static ClusterGoal asServed(ClusterGoal asked, WorkloadView workload) {
-    return workload
-        .statefulSet()
-        .value()
-        .flatMap(found -> found)
-        .map(found -> asked.with(found.serving().scheme()))
-        .orElse(asked);
   }
 }

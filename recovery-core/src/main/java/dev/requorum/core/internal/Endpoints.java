@@ -20,23 +20,17 @@ public final class Endpoints {
    * Skips terminating pods on reporting nodes: probing a released address takes the full timeout.
    */
   public static List<MemberEndpoint> of(ClusterRef cluster, WorkloadView workload) {
-    return workload.pods().value().stream()
-        .flatMap(List::stream)
-        .filter(pod -> pod.ip().isPresent())
-        .filter(pod -> !pod.terminating() || !workload.nodeReports(pod))
-        .map(
-            pod ->
-                new MemberEndpoint(
-                    pod.name(),
-                    url(pod, CLIENT_PORT),
-                    Optional.of(url(pod, PEER_PORT)),
-                    Optional.of(cluster)))
+    return workload.pods().value().orElse(List.of()).stream()
+        .filter(pod -> pod.ip().isPresent() && !(pod.terminating() && workload.nodeReports(pod)))
+        .map(pod -> endpoint(pod, cluster))
         .toList();
   }
 
-  private static URI url(PodView pod, int port) {
+  private static MemberEndpoint endpoint(PodView pod, ClusterRef cluster) {
     String ip = pod.ip().orElseThrow();
-    String host = ip.contains(":") ? "[" + ip + "]" : ip;
-    return URI.create(pod.serving().scheme().word() + "://" + host + ":" + port);
+    String host = pod.serving().scheme().word() + "://" + (ip.contains(":") ? "[" + ip + "]" : ip);
+    URI clientUrl = URI.create(host + ":" + CLIENT_PORT);
+    URI peerUrl = URI.create(host + ":" + PEER_PORT);
+    return new MemberEndpoint(pod.name(), clientUrl, Optional.of(peerUrl), Optional.of(cluster));
   }
 }

@@ -2,7 +2,6 @@ package dev.requorum.core.quorum;
 
 import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.internal.quorum.MemberVolume;
-import dev.requorum.ports.Fact;
 import dev.requorum.ports.kubernetes.NodeView;
 import dev.requorum.ports.kubernetes.PersistentVolumeView;
 import dev.requorum.ports.kubernetes.PersistentVolumeView.Reach;
@@ -29,6 +28,8 @@ import java.util.stream.Stream;
  * @param detail the reason, for a human
  */
 public record WhyMissing(Missing kind, boolean awaitsLeader, String detail) {
+
+  private static final String NO_NODE = "no node in service can mount its volume ";
 
   public WhyMissing {
     if (awaitsLeader && kind != Missing.DOWN) {
@@ -62,7 +63,8 @@ public record WhyMissing(Missing kind, boolean awaitsLeader, String detail) {
       WorkloadView workload,
       boolean peersOnly,
       boolean leaderKnown) {
-    Optional<String> unreadable = unreadable(workload);
+    Optional<String> unreadable =
+        Words.unreadable("Kubernetes", workload.pods(), workload.volumes(), workload.nodes());
     if (unreadable.isPresent()) {
       return unreachable(unreadable.get());
     }
@@ -92,18 +94,10 @@ public record WhyMissing(Missing kind, boolean awaitsLeader, String detail) {
         peersOnly
             && !leaderKnown
             && MemberVolume.isThere(podName, known, workload)
-            && nodeReports(nodeName, workload);
+            && nodeName.flatMap(workload::node).filter(NodeView::reporting).isPresent();
     String why = workload.whyDown(podName);
     return pod.map(of -> ofPod(of, why, awaitsLeader, peersOnly))
         .orElseGet(() -> down("it has a volume but no pod" + Words.because(why)));
-  }
-
-  private static Optional<String> unreadable(WorkloadView workload) {
-    return List.of(workload.pods(), workload.volumes(), workload.nodes()).stream()
-        .map(Fact::why)
-        .flatMap(Optional::stream)
-        .findFirst()
-        .map(why -> Words.unreadable("Kubernetes", why));
   }
 
   /** The silent node that the member may still run on; empty if there is none. */
@@ -111,8 +105,7 @@ public record WhyMissing(Missing kind, boolean awaitsLeader, String detail) {
       String podName, Optional<KnownMember> known, WorkloadView workload) {
     return Stream.of(known.flatMap(KnownMember::node), workload.pod(podName).flatMap(PodView::node))
         .flatMap(Optional::stream)
-        .map(workload::node)
-        .flatMap(Optional::stream)
+        .flatMap(name -> workload.node(name).stream())
         .filter(NodeView::isSilent)
         .map(NodeView::name)
         .findFirst();
@@ -120,22 +113,19 @@ public record WhyMissing(Missing kind, boolean awaitsLeader, String detail) {
 
   private static String volumeAccount(
       String podName, Optional<KnownMember> known, WorkloadView workload) {
-    if (!MemberVolume.claimIsGone(podName, known, workload)) {
-      PersistentVolumeView lost =
-          workload.volume(podName).flatMap(VolumeView::persistentVolume).orElseThrow();
-      String volume = lost.name();
-      if (lost.deleted()) {
-        return Words.volumeDeleted(volume);
-      }
-      return known
-          .flatMap(KnownMember::node)
-          .filter(node -> workload.node(node).isEmpty())
-          .map(node -> "its volume %s was on node %s, which was deleted".formatted(volume, node))
-          .orElseGet(() -> Words.volumeWithoutNode(volume));
+    if (MemberVolume.claimIsGone(podName, known, workload)) {
+      return workload.volume(podName).isPresent()
+          ? "its volume was deleted and created again, empty"
+          : "its volume was deleted";
     }
-    return workload.volume(podName).isPresent()
-        ? "its volume was deleted and created again, empty"
-        : "its volume was deleted";
+    PersistentVolumeView lost = MemberVolume.persistent(podName, workload).orElseThrow();
+    if (lost.deleted()) {
+      return Words.volumeDeleted(lost.name());
+    }
+    Optional<String> node = known.flatMap(KnownMember::node);
+    return node.isPresent() && workload.node(node.get()).isEmpty()
+        ? "its volume %s was on node %s, which was deleted".formatted(lost.name(), node.get())
+        : NO_NODE + lost.name();
   }
 
   private static String whyStranded(VolumeView volume) {
@@ -143,20 +133,14 @@ public record WhyMissing(Missing kind, boolean awaitsLeader, String detail) {
     return volume.is(Reach.NOT_FOUND)
         ? "its node does not find volume %s. Mount the disk, or if it was wiped, delete claim %s and the pod"
             .formatted(name, volume.claim())
-        : Words.volumeWithoutNode(name);
+        : NO_NODE + name;
   }
 
   private static String elsewhere(String podName, WorkloadView workload) {
-    return workload
-        .volume(podName)
-        .flatMap(VolumeView::persistentVolume)
+    return MemberVolume.persistent(podName, workload)
         .flatMap(volume -> volume.reach().why())
         .map(why -> "it is unknown whether another can mount its volume: " + Words.quote(why))
         .orElse("another can mount its volume");
-  }
-
-  private static boolean nodeReports(Optional<String> nodeName, WorkloadView workload) {
-    return nodeName.flatMap(workload::node).filter(NodeView::reporting).isPresent();
   }
 
   private static WhyMissing ofPod(
@@ -172,9 +156,6 @@ public record WhyMissing(Missing kind, boolean awaitsLeader, String detail) {
               : "it does not answer, but its container runs. Restart its pod if it hangs, and do not"
                   + " delete its node");
     }
-    if (pod.terminating()) {
-      return down("its pod is being deleted");
-    }
-    return down(Words.podDown(why));
+    return down(pod.terminating() ? "its pod is being deleted" : Words.podDown(why));
   }
 }

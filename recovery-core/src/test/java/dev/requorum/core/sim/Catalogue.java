@@ -86,8 +86,8 @@ final class Catalogue {
             "taken for healed",
             "a survivor that was forced and leads itself is taken for a quorum that came back",
             "internal.rebuild.Rebuild",
-            "if (context.isStarted() || context.assessment().verdict() != Verdict.QUORATE) {",
-            "if (context.assessment().verdict() != Verdict.QUORATE) {"),
+            "if (context.isStarted() || context.assessment.verdict() != Verdict.QUORATE) {",
+            "if (context.assessment.verdict() != Verdict.QUORATE) {"),
         new PlantedBug(
             "never disarmed",
             "the flag stays in the template",
@@ -97,21 +97,21 @@ final class Catalogue {
         new PlantedBug(
             "original started",
             "the survivor is pointed to its original data, not to the new directory",
-            "internal.rebuild.RebuildContext",
-            "return content.in(newDirectory());",
-            "return content.in(record.lastKnown().dataDirectory());"),
+            "internal.rebuild.Adoption",
+            "membership().in(context.newDirectory())",
+            "membership().in(context.known.dataDirectory())"),
         new PlantedBug(
             "no fence",
             "armed or stopped while others can run",
             List.of(
                 new PlantedBug.Edit(
                     "internal.rebuild.Fence",
-                    ".filter(pod -> !workload.isOrphaned(pod))",
-                    ".filter(pod -> !workload.isOrphaned(pod) && pod.ready())"),
+                    ".filter(pod -> !context.workload.isOrphaned(pod))",
+                    ".filter(pod -> !context.workload.isOrphaned(pod) && pod.ready())"),
                 new PlantedBug.Edit(
                     "internal.rebuild.Fence",
                     ".filter(NodeView::isSilent)",
-                    ".filter(node -> !node.reporting() && node.outOfService())"))),
+                    ".filter(one -> !one.reporting() && one.outOfService())"))),
         new PlantedBug(
             "not tried",
             "the last member is stopped without trying whether its next pod is accepted",
@@ -134,11 +134,9 @@ final class Catalogue {
         new PlantedBug(
             "unsealed",
             "the initial cluster names all members for good: an emptied one rejoins",
-            List.of(
-                new PlantedBug.Edit(
-                    "internal.growth.Seal",
-                    "if (!context.known.bootstrapped() || context.isTold(sealed)) {",
-                    "if (context.size > 0) {"))),
+            "internal.growth.Seal",
+            "return context.known.bootstrapped()",
+            "return context.size < 0"),
         new PlantedBug(
             "lock ignored",
             "a conflict on the record is taken for success",
@@ -191,8 +189,8 @@ final class Catalogue {
             "attempt not counted",
             "the attempt is counted when the rebuild is over",
             "internal.recovery.Recovery",
-            "record.withOneMoreAttempt().withIncident(Optional.of(committed))",
-            "record.withIncident(Optional.of(committed))"),
+            "next.record().withOneMoreAttempt()",
+            "next.record()"),
         new PlantedBug(
             "unasked",
             "a plan that needs approval is carried out without it",
@@ -203,8 +201,8 @@ final class Catalogue {
             "untold",
             "what is lost is not recorded",
             "internal.rebuild.RebuiltSurvivor",
-            ".withDataLoss(LossAccount.of(context.seen(), context.record()," + " status())) ",
-            ""),
+            "withDataLoss().now.knowing",
+            "context.now.knowing"),
         new PlantedBug(
             "volume left",
             "a backup is restored although a member's volume is left, which has later writes",
@@ -220,14 +218,8 @@ final class Catalogue {
         new PlantedBug(
             "started before it is marked",
             "the survivor is started before the members are told of the new directory",
-            List.of(
-                startedFirst("internal.rebuild.Restore", "this::start"),
-                startedFirst("internal.rebuild.ForceNewCluster", "this::force"))));
-  }
-
-  private static PlantedBug.Edit startedFirst(String strategy, String start) {
-    String before = "directory::markVolumes, directory::pointMembers, ";
-    String started = "" + start + ", ";
-    return new PlantedBug.Edit(strategy, before + started, started + before);
+            "internal.rebuild.Adoption",
+            "this::markVolumes, this::pointMembers, () -> start(start),",
+            "() -> start(start), this::markVolumes, this::pointMembers,"));
   }
 }

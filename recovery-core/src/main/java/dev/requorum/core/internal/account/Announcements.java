@@ -2,10 +2,10 @@ package dev.requorum.core.internal.account;
 
 import dev.requorum.core.Action;
 import dev.requorum.core.Decision;
+import dev.requorum.core.Observation;
 import dev.requorum.core.internal.NextStep;
 import dev.requorum.ports.Announcement;
 import dev.requorum.ports.Reason;
-import dev.requorum.ports.record.DataLoss;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.Phase;
 import dev.requorum.ports.record.RecoveryPlan;
@@ -25,25 +25,39 @@ public final class Announcements {
 
   private Announcements() {}
 
-  /** Returns the record's announcements that are at most {@code age} old at {@code at}. */
+  /** Returns a new list of the record's announcements that are at most {@code age} old. */
   public static List<Announcement> of(RecoveryRecord record, Instant at, Duration age) {
     List<Announcement> all = new ArrayList<>();
     record.history().forEach(old -> acknowledgement(old).ifPresent(all::add));
     record.history().stream().filter(Incident::abandoned).forEach(old -> all.add(givenUp(old)));
-    record.incident().ifPresent(incident -> addAll(incident, record, all));
+    record.incident().ifPresent(incident -> addAll(incident, record.attempts(), all));
     record.incident().flatMap(Announcements::acknowledgement).ifPresent(all::add);
     all.removeIf(one -> Duration.between(one.at(), at).compareTo(age) > 0);
     return all;
   }
 
-  private static void addAll(Incident incident, RecoveryRecord record, List<Announcement> all) {
+  private static void addAll(Incident incident, int attempts, List<Announcement> all) {
     String id = incident.id();
     String lost = "The cluster lost its quorum. Nothing is changed before the loss is certain";
     all.add(new Announcement(id + "-lost", true, Reason.QUORUM_LOST, lost, incident.detectedAt()));
-    incident.startedAt().ifPresent(at -> all.add(started(incident, record.attempts(), at)));
-    incident.dataLoss().ifPresent(loss -> all.add(possibleLoss(id, loss)));
-    if (incident.phase() == Phase.SCALING_OUT || incident.phase() == Phase.COMPLETED) {
-      incident.dataLoss().ifPresent(loss -> all.add(scalingOut(incident, loss.recoveredAt())));
+    if (incident.startedAt().isEmpty()) {
+      return;
+    }
+    RecoveryPlan plan = incident.plan().orElseThrow();
+    String started =
+        "Attempt %d: %s. Later writes are lost: DATA LOSS IS POSSIBLE"
+            .formatted(attempts, Words.plan(plan));
+    Instant start = incident.startedAt().get();
+    all.add(new Announcement(id + "-started", true, Reason.RECOVERY_STARTED, started, start));
+    if (incident.dataLoss().isPresent()) {
+      String loss = incident.dataLoss().get().message();
+      Instant at = incident.dataLoss().get().recoveredAt();
+      all.add(new Announcement(id + "-data-loss", true, Reason.POSSIBLE_DATA_LOSS, loss, at));
+      if (incident.phase() != Phase.REBUILDING) {
+        String serves = Words.serves(plan.survivor().name());
+        all.add(
+            new Announcement(id + "-scaling-out", false, Reason.RECOVERY_SCALING_OUT, serves, at));
+      }
     }
     incident.completedAt().ifPresent(at -> all.add(completed(id, at)));
   }
@@ -61,45 +75,29 @@ public final class Announcements {
         .map(at -> new Announcement(key, false, Reason.DATA_LOSS_ACKNOWLEDGED, message, at));
   }
 
-  private static Announcement started(Incident incident, int attempts, Instant at) {
-    String message =
-        "Attempt %d: %s. Later writes are lost: DATA LOSS IS POSSIBLE"
-            .formatted(attempts, Words.plan(incident.plan().orElseThrow()));
-    return new Announcement(incident.id() + "-started", true, Reason.RECOVERY_STARTED, message, at);
-  }
-
   private static Announcement givenUp(Incident old) {
     return new Announcement(
         old.id() + "-given-up", true, old.reason(), old.message(), old.progress().since());
   }
 
-  private static Announcement scalingOut(Incident incident, Instant at) {
-    String message = Words.serves(incident.survivor().orElseThrow().name());
-    return new Announcement(
-        incident.id() + "-scaling-out", false, Reason.RECOVERY_SCALING_OUT, message, at);
-  }
-
-  private static Announcement possibleLoss(String id, DataLoss loss) {
-    return new Announcement(
-        id + "-data-loss", true, Reason.POSSIBLE_DATA_LOSS, loss.message(), loss.recoveredAt());
-  }
-
-  /** A warning about something that could block a recovery. */
-  public static Announcement risk(String message, Instant at) {
-    String key = "risk-" + Integer.toHexString(message.hashCode());
-    return new Announcement(key, true, Reason.RECOVERY_AT_RISK, message, at);
-  }
-
   /**
-   * A member that lost its volume and was removed to be added again; empty if something else was
-   * done.
+   * Returns the decision's announcements, a warning for each thing that could block a recovery, and
+   * one if a member was removed to be added again.
+   *
+   * @param done whether the decision's action succeeded
    */
-  public static Optional<Announcement> replaced(Decision done, Instant at) {
-    if (done.reason() == Reason.MEMBER_REPLACED && done.action() instanceof Action.Remove removal) {
-      String key = "member-" + removal.member() + "-replaced";
-      return Optional.of(new Announcement(key, true, done.reason(), done.message(), at));
+  public static List<Announcement> ofTurn(Observation seen, Decision decision, boolean done) {
+    List<Announcement> all = new ArrayList<>(decision.announcements());
+    for (String risk : seen.workload().risks()) {
+      String key = "risk-" + Integer.toHexString(risk.hashCode());
+      all.add(new Announcement(key, true, Reason.RECOVERY_AT_RISK, risk, seen.at()));
     }
-    return Optional.empty();
+    boolean replaced = done && decision.reason() == Reason.MEMBER_REPLACED;
+    if (replaced && decision.action() instanceof Action.Remove removal) {
+      String key = "member-" + removal.member() + "-replaced";
+      all.add(new Announcement(key, true, decision.reason(), decision.message(), seen.at()));
+    }
+    return all;
   }
 
   /**

@@ -36,14 +36,6 @@ import java.util.stream.LongStream;
  */
 public final class LossAccount {
 
-  /**
-   * The kept revisions, without the revision bump.
-   *
-   * @param proven everything up to this revision is there
-   * @param atMost nothing later is there; equal to {@code proven} if the survivor could be asked
-   */
-  private record Retained(long proven, long atMost) {}
-
   private LossAccount() {}
 
   /**
@@ -55,13 +47,15 @@ public final class LossAccount {
     RecoveryPlan plan = record.incident().flatMap(Incident::plan).orElseThrow();
     Survivor survivor = plan.survivor();
     LastKnown known = record.lastKnown();
-    Retained retained = retained(plan, now);
-    long atLeast =
-        Math.max(
-            survivor.revision() - retained.atMost(), lostAtLeast(record, plan, retained.atMost()));
+    // Without the revision bump: everything up to proven is there, and nothing after atMost.
+    long has = Math.max(1, now.revision() - plan.revisionBump());
+    long notWrittenSince = Math.max(survivor.revision(), has - now.raftIndex());
+    long proven = Math.min(has, survivor.answered() ? survivor.revision() : notWrittenSince);
+    long atMost = survivor.answered() ? proven : has;
+    long atLeast = Math.max(survivor.revision() - atMost, lostAtLeast(record, plan, atMost));
     return new DataLoss(
         survivor.id(),
-        retained.proven(),
+        proven,
         survivor.raftIndex(),
         seen.at(),
         atLeast,
@@ -70,30 +64,15 @@ public final class LossAccount {
         Optional.of(now.clusterId()),
         plan.revisionBump(),
         original(record, seen.workload()),
-        message(plan, retained, atLeast));
+        message(plan, proven, atMost, atLeast));
   }
 
-  private static Retained retained(RecoveryPlan plan, MemberStatus now) {
-    Survivor survivor = plan.survivor();
-    long has = Math.max(1, now.revision() - plan.revisionBump());
-    return switch (survivor.basis()) {
-      case ANSWERED -> {
-        long kept = Math.min(survivor.revision(), has);
-        yield new Retained(kept, kept);
-      }
-      case LAST_SEEN -> {
-        long notWrittenSince = Math.max(survivor.revision(), has - now.raftIndex());
-        yield new Retained(Math.min(has, notWrittenSince), has);
-      }
-    };
-  }
-
-  private static String message(RecoveryPlan plan, Retained retained, long atLeast) {
+  private static String message(RecoveryPlan plan, long proven, long atMost, long atLeast) {
     return "The cluster was rebuilt from %s and has everything up to revision %d%s. %s"
         .formatted(
             Words.source(plan),
-            retained.proven(),
-            retained.atMost() > retained.proven() ? ", perhaps up to " + retained.atMost() : "",
+            proven,
+            atMost > proven ? ", perhaps up to " + atMost : "",
             atLeast > 0
                 ? "Of the later writes, at least %d revisions are lost".formatted(atLeast)
                 : "Later writes may be lost, though no member was seen at a later revision");
@@ -117,14 +96,7 @@ public final class LossAccount {
 
   private static List<LastSeen> lastSeen(LastKnown known, WorkloadView workload) {
     return known.voters().stream()
-        .map(
-            member ->
-                new LastSeen(
-                    member.id(),
-                    member.name(),
-                    member.revision(),
-                    member.seenAt(),
-                    volume(member, workload)))
+        .map(m -> new LastSeen(m.id(), m.name(), m.revision(), m.seenAt(), volume(m, workload)))
         .sorted(Comparator.comparing(LastSeen::name).thenComparing(LastSeen::id))
         .toList();
   }

@@ -1,5 +1,6 @@
 package dev.requorum.core.internal.account;
 
+import dev.requorum.ports.Fact;
 import dev.requorum.ports.etcd.MemberStatus;
 import dev.requorum.ports.record.PassedOver;
 import dev.requorum.ports.record.RecoveryPlan;
@@ -8,6 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The parts of messages that several decisions share. All other sentences are written where they
@@ -57,15 +59,12 @@ public final class Words {
         members.stream().map(m -> "%s (revision %d)".formatted(m.name(), m.revision())).toList());
   }
 
-  public static String unreadable(String what, String why) {
-    return "%s cannot be read: %s".formatted(what, quote(why));
-  }
-
-  /**
-   * @param why in the words of Kubernetes or etcd
-   */
-  public static String wouldBeRefused(String why) {
-    return "A rebuild could not end, so no member is stopped: " + quote(why);
+  /** Names the cause of the first unknown fact; empty if all are known. */
+  public static Optional<String> unreadable(String what, Fact<?>... facts) {
+    return Stream.of(facts)
+        .flatMap(fact -> fact.why().stream())
+        .findFirst()
+        .map(why -> "%s cannot be read: %s".formatted(what, quote(why)));
   }
 
   public static String noSurvivor() {
@@ -106,14 +105,6 @@ public final class Words {
 
   public static String volumeDeleted(String volume) {
     return "its volume %s was deleted".formatted(volume);
-  }
-
-  public static String volumeWithoutNode(String volume) {
-    return "no node in service can mount its volume " + volume;
-  }
-
-  public static String deletingPod(String pod, String why) {
-    return "Deleting pod %s: %s".formatted(pod, why);
   }
 
   public static String impostor(MemberStatus other) {

@@ -30,15 +30,7 @@ import java.util.Optional;
  *
  * <p>A claim whose volume no node can mount is replaced instead ({@link LostVolumes}).
  */
-final class FormerVolume {
-
-  private final GrowthContext context;
-  private final String name;
-
-  FormerVolume(GrowthContext context, int ordinal) {
-    this.context = context;
-    this.name = context.cluster.memberName(ordinal);
-  }
+record FormerVolume(GrowthContext context, String name) {
 
   /** Returns the step needed before a member is added here, if any. */
   Optional<NextStep> clear() {
@@ -72,12 +64,9 @@ final class FormerVolume {
     if (!context.workload.volumes().isKnown()) {
       return Optional.of(GrowthContext.unreadable("The volumes"));
     }
-    Optional<String> going =
-        context.workload.pod(name).isPresent()
-            ? Optional.of("pod " + name)
-            : context.workload.doomedClaim(name).map("claim "::concat);
-    return going.map(
-        what -> hold(Reason.DISCARDING_VOLUME, "Waiting for %s to be deleted".formatted(what)));
+    Optional<String> pod = context.workload.pod(name).map(found -> "pod " + found.name());
+    return pod.or(() -> context.workload.doomedClaim(name).map("claim "::concat))
+        .map(what -> hold(Reason.DISCARDING_VOLUME, "Waiting for " + what + " to be deleted"));
   }
 
   private Optional<VolumeView> volume() {

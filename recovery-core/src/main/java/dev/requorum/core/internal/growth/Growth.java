@@ -13,6 +13,7 @@ import dev.requorum.core.internal.quorum.CopiedData;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.core.quorum.Voter;
 import dev.requorum.ports.Reason;
+import dev.requorum.ports.etcd.Alarm;
 import dev.requorum.ports.etcd.Member;
 import dev.requorum.ports.kubernetes.OrdinalWindow;
 import dev.requorum.ports.record.RecoveryRecord;
@@ -53,16 +54,11 @@ public final class Growth {
    */
   public static Optional<NextStep> next(
       Observation seen, Assessment assessment, RecoveryRecord record, Duration downGracePeriod) {
-    if (assessment.members().filter(list -> !list.isEmpty()).isEmpty()) {
-      return Optional.of(
-          hold(
-              Reason.MEMBER_LIST_UNUSABLE,
-              "No quorum confirmed the member list: "
-                  + seen.etcd()
-                      .linearizableMembers()
-                      .why()
-                      .map(Words::quote)
-                      .orElse("it is empty or another cluster's")));
+    if (assessment.members().orElse(List.of()).isEmpty()) {
+      String why =
+          seen.etcd().linearizableMembers().why().orElse("it is empty or another cluster's");
+      String message = "No quorum confirmed the member list: " + Words.quote(why);
+      return Optional.of(hold(Reason.MEMBER_LIST_UNUSABLE, message));
     }
     if (!seen.workload().statefulSet().isKnown() || !seen.workload().pods().isKnown()) {
       return Optional.of(GrowthContext.unreadable("The StatefulSet or its pods"));
@@ -99,33 +95,26 @@ public final class Growth {
 
   /** A leftover flag would drop the other members at the next restart. */
   private Optional<NextStep> disarmLeftover() {
+    String message = "Removing --force-new-cluster, since no recovery is under way";
     return context.statefulSet.armed()
-        ? Optional.of(
-            act(
-                new Action.Disarm(context.statefulSet),
-                Reason.DISARMING,
-                "Removing --force-new-cluster, since no recovery is under way"))
+        ? Optional.of(act(new Action.Disarm(context.statefulSet), Reason.DISARMING, message))
         : Optional.empty();
   }
 
   /** A rebuilt database keeps its old alarms, and etcd refuses writes while one is active. */
   private Optional<NextStep> clearAlarmOfFormerMember() {
-    return context.assessment.alarms().stream()
-        .filter(alarm -> context.members.stream().noneMatch(m -> m.id().equals(alarm.member())))
-        .findFirst()
-        .map(
-            alarm ->
-                act(
-                    new Action.ClearAlarm(alarm),
-                    Reason.CLEARING_ALARM,
-                    "Clearing alarm %s of former member %s"
-                        .formatted(alarm.kind(), alarm.member())));
+    for (Alarm alarm : context.assessment.alarms()) {
+      if (context.members.stream().noneMatch(member -> member.id().equals(alarm.member()))) {
+        String message =
+            "Clearing alarm %s of former member %s".formatted(alarm.kind(), alarm.member());
+        return Optional.of(act(new Action.ClearAlarm(alarm), Reason.CLEARING_ALARM, message));
+      }
+    }
+    return Optional.empty();
   }
 
   private Optional<NextStep> runAllVoters() {
-    return StoppedVoters.run(
-        context.seen,
-        context.members.stream().filter(member -> !member.learner()).map(Member::podName));
+    return StoppedVoters.run(context.seen, context.assessment.voters().stream().map(Voter::name));
   }
 
   /**
@@ -133,35 +122,36 @@ public final class Growth {
    * learners: before 3.5.31 and 3.6.12, etcd lists an updated learner as a voter.
    */
   private Optional<NextStep> correctPeerUrl() {
-    return context
-        .ours()
-        .filter(member -> !member.learner() && !context.isListedAtItsUrl(member))
-        .findFirst()
-        .map(
-            member ->
-                act(
-                    new Action.UpdatePeerUrl(member.id(), context.peerUrl(member)),
-                    Reason.ROLLING_OUT,
-                    "Listing member %s under %s, where it serves now"
-                        .formatted(member.podName(), context.peerUrl(member))));
+    for (Member member : context.ours) {
+      if (!member.learner() && !context.isListedAtItsUrl(member)) {
+        URI url = context.peerUrl(member);
+        return Optional.of(
+            act(
+                new Action.UpdatePeerUrl(member.id(), url),
+                Reason.ROLLING_OUT,
+                "Listing member %s under %s, where it serves now"
+                    .formatted(member.podName(), url)));
+      }
+    }
+    return Optional.empty();
   }
 
   /**
    * Stops non-member pods at the window's edges. They have left, or must join with an empty disk.
    */
   private Optional<NextStep> runMembersOnly() {
-    int[] members = context.ordinalsOf(context.members.stream()).toArray();
+    int[] members = context.ours.stream().mapToInt(context::ordinal).toArray();
     OrdinalWindow span = new OrdinalWindow(0, 0).including(members);
     return members.length == 0
         ? Optional.empty()
-        : context.run(span, "Running only the members' pods: " + span);
+        : GrowthContext.run(context.statefulSet, span, "Running only the members' pods: " + span);
   }
 
   /**
    * A member that was just promoted serves clients seconds later: the next one is added meanwhile.
    */
   private Optional<NextStep> awaitAllButJoining() {
-    return await(voter -> !context.isJoining(voter.id()));
+    return await(voter -> context.wasSeen(voter.id()) || !context.servesPeersOnly(voter.name()));
   }
 
   private Optional<NextStep> awaitAll() {
@@ -169,39 +159,30 @@ public final class Growth {
   }
 
   private Optional<NextStep> await(Predicate<Voter> which) {
-    return context.assessment.missing().stream()
-        .filter(which)
-        .findFirst()
-        .map(
-            voter ->
-                hold(
-                    context.known.bootstrapped() ? Reason.MEMBER_UNHEALTHY : Reason.BOOTSTRAPPING,
-                    "Waiting for member %s: %s%s"
-                        .formatted(voter.name(), voter.detail(), untilReplaced(voter))));
+    return context.assessment.missing().stream().filter(which).findFirst().map(this::waitFor);
   }
 
-  private String untilReplaced(Voter voter) {
-    return context
-        .ours()
-        .filter(member -> member.id().equals(voter.id()))
-        .findFirst()
-        .flatMap(lostVolumes::awaitedUntil)
-        .map(at -> at.truncatedTo(ChronoUnit.SECONDS))
-        .map(at -> ". It is replaced at %s unless its volume comes back".formatted(at))
-        .orElse("");
+  private NextStep waitFor(Voter voter) {
+    String untilReplaced =
+        lostVolumes
+            .awaitedUntil(voter.id(), voter.name())
+            .map(at -> at.truncatedTo(ChronoUnit.SECONDS))
+            .map(at -> ". It is replaced at %s unless its volume comes back".formatted(at))
+            .orElse("");
+    return hold(
+        context.known.bootstrapped() ? Reason.MEMBER_UNHEALTHY : Reason.BOOTSTRAPPING,
+        "Waiting for member %s: %s%s".formatted(voter.name(), voter.detail(), untilReplaced));
   }
 
   private Optional<NextStep> removeSurplusVoter() {
-    return context
-        .ours()
-        .filter(context::isSurplus)
+    return context.ours.stream()
+        .filter(member -> context.ordinal(member) >= context.size)
         .max(Comparator.comparing(context::ordinal))
-        .map(
-            member ->
-                act(
-                    new Action.Remove(member.id()),
-                    Reason.REMOVING_MEMBER,
-                    "Removing member %s to shrink to %d"
-                        .formatted(member.podName(), context.size)));
+        .map(this::remove);
+  }
+
+  private NextStep remove(Member voter) {
+    String message = "Removing member %s to shrink to %d".formatted(voter.podName(), context.size);
+    return act(new Action.Remove(voter.id()), Reason.REMOVING_MEMBER, message);
   }
 }

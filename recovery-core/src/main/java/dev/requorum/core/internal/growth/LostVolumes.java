@@ -6,6 +6,8 @@ import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.internal.quorum.MemberVolume;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.etcd.Member;
+import dev.requorum.ports.etcd.MemberId;
+import dev.requorum.ports.kubernetes.InitialCluster;
 import dev.requorum.ports.kubernetes.PersistentVolumeView;
 import dev.requorum.ports.kubernetes.VolumeView;
 import dev.requorum.ports.record.KnownMember;
@@ -43,33 +45,30 @@ record LostVolumes(GrowthContext context, Duration downGracePeriod) {
    * </ul>
    */
   Optional<NextStep> replaceVoter() {
-    if (!context.known.bootstrapped() && !context.beganSealed()) {
+    if (!context.known.bootstrapped() && !beganSealed()) {
       return Optional.empty();
     }
-    return context
-        .ours()
-        .filter(member -> !member.learner() && !context.isUp(member))
-        .filter(member -> awaitedUntil(member).isEmpty())
-        .flatMap(member -> replace(member).stream())
+    return context.ours.stream()
+        .filter(member -> context.assessment.voter(member.id()).filter(v -> !v.isUp()).isPresent())
+        .filter(voter -> awaitedUntil(voter.id(), voter.podName()).isEmpty())
+        .flatMap(voter -> replace(voter).stream())
         .findFirst();
   }
 
   /** Replaces this member if it lost its volume. */
   Optional<NextStep> replace(Member member) {
     String pod = member.podName();
+    Optional<KnownMember> last = context.known.member(member.id());
     Optional<VolumeView> stranded = stranded(pod);
     boolean lost =
         stranded.isPresent()
-            || MemberVolume.isLost(pod, context.known.member(member.id()), context.workload)
+            || MemberVolume.isLost(pod, last, context.workload)
             || (!member.learner() && neverHadData(member));
     if (!lost) {
       return Optional.empty();
     }
     Optional<Action.ReplaceVolume> left =
-        context
-            .known
-            .member(member.id())
-            .flatMap(KnownMember::volumeUid)
+        last.flatMap(KnownMember::volumeUid)
             .or(() -> stranded.map(VolumeView::uid))
             .map(uid -> new Action.ReplaceVolume(pod, uid));
     String why = stranded.map(LostVolumes::why).orElse("its volume is lost");
@@ -80,26 +79,24 @@ record LostVolumes(GrowthContext context, Duration downGracePeriod) {
    * Returns until when to wait for a node that can mount this voter's stranded volume. Empty if
    * that time has passed, or the volume is lost in another way.
    */
-  Optional<Instant> awaitedUntil(Member voter) {
-    Optional<KnownMember> last = context.known.member(voter.id());
-    if (stranded(voter.podName()).isEmpty()
-        || MemberVolume.claimIsGone(voter.podName(), last, context.workload)) {
+  Optional<Instant> awaitedUntil(MemberId voter, String pod) {
+    Optional<KnownMember> last = context.known.member(voter);
+    if (stranded(pod).isEmpty() || MemberVolume.claimIsGone(pod, last, context.workload)) {
       return Optional.empty();
     }
     Instant since = last.flatMap(KnownMember::strandedSince).orElse(context.seen.at());
-    return Optional.of(since.plus(downGracePeriod))
-        .filter(until -> until.isAfter(context.seen.at()));
+    return Optional.of(since.plus(downGracePeriod)).filter(context.seen.at()::isBefore);
   }
 
   /** Replaces a claim that no member was started on. A former member's data on it is kept. */
   Optional<NextStep> replaceClaim(String pod) {
-    return stranded(pod)
-        .map(
-            volume ->
-                NextStep.act(
-                    new Action.ReplaceVolume(pod, volume.uid()),
-                    Reason.REPLACING_VOLUME,
-                    "Replacing claim %s: %s".formatted(volume.claim(), why(volume))));
+    return stranded(pod).map(LostVolumes::replaceClaim);
+  }
+
+  private static NextStep replaceClaim(VolumeView volume) {
+    Action replace = new Action.ReplaceVolume(volume.member(), volume.uid());
+    String message = "Replacing claim %s: %s".formatted(volume.claim(), why(volume));
+    return NextStep.act(replace, Reason.REPLACING_VOLUME, message);
   }
 
   /** The claim of this pod if no node can mount its volume. */
@@ -120,13 +117,17 @@ record LostVolumes(GrowthContext context, Duration downGracePeriod) {
    * volumes are newer, and all have data.
    */
   private boolean neverHadData(Member voter) {
-    boolean overFormerVolumes =
-        context.workload.volumes().value().stream()
-            .flatMap(List::stream)
-            .anyMatch(volume -> !volume.youngerThanSet());
-    return context.beganSealed()
-        && overFormerVolumes
-        && context.known.member(voter.id()).flatMap(KnownMember::seenAt).isEmpty()
+    List<VolumeView> volumes = context.workload.volumes().value().orElse(List.of());
+    return beganSealed()
+        && volumes.stream().anyMatch(volume -> !volume.youngerThanSet())
+        && !context.wasSeen(voter.id())
         && context.workload.volume(voter.podName()).filter(VolumeView::youngerThanSet).isPresent();
+  }
+
+  /** Whether the cluster is not bootstrapped yet, but its members start with state EXISTING. */
+  private boolean beganSealed() {
+    Optional<InitialCluster.State> state = context.workload.told().map(InitialCluster::state);
+    return !context.known.bootstrapped()
+        && state.equals(Optional.of(InitialCluster.State.EXISTING));
   }
 }

@@ -9,7 +9,6 @@ import dev.requorum.ports.Reason;
 import dev.requorum.ports.kubernetes.PodView;
 import dev.requorum.ports.record.Missing;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -31,12 +30,9 @@ public final class PodRestart {
   public static Optional<NextStep> awaited(Observation seen, Assessment assessment) {
     List<Voter> missing = assessment.missing();
     boolean told = seen.workload().nodes().isKnown() && !missing.isEmpty();
+    String names = Words.names(missing.stream().map(Voter::name).toList());
     return told && missing.stream().allMatch(voter -> restarts(voter, seen))
-        ? Optional.of(
-            NextStep.hold(
-                Reason.ROLLING_OUT,
-                "Waiting for %s to restart"
-                    .formatted(Words.names(missing.stream().map(Voter::name).toList()))))
+        ? Optional.of(NextStep.hold(Reason.ROLLING_OUT, "Waiting for " + names + " to restart"))
         : Optional.empty();
   }
 
@@ -46,13 +42,8 @@ public final class PodRestart {
   }
 
   private static boolean isReplaced(PodView pod, Observation seen) {
-    boolean starts =
-        pod.made().filter(made -> isYoung(made, seen)).isPresent()
-            && pod.lastingTrouble().isEmpty();
+    boolean young = pod.made().filter(made -> made.plus(TO_START).isAfter(seen.at())).isPresent();
+    boolean starts = young && pod.lastingTrouble().isEmpty();
     return seen.workload().nodeReports(pod) && (pod.terminating() || starts);
-  }
-
-  private static boolean isYoung(Instant made, Observation seen) {
-    return Duration.between(made, seen.at()).compareTo(TO_START) < 0;
   }
 }

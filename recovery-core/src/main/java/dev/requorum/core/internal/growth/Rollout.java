@@ -11,7 +11,6 @@ import dev.requorum.core.quorum.Assessment;
 import dev.requorum.core.quorum.Voter;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.etcd.MemberEndpoint;
-import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.ports.etcd.MemberStatus;
 import dev.requorum.ports.kubernetes.PodView;
 import dev.requorum.ports.kubernetes.StatefulSetView;
@@ -55,7 +54,8 @@ public final class Rollout {
    * @param seen a look at which {@link Growth} left nothing to be done
    */
   public static Optional<NextStep> next(Observation seen, Assessment assessment) {
-    return new Rollout(seen, assessment).next();
+    Rollout rollout = new Rollout(seen, assessment);
+    return rollout.outdated().map(rollout::restartIfSafe);
   }
 
   /** Why the cluster cannot do without one member now; empty if all are ready and in sync. */
@@ -66,21 +66,13 @@ public final class Rollout {
         .findFirst();
   }
 
-  private Optional<NextStep> next() {
-    return outdated()
-        .map(
-            pod ->
-                seen.workload()
-                    .cordonedNode(pod.name())
-                    .map(
-                        node ->
-                            "its node %s is cordoned, and no other node can mount its volume"
-                                .formatted(node))
-                    .or(() -> obstacle(seen, assessment))
-                    .map(
-                        what ->
-                            hold(Reason.ROLLING_OUT, "Waiting to restart the next pod: " + what))
-                    .orElseGet(() -> restart(pod)));
+  private NextStep restartIfSafe(PodView pod) {
+    return seen.workload()
+        .cordonedNode(pod.name())
+        .map(node -> "its node " + node + " is cordoned, and no other node can mount its volume")
+        .or(() -> obstacle(seen, assessment))
+        .map(what -> hold(Reason.ROLLING_OUT, "Waiting to restart the next pod: " + what))
+        .orElseGet(() -> restart(pod));
   }
 
   /**
@@ -93,15 +85,19 @@ public final class Rollout {
     if (risky && assessment.voters().size() < 3) {
       return Optional.empty();
     }
-    return seen.workload().pods().value().stream()
-        .flatMap(List::stream)
-        .filter(pod -> seen.workload().isToRestart(pod) || unwanted(pod).isPresent())
-        .filter(pod -> seen.workload().doomedClaim(pod.name()).isEmpty())
+    return seen.workload().pods().value().orElse(List.of()).stream()
+        .filter(pod -> isDue(pod) && seen.workload().doomedClaim(pod.name()).isEmpty())
         .min(
             Comparator.comparing(this::leads)
-                .thenComparing(
-                    pod -> seen.goal().cluster().ordinalOf(pod.name()).orElse(0),
-                    Comparator.reverseOrder()));
+                .thenComparing(this::ordinal, Comparator.reverseOrder()));
+  }
+
+  private int ordinal(PodView pod) {
+    return seen.goal().cluster().ordinalOf(pod.name()).orElse(0);
+  }
+
+  private boolean isDue(PodView pod) {
+    return seen.workload().isToRestart(pod) || unwanted(pod).isPresent();
   }
 
   /**
@@ -166,16 +162,15 @@ public final class Rollout {
 
   private Optional<Voter> voter(VolumeView volume) {
     return assessment.voters().stream()
-        .filter(voter -> voter.name().equals(volume.member()))
+        .filter(one -> one.name().equals(volume.member()))
         .findFirst();
   }
 
   private NextStep replace(VolumeView volume) {
-    MemberId id = voter(volume).orElseThrow().id();
-    return GrowthContext.replace(
-        new Action.Remove(id, Optional.of(new Action.ReplaceVolume(volume.member(), volume.uid()))),
-        volume.member(),
-        "claim %s asks for another volume".formatted(volume.claim()));
+    Action.ReplaceVolume claim = new Action.ReplaceVolume(volume.member(), volume.uid());
+    Action.Remove removal = new Action.Remove(voter(volume).orElseThrow().id(), Optional.of(claim));
+    String why = "claim %s asks for another volume".formatted(volume.claim());
+    return GrowthContext.replace(removal, volume.member(), why);
   }
 
   /** The budget of a cluster of two never allows an eviction. */
@@ -194,9 +189,6 @@ public final class Rollout {
   }
 
   private boolean isUpToDate(Voter voter) {
-    return seen.workload()
-        .pod(voter.name())
-        .filter(pod -> !seen.workload().isToRestart(pod) && unwanted(pod).isEmpty())
-        .isPresent();
+    return seen.workload().pod(voter.name()).filter(pod -> !isDue(pod)).isPresent();
   }
 }

@@ -1,5 +1,6 @@
 package dev.requorum.core.internal.growth;
 
+import dev.requorum.core.Action;
 import dev.requorum.core.internal.NextStep;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.etcd.Member;
@@ -20,13 +21,27 @@ record Seal(GrowthContext context) {
 
   /** Keeps the membership sealed while no member is joining. */
   Optional<NextStep> close() {
-    InitialCluster sealed = InitialCluster.sealed().in(context.known.dataDirectory());
-    if (!context.known.bootstrapped() || context.isTold(sealed)) {
-      return Optional.empty();
+    String message = "Sealing the membership against members that lost their disk";
+    return context.known.bootstrapped()
+        ? write(InitialCluster.sealed(), Reason.SEALING, message)
+        : Optional.empty();
+  }
+
+  Optional<NextStep> admit(Member learner) {
+    String message = "Admitting learner " + learner.podName();
+    return write(ticket(learner.id(), context.members), Reason.STARTING_LEARNER, message);
+  }
+
+  /** Replaces the initial cluster if it differs; waits if it is unknown. */
+  private Optional<NextStep> write(InitialCluster membership, Reason reason, String message) {
+    if (!context.workload.initialCluster().isKnown()) {
+      return Optional.of(GrowthContext.unreadable("The initial cluster"));
     }
-    return Optional.of(
-        context.tell(
-            sealed, Reason.SEALING, "Sealing the membership against members that lost their disk"));
+    Optional<InitialCluster> told = context.workload.told();
+    InitialCluster wanted = membership.in(context.known.dataDirectory());
+    return told.equals(Optional.of(wanted))
+        ? Optional.empty()
+        : Optional.of(NextStep.act(new Action.WriteInitialCluster(told, wanted), reason, message));
   }
 
   /**

@@ -2,10 +2,10 @@ package dev.requorum.core.internal.growth;
 
 import dev.requorum.core.Observation;
 import dev.requorum.core.internal.NextStep;
-import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.kubernetes.OrdinalWindow;
 import dev.requorum.ports.kubernetes.StatefulSetView;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -24,20 +24,12 @@ public final class StoppedVoters {
    *     known
    */
   public static Optional<NextStep> run(Observation seen, Stream<String> voters) {
-    return seen.workload()
-        .statefulSet()
-        .value()
-        .flatMap(found -> found)
-        .filter(set -> !set.armed())
-        .flatMap(set -> run(set, ordinals(voters, seen.goal().cluster())));
-  }
-
-  private static int[] ordinals(Stream<String> voters, ClusterRef cluster) {
-    return voters.flatMapToInt(voter -> cluster.ordinalOf(voter).stream()).toArray();
-  }
-
-  private static Optional<NextStep> run(StatefulSetView set, int[] voters) {
-    OrdinalWindow all = set.window().including(voters);
-    return GrowthContext.run(set, all, "Running all voters again: pods " + all);
+    Optional<StatefulSetView> set = seen.workload().statefulSet().value().flatMap(found -> found);
+    if (set.isEmpty() || set.get().armed()) {
+      return Optional.empty();
+    }
+    IntStream ordinals = voters.flatMapToInt(one -> seen.goal().cluster().ordinalOf(one).stream());
+    OrdinalWindow all = set.get().window().including(ordinals.toArray());
+    return GrowthContext.run(set.get(), all, "Running all voters again: pods " + all);
   }
 }

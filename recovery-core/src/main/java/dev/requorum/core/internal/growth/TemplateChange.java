@@ -8,6 +8,7 @@ import dev.requorum.ports.kubernetes.PodView;
 import dev.requorum.ports.kubernetes.WorkloadView;
 import dev.requorum.ports.record.Missing;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -31,16 +32,12 @@ public final class TemplateChange {
         && assessment.verdict() != Verdict.QUORATE
         && assessment.missing(Missing.DOWN).stream()
             .noneMatch(voter -> doesNotStart(voter, workload))
-        && workload.pods().value().stream()
-            .flatMap(List::stream)
+        && workload.pods().value().orElse(List.of()).stream()
             .noneMatch(pod -> pod.running() && pod.outdated());
   }
 
   private static boolean doesNotStart(Voter voter, WorkloadView workload) {
-    return workload
-        .pod(voter.name())
-        .flatMap(PodView::lastingTrouble)
-        .filter(trouble -> !ELSEWHERE.contains(trouble))
-        .isPresent();
+    Optional<String> trouble = workload.pod(voter.name()).flatMap(PodView::lastingTrouble);
+    return trouble.isPresent() && !ELSEWHERE.contains(trouble.get());
   }
 }

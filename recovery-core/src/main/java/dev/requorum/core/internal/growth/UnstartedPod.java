@@ -29,18 +29,15 @@ public final class UnstartedPod {
 
   /** Recreates the first such pod, if any. */
   public static Optional<NextStep> makeAnew(Observation seen, LastKnown known) {
-    return seen.workload().pods().value().stream()
-        .flatMap(List::stream)
+    return seen.workload().pods().value().orElse(List.of()).stream()
         .filter(pod -> seen.workload().doomedClaim(pod.name()).isEmpty() && !hasData(pod, known))
         .flatMap(pod -> why(pod, seen).map(why -> makeAnew(pod, why)).stream())
         .findFirst();
   }
 
   private static NextStep makeAnew(PodView pod, String why) {
-    return NextStep.act(
-        new Action.RestartPod(pod.name(), pod.uid()),
-        Reason.ROLLING_OUT,
-        "Creating pod %s again, since %s".formatted(pod.name(), why));
+    String message = "Creating pod %s again, since %s".formatted(pod.name(), why);
+    return NextStep.act(new Action.RestartPod(pod.name(), pod.uid()), Reason.ROLLING_OUT, message);
   }
 
   private static Optional<String> why(PodView pod, Observation seen) {

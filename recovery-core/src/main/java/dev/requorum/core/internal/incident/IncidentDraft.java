@@ -43,7 +43,12 @@ public final class IncidentDraft {
     return this;
   }
 
+  /** Enters a phase. To enter a rebuild commits to the plan, and begins with the fence. */
   public IncidentDraft entering(Phase next, Instant at) {
+    if (next == Phase.REBUILDING) {
+      commitment = Optional.of(Commitment.begunAt(at));
+      return entering(Step.FENCE, at);
+    }
     return in(next, Optional.empty(), at);
   }
 
@@ -57,12 +62,6 @@ public final class IncidentDraft {
   private IncidentDraft in(Phase phase, Optional<Step> step, Instant at) {
     progress = new Progress(phase, step, at, progress.reason(), progress.message());
     return this;
-  }
-
-  public IncidentDraft committedTo(RecoveryPlan chosen, Instant at) {
-    plan = Optional.of(chosen);
-    commitment = Optional.of(Commitment.begunAt(at));
-    return entering(Step.FENCE, at);
   }
 
   public IncidentDraft withEvidence(LossEvidence next) {

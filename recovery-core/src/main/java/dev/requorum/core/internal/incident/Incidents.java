@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** Adds incidents to a record and removes them. */
 public final class Incidents {
@@ -67,7 +68,7 @@ public final class Incidents {
    */
   private static Incident dispensable(List<Incident> history, Instant at, Duration window) {
     Comparator<Incident> need =
-        Comparator.comparing((Incident old) -> old.unacknowledged() && keepsVolumes(old))
+        Comparator.comparing(Incidents::keepsVolumes)
             .thenComparing(old -> counts(old, at, window))
             .thenComparing(Incident::unacknowledged);
     return history.stream().min(need).orElseThrow();
@@ -92,7 +93,8 @@ public final class Incidents {
   }
 
   private static boolean keepsVolumes(Incident old) {
-    return old.plan().filter(plan -> !plan.passedOver().isEmpty()).isPresent();
+    return old.unacknowledged()
+        && old.plan().filter(plan -> !plan.passedOver().isEmpty()).isPresent();
   }
 
   /**
@@ -112,16 +114,19 @@ public final class Incidents {
     if (id.isEmpty()) {
       return record;
     }
+    UnaryOperator<Incident> acknowledge =
+        incident ->
+            incident.id().equals(id.get()) && incident.unacknowledged()
+                ? IncidentDraft.of(incident).acknowledged(at).build()
+                : incident;
     return record
-        .withIncident(record.incident().map(incident -> acknowledged(incident, id.get(), at)))
-        .withHistory(
-            record.history().stream().map(old -> acknowledged(old, id.get(), at)).toList());
+        .withIncident(record.incident().map(acknowledge))
+        .withHistory(record.history().stream().map(acknowledge).toList());
   }
 
-  private static Incident acknowledged(Incident incident, String id, Instant at) {
-    return incident.id().equals(id) && incident.unacknowledged()
-        ? IncidentDraft.of(incident).acknowledged(at).build()
-        : incident;
+  /** Returns the incident whose rebuild is under way. */
+  public static Optional<Incident> rebuilding(RecoveryRecord record) {
+    return record.incident().filter(incident -> incident.phase() == Phase.REBUILDING);
   }
 
   /**
@@ -143,9 +148,7 @@ public final class Incidents {
   /** The highest committed raft index of the voters that answer; 0 if none does. */
   public static long highestIndex(Assessment assessment) {
     return assessment.up().stream()
-        .map(Voter::status)
-        .flatMap(Optional::stream)
-        .mapToLong(status -> status.raftIndex())
+        .mapToLong(voter -> voter.status().orElseThrow().raftIndex())
         .max()
         .orElse(0);
   }

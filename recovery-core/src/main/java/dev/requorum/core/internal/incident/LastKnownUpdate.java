@@ -3,7 +3,6 @@ package dev.requorum.core.internal.incident;
 import dev.requorum.core.Observation;
 import dev.requorum.core.internal.quorum.MemberVolume;
 import dev.requorum.core.quorum.Assessment;
-import dev.requorum.core.quorum.Voter;
 import dev.requorum.ports.etcd.ClusterId;
 import dev.requorum.ports.etcd.Member;
 import dev.requorum.ports.etcd.MemberStatus;
@@ -52,15 +51,12 @@ public final class LastKnownUpdate {
     List<KnownMember> known = members.stream().map(member -> known(member, before, seen)).toList();
     Optional<ClusterId> clusterId =
         assessment.up().stream()
-            .flatMap(voter -> voter.status().stream())
-            .map(MemberStatus::clusterId)
+            .map(voter -> voter.status().orElseThrow().clusterId())
             .findFirst()
             .or(before::clusterId);
     boolean bootstrapped = before.bootstrapped() || complete(seen, members, assessment);
     LastKnown after = new LastKnown(bootstrapped, clusterId, known, dataDirectory(seen, before));
-    if (after.equals(before)) {
-      return before;
-    }
+
     boolean worthIt = !withoutProgress(after).equals(withoutProgress(before));
     return worthIt || progressIsDue(seen.at(), after, before, interval) ? after : before;
   }
@@ -83,7 +79,7 @@ public final class LastKnownUpdate {
   private static boolean complete(Observation seen, List<Member> members, Assessment assessment) {
     return members.size() == seen.goal().size()
         && members.stream().noneMatch(Member::learner)
-        && assessment.voters().stream().allMatch(Voter::isUp);
+        && assessment.missing().isEmpty();
   }
 
   private static KnownMember known(Member member, LastKnown before, Observation seen) {
@@ -118,22 +114,17 @@ public final class LastKnownUpdate {
       String pod, Optional<KnownMember> member, WorkloadView workload) {
     Optional<String> last = member.flatMap(KnownMember::node);
     Optional<String> attached =
-        workload
-            .volume(pod)
-            .flatMap(VolumeView::persistentVolume)
+        MemberVolume.persistent(pod, workload)
             .flatMap(PersistentVolumeView::attachedTo)
             .filter(node -> isSilent(node, workload));
     boolean mayLiveOn =
         !workload.nodes().isKnown() || last.filter(node -> isSilent(node, workload)).isPresent();
     boolean moved = MemberVolume.isThere(pod, member, workload);
-    return attached
-        .or(
-            () ->
-                workload
-                    .pod(pod)
-                    .filter(found -> !mayLiveOn || last.isEmpty() || (found.running() && moved))
-                    .flatMap(PodView::node))
-        .or(() -> last);
+    Optional<PodView> current =
+        workload
+            .pod(pod)
+            .filter(found -> !mayLiveOn || last.isEmpty() || (found.running() && moved));
+    return attached.or(() -> current.flatMap(PodView::node)).or(() -> last);
   }
 
   private static boolean isSilent(String name, WorkloadView workload) {
@@ -143,17 +134,12 @@ public final class LastKnownUpdate {
   /** Keeps the last value if the volume's reach is unknown. */
   private static Optional<Instant> strandedSince(
       String pod, Optional<Instant> last, Observation seen) {
-    Optional<VolumeView> volume = seen.workload().volume(pod);
-    boolean unknown =
-        !seen.workload().volumes().isKnown()
-            || volume
-                .flatMap(VolumeView::persistentVolume)
-                .filter(v -> !v.reach().isKnown())
-                .isPresent();
-    if (unknown) {
+    Optional<PersistentVolumeView> volume = MemberVolume.persistent(pod, seen.workload());
+    if (!seen.workload().volumes().isKnown()
+        || volume.filter(v -> !v.reach().isKnown()).isPresent()) {
       return last;
     }
-    return volume.filter(VolumeView::isStranded).isPresent()
+    return seen.workload().volume(pod).filter(VolumeView::isStranded).isPresent()
         ? Optional.of(last.filter(since -> !since.isAfter(seen.at())).orElse(seen.at()))
         : Optional.empty();
   }
@@ -181,12 +167,8 @@ public final class LastKnownUpdate {
 
   private static boolean progressIsDue(
       Instant at, LastKnown after, LastKnown before, Duration interval) {
-
     Optional<Instant> written =
-        before.members().stream()
-            .map(KnownMember::seenAt)
-            .flatMap(Optional::stream)
-            .max(Instant::compareTo);
+        before.members().stream().flatMap(m -> m.seenAt().stream()).max(Instant::compareTo);
     boolean due =
         written.map(w -> Duration.between(w, at).abs().compareTo(interval) >= 0).orElse(true);
     return due && !revisions(after).equals(revisions(before));

@@ -1,17 +1,15 @@
 package dev.requorum.core.internal.plan;
 
 import dev.requorum.core.AttemptLimits;
-import dev.requorum.core.Observation;
-import dev.requorum.core.RecoveryPolicy;
 import dev.requorum.core.internal.NextStep;
 import dev.requorum.core.internal.account.LossAccount;
 import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.internal.incident.Incidents;
+import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.RecoveryWish;
-import dev.requorum.ports.Vocabulary;
+import dev.requorum.ports.record.Backup;
 import dev.requorum.ports.record.RecoveryPlan;
-import dev.requorum.ports.record.RecoveryRecord;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -24,104 +22,83 @@ import java.util.Optional;
  * <p>Only the beginning of a rebuild needs this. It then continues even if the mode changes,
  * because a half-finished rebuild is unsafe.
  */
-final class Clearance {
-
-  private Clearance() {}
+record Clearance(RecoveryPlan plan, Situation now) {
 
   /** What is missing; empty if the plan may be carried out. */
-  static Optional<NextStep> missing(
-      RecoveryPlan plan, Observation seen, RecoveryRecord record, RecoveryPolicy policy) {
-    RecoveryWish wish = seen.goal().recovery();
-    Vocabulary words = seen.goal().vocabulary();
+  Optional<NextStep> missing() {
+    RecoveryWish wish = now.seen().goal().recovery();
+    String settings = now.seen().goal().vocabulary().settings();
     if (wish.mode() == RecoveryWish.Mode.NEVER) {
-      return Optional.of(
-          NextStep.block(
-              Reason.RECOVERY_OFF,
-              "Nothing is done, since %smode is Never. Bring members back, or set another mode"
-                  .formatted(words.settings())));
+      return Plan.blocked(
+          Reason.RECOVERY_OFF,
+          "Nothing is done, since %smode is Never. Bring members back, or set another mode"
+              .formatted(settings));
     }
-    Optional<NextStep> tooOften = tooOften(record, policy.attempts(), seen.at(), words);
+    Optional<NextStep> tooOften = tooOften(now.policy().attempts(), settings);
     if (tooOften.isPresent() || wish.approvedPlan().equals(Optional.of(plan.hash()))) {
       return tooOften;
     }
-    Instant loss = record.incident().orElseThrow().detectedAt();
-    return takenAfter(loss, plan, words)
-        .or(() -> volumeInDoubt(plan, seen, record))
-        .or(
-            () ->
-                wish.mode() == RecoveryWish.Mode.AUTOMATIC && !isTooOld(plan, loss, wish)
-                    ? Optional.empty()
-                    : Optional.of(awaited(plan, record, wish.approvedPlan().isPresent(), words)));
-  }
-
-  /** A backup from after the loss shows that a member was alive then. */
-  private static Optional<NextStep> takenAfter(Instant loss, RecoveryPlan plan, Vocabulary words) {
     return plan.backup()
-        .filter(backup -> backup.takenAt().isAfter(loss))
-        .map(
-            backup ->
-                "A backup was taken at %s, after the loss began, so a member may be alive, and a rebuild could split the cluster. If none is, %s%s"
-                    .formatted(
-                        backup.takenAt().truncatedTo(ChronoUnit.SECONDS),
-                        words.approval(),
-                        plan.hash()))
-        .map(message -> NextStep.block(Reason.MEMBER_UNREACHABLE, message));
+        .flatMap(backup -> doubtAbout(backup, wish))
+        .or(() -> wish.mode() == RecoveryWish.Mode.AUTOMATIC ? Optional.empty() : awaited(wish));
   }
 
-  private static Optional<NextStep> volumeInDoubt(
-      RecoveryPlan plan, Observation seen, RecoveryRecord record) {
-    if (plan.backup().isEmpty()) {
-      return Optional.empty();
+  /**
+   * A backup from after the loss shows that a member was alive then. If the backup is old, a human
+   * may know a better one.
+   */
+  private Optional<NextStep> doubtAbout(Backup backup, RecoveryWish wish) {
+    Instant loss = now.incident().detectedAt();
+    if (backup.takenAt().isAfter(loss)) {
+      return Plan.blocked(
+          Reason.MEMBER_UNREACHABLE,
+          "A backup was taken at %s, after the loss began, so a member may be alive, and a rebuild could split the cluster. If none is, %s"
+              .formatted(backup.takenAt().truncatedTo(ChronoUnit.SECONDS), howToApprove()));
     }
-    return LastBackup.doubtfulVolume(seen, record)
-        .map(
-            volume ->
-                "PersistentVolume %s may have later writes than the last backup. To restore the backup anyway, %s%s"
-                    .formatted(volume, seen.goal().vocabulary().approval(), plan.hash()))
-        .map(message -> NextStep.block(Reason.AWAITING_APPROVAL, message));
+    Optional<String> volume = LastBackup.doubtfulVolume(now);
+    if (volume.isPresent()) {
+      return Plan.blocked(
+          Reason.AWAITING_APPROVAL,
+          "PersistentVolume %s may have later writes than the last backup. To restore the backup anyway, %s"
+              .formatted(volume.get(), howToApprove()));
+    }
+    boolean tooOld = backup.takenAt().plus(wish.maxBackupAge()).isBefore(loss);
+    return tooOld ? awaited(wish) : Optional.empty();
   }
 
-  /** If the backup is old, a human may know a better one. */
-  private static boolean isTooOld(RecoveryPlan plan, Instant loss, RecoveryWish wish) {
-    return plan.backup()
-        .filter(backup -> backup.takenAt().plus(wish.maxBackupAge()).isBefore(loss))
-        .isPresent();
-  }
-
-  private static NextStep awaited(
-      RecoveryPlan plan, RecoveryRecord record, boolean voided, Vocabulary words) {
-    long lost = LossAccount.lostAtLeast(record, plan, plan.survivor().revision());
+  private Optional<NextStep> awaited(RecoveryWish wish) {
+    long lost = LossAccount.lostAtLeast(now.record(), plan, plan.survivor().revision());
     String losing =
         plan.survivor().answered() && lost > 0
             ? ", losing at least %d revisions".formatted(lost)
             : "";
+    boolean voided = wish.approvedPlan().isPresent();
     String state =
         voided ? "The approved plan is void. The new one" : "The plan waits for approval";
-    return NextStep.block(
+    return Plan.blocked(
         Reason.AWAITING_APPROVAL,
-        "%s: %s%s. To approve it, %s%s"
-            .formatted(state, Words.choice(plan), losing, words.approval(), plan.hash()));
+        "%s: %s%s. To approve it, %s".formatted(state, Words.choice(plan), losing, howToApprove()));
+  }
+
+  private String howToApprove() {
+    return now.seen().goal().vocabulary().approval() + plan.hash();
   }
 
   /** Enforces the attempt limit and the cool-down. */
-  private static Optional<NextStep> tooOften(
-      RecoveryRecord record, AttemptLimits limits, Instant at, Vocabulary words) {
-    List<Instant> counted = Incidents.begunWithin(limits.window(), record, at);
+  private Optional<NextStep> tooOften(AttemptLimits limits, String settings) {
+    List<Instant> counted = Incidents.begunWithin(limits.window(), now.record(), now.seen().at());
     int tooMany = counted.size() - limits.maxAttempts();
     if (tooMany >= 0) {
       Instant next = counted.get(tooMany).plus(limits.window());
-      return Optional.of(
-          NextStep.block(
-              Reason.ATTEMPTS_EXHAUSTED,
-              "%d rebuilds began since %s, and %smaxAttempts allows the next one at %s. Find out why the quorum is lost again and again"
-                  .formatted(counted.size(), counted.get(0), words.settings(), next)));
+      return Plan.blocked(
+          Reason.ATTEMPTS_EXHAUSTED,
+          "%d rebuilds began since %s, and %smaxAttempts allows the next one at %s. Find out why the quorum is lost again and again"
+              .formatted(counted.size(), counted.get(0), settings, next));
     }
-    return Incidents.begunWithin(limits.coolDown(), record, at).stream()
+    return Incidents.begunWithin(limits.coolDown(), now.record(), now.seen().at()).stream()
         .max(Instant::compareTo)
-        .map(
-            last ->
-                "The next rebuild may begin at %s (%scoolDown)"
-                    .formatted(last.plus(limits.coolDown()), words.settings()))
+        .map(last -> last.plus(limits.coolDown()))
+        .map(next -> "The next rebuild may begin at %s (%scoolDown)".formatted(next, settings))
         .map(message -> NextStep.hold(Reason.COOLING_DOWN, message));
   }
 }

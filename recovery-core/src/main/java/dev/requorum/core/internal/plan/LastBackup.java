@@ -4,10 +4,11 @@ import static dev.requorum.core.internal.NextStep.first;
 
 import dev.requorum.core.Observation;
 import dev.requorum.core.internal.NextStep;
-import dev.requorum.core.internal.account.Unreadable;
 import dev.requorum.core.internal.account.Words;
+import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.core.quorum.Voter;
+import dev.requorum.ports.Fact;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.kubernetes.Remains;
 import dev.requorum.ports.kubernetes.WorkloadView;
@@ -16,6 +17,7 @@ import dev.requorum.ports.record.KnownMember;
 import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.Survivor;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -33,52 +35,46 @@ public final class LastBackup {
   private LastBackup() {}
 
   /** Whether a backup exists, and no member has its data. */
-  public static boolean isThere(Observation seen, Assessment loss) {
-    return loss.isAllGone() && newest(seen).isPresent();
+  public static boolean isThere(Situation now) {
+    return now.assessment().isAllGone() && newest(now).isPresent();
   }
 
-  static Optional<Backup> newest(Observation seen) {
-    return seen.remains().value().flatMap(Remains::backup);
+  static Optional<Backup> newest(Situation now) {
+    return now.seen().remains().value().flatMap(Remains::backup);
   }
 
   /** Why the cluster is not rebuilt from it; empty if it may be. */
-  public static Optional<NextStep> obstacle(
-      Observation seen, Assessment loss, RecoveryRecord record) {
-    WorkloadView workload = seen.workload();
+  public static Optional<NextStep> obstacle(Situation now) {
+    WorkloadView workload = now.workload();
+    Fact<Remains> remains = now.seen().remains();
     Optional<NextStep> uncertain =
-        Unreadable.block(
-                "What is left of the cluster", workload.volumes(), workload.nodes(), seen.remains())
-            .or(() -> Plan.unreachable(workload, loss, record.lastKnown()));
+        Plan.unreadable(
+                "What is left of the cluster", workload.volumes(), workload.nodes(), remains)
+            .or(() -> Plan.unreachable(now, voter -> true));
     if (uncertain.isPresent()) {
       return uncertain;
     }
-    if (!loss.isAllGone()) {
-      return block(
-          Reason.FRESHER_VOLUME, "A member has its data again, which is newer than any backup");
+    if (!now.assessment().isAllGone()) {
+      return fresher("A member has its data again, which is newer than any backup");
     }
-    if (newest(seen).isEmpty()) {
-      return block(Reason.NO_SURVIVOR, Words.noSurvivor());
+    if (newest(now).isEmpty()) {
+      return Plan.blocked(Reason.NO_SURVIVOR, Words.noSurvivor());
     }
-    return left(record, seen.remains().value().orElseThrow().volumes())
-        .flatMap(
-            volume ->
-                block(
-                    Reason.FRESHER_VOLUME,
-                    "The last backup is older than PersistentVolume %s, which a member had. Bring it back with a claim for that member, or delete it with its claim if the data is lost"
-                        .formatted(volume)));
+    return left(now.record(), remains.value().orElseThrow().volumes())
+        .map(
+            "The last backup is older than PersistentVolume %s, which a member had. Bring it back with a claim for that member, or delete it with its claim if the data is lost"
+                ::formatted)
+        .flatMap(LastBackup::fresher);
   }
 
   /**
    * Why a rebuild from this plan's backup does not continue, before anything was started from it.
    */
-  public static Optional<NextStep> obstacle(
-      RecoveryPlan plan, Observation seen, Assessment loss, RecoveryRecord record) {
-    Optional<Backup> newer = newest(seen).filter(one -> !plan.backup().equals(Optional.of(one)));
-    Optional<NextStep> obstacle = obstacle(seen, loss, record);
-    return obstacle.isPresent() || newer.isEmpty()
+  public static Optional<NextStep> obstacle(RecoveryPlan plan, Situation now) {
+    Optional<NextStep> obstacle = obstacle(now);
+    return obstacle.isPresent() || newest(now).equals(plan.backup())
         ? obstacle
-        : block(
-            Reason.FRESHER_VOLUME, "By now there is a newer backup, of " + newer.get().takenAt());
+        : fresher("By now there is a newer backup, of " + newest(now).orElseThrow().takenAt());
   }
 
   /**
@@ -103,22 +99,19 @@ public final class LastBackup {
    * member, or of a learner that never answered. A volume that took the place of a member's lost
    * one is empty, because of the seal.
    */
-  static Optional<String> doubtfulVolume(Observation seen, RecoveryRecord record) {
-    Remains remains = seen.remains().value().orElseThrow();
+  static Optional<String> doubtfulVolume(Situation now) {
+    Remains remains = now.seen().remains().value().orElseThrow();
     Set<String> doubtful = new TreeSet<>(remains.usedSince());
-    record.lastKnown().members().stream()
+    now.known().members().stream()
         .filter(member -> member.volumeUid().isPresent())
-        .flatMap(member -> seen.workload().volume(member.name()).stream())
+        .flatMap(member -> now.workload().volume(member.name()).stream())
         .forEach(empty -> doubtful.remove(empty.uid()));
     return doubtful.stream().findFirst().map(remains.volumes()::get);
   }
 
   /** The member that gets the data of the backup: the one with the lowest ordinal. */
   static Survivor survivor(Observation seen, Assessment loss, Backup backup) {
-    Voter first =
-        loss.voters().stream()
-            .min(Comparator.comparing(voter -> ordinal(seen, voter)))
-            .orElseThrow();
+    Voter first = Collections.min(loss.voters(), Comparator.comparing(one -> ordinal(seen, one)));
     return new Survivor(first.id(), first.name(), ordinal(seen, first), 0, 0, backup.revision());
   }
 
@@ -126,7 +119,7 @@ public final class LastBackup {
     return seen.goal().cluster().ordinalOf(voter.name()).orElse(Integer.MAX_VALUE);
   }
 
-  private static Optional<NextStep> block(Reason reason, String message) {
-    return Optional.of(NextStep.block(reason, message));
+  private static Optional<NextStep> fresher(String message) {
+    return Plan.blocked(Reason.FRESHER_VOLUME, message);
   }
 }

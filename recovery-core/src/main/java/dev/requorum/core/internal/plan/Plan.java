@@ -1,13 +1,14 @@
 package dev.requorum.core.internal.plan;
 
-import dev.requorum.core.Observation;
-import dev.requorum.core.RecoveryPolicy;
+import static dev.requorum.core.internal.NextStep.first;
+
 import dev.requorum.core.internal.NextStep;
-import dev.requorum.core.internal.account.Unreadable;
 import dev.requorum.core.internal.account.Words;
-import dev.requorum.core.quorum.Assessment;
+import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.quorum.Voter;
 import dev.requorum.core.quorum.WhyMissing;
+import dev.requorum.ports.ClusterGoal;
+import dev.requorum.ports.Fact;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.etcd.Member;
 import dev.requorum.ports.etcd.MemberStatus;
@@ -19,10 +20,10 @@ import dev.requorum.ports.record.KnownMember;
 import dev.requorum.ports.record.LastKnown;
 import dev.requorum.ports.record.Missing;
 import dev.requorum.ports.record.RecoveryPlan;
-import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.Survivor;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Plans the rebuild after the grace period. It checks in order: Kubernetes can be read, each member
@@ -36,86 +37,74 @@ import java.util.Optional;
  */
 public record Plan(Optional<RecoveryPlan> plan, Optional<NextStep> hold) {
 
-  /**
-   * Makes the plan for this observation.
-   *
-   * @param record of the incident that the plan is for
-   */
-  public static Plan of(
-      Observation seen, Assessment loss, RecoveryRecord record, RecoveryPolicy policy) {
-    LastKnown known = record.lastKnown();
-    Optional<NextStep> obstacle = obstacle(seen.workload(), loss, known);
+  public static Plan of(Situation now) {
+    Optional<Survivor> survivor = SurvivorChoice.choose(now);
+    Optional<NextStep> obstacle =
+        first(
+            () -> unrecoverable(now.workload()),
+            () -> unreachable(now, voter -> true),
+            () -> survivor.isPresent() ? unfit(survivor.get().name(), now) : noBackup(now));
     if (obstacle.isPresent()) {
       return new Plan(Optional.empty(), obstacle);
     }
-    StatefulSetView set = seen.workload().statefulSet().value().orElseThrow().orElseThrow();
-    Optional<Survivor> survivor =
-        SurvivorChoice.choose(seen.goal().cluster(), loss, known, seen.workload());
-    if (survivor.isEmpty() && !loss.isAllGone()) {
-      return held(Reason.NO_SURVIVOR, SurvivorChoice.whyNone(loss));
-    }
-    Optional<NextStep> unfit =
-        survivor.isPresent()
-            ? unfit(survivor.get().name(), seen.workload(), set)
-            : LastBackup.obstacle(seen, loss, record);
-    if (unfit.isPresent()) {
-      return new Plan(Optional.empty(), unfit);
-    }
-    StrategyChoice choice =
-        survivor.isPresent()
-            ? StrategyChoice.of(
-                version(survivor.get(), loss, set),
-                seen.goal().recovery().strategy(),
-                anyLearner(seen, known),
-                seen.goal().vocabulary())
-            : StrategyChoice.ofBackup(set.imageTag().orElse(""));
+    StrategyChoice choice = strategy(survivor, now);
     if (choice.strategy().isEmpty()) {
-      return held(Reason.VERSION_UNSAFE, "No strategy is known to be safe: " + choice.why());
+      String message = "No strategy is known to be safe: " + choice.why();
+      return new Plan(Optional.empty(), blocked(Reason.VERSION_UNSAFE, message));
     }
-    PlanDraft draft = new PlanDraft(policy, record.incident().orElseThrow().id());
+    PlanDraft draft = new PlanDraft(now.policy(), now.incident().id());
     RecoveryPlan plan =
-        survivor
-            .map(one -> draft.of(one, choice, FresherVolumes.than(one, seen, loss, known), loss))
-            .orElseGet(() -> draft.ofBackup(seen, choice, record, loss));
-    return new Plan(
-        Optional.of(plan), Clearance.missing(plan, seen, record, policy).or(() -> refused(seen)));
+        survivor.isPresent()
+            ? draft.of(survivor.get(), choice, SurvivorChoice.passedOver(now), now.assessment())
+            : draft.ofBackup(now, choice);
+    return new Plan(Optional.of(plan), new Clearance(plan, now).missing().or(() -> refused(now)));
   }
 
   /** Once the last member is stopped, a pod that Kubernetes refuses would leave none running. */
-  public static Optional<NextStep> refused(Observation seen) {
-    Optional<String> refusal = seen.refusal().value().flatMap(found -> found);
-    return refusal.isPresent()
-        ? block(Reason.ACT_REFUSED, Words.wouldBeRefused(refusal.get()))
-        : Unreadable.block("Whether a rebuild would be refused", seen.refusal());
+  public static Optional<NextStep> refused(Situation now) {
+    Fact<Optional<String>> refusal = now.seen().refusal();
+    if (!refusal.isKnown()) {
+      return unreadable("Whether a rebuild would be refused", refusal);
+    }
+    return refusal
+        .value()
+        .orElseThrow()
+        .map(why -> "A rebuild could not end, so no member is stopped: " + Words.quote(why))
+        .flatMap(message -> blocked(Reason.ACT_REFUSED, message));
   }
 
-  private static Optional<NextStep> obstacle(
-      WorkloadView workload, Assessment loss, LastKnown known) {
+  /** Blocks if one of the facts is unknown. */
+  public static Optional<NextStep> unreadable(String what, Fact<?>... facts) {
+    return Words.unreadable(what, facts).flatMap(why -> blocked(Reason.EVIDENCE_INCOMPLETE, why));
+  }
+
+  private static Optional<NextStep> unrecoverable(WorkloadView workload) {
     Optional<NextStep> unreadable =
-        Unreadable.block("Kubernetes' objects", workload.statefulSet(), workload.initialCluster());
+        unreadable("Kubernetes' objects", workload.statefulSet(), workload.initialCluster());
     if (unreadable.isPresent()) {
       return unreadable;
     }
     Optional<StatefulSetView> statefulSet = workload.statefulSet().value().orElseThrow();
     if (statefulSet.isEmpty()) {
-      return block(
+      return blocked(
           Reason.WORKLOAD_MISSING, "The StatefulSet does not exist, so no member can be restarted");
     }
     if (statefulSet.get().storage() != Storage.CLAIM_PER_MEMBER) {
-      return block(
+      return blocked(
           Reason.STORAGE_NOT_RECOVERABLE,
           "The members do not have a claim each, so a rebuild could destroy the last copy of the"
               + " data. Restore from a backup, or follow etcd's disaster recovery guide");
     }
-    return unreachable(workload, loss, known);
+    return Optional.empty();
   }
 
-  /** Blocks if a missing voter may be alive. */
-  static Optional<NextStep> unreachable(WorkloadView workload, Assessment loss, LastKnown known) {
-    List<Voter> unreachable = loss.missing(Missing.UNREACHABLE);
-    return unreachable.isEmpty()
+  /** Blocks if one of these voters is missing and may be alive. */
+  public static Optional<NextStep> unreachable(Situation now, Predicate<Voter> which) {
+    List<Voter> voters =
+        now.assessment().missing(Missing.UNREACHABLE).stream().filter(which).toList();
+    return voters.isEmpty()
         ? Optional.empty()
-        : block(Reason.MEMBER_UNREACHABLE, mayBeAlive(unreachable, workload, known));
+        : blocked(Reason.MEMBER_UNREACHABLE, mayBeAlive(voters, now.workload(), now.known()));
   }
 
   /** Says that these voters may be alive, with all silent nodes or the first voter's detail. */
@@ -125,77 +114,79 @@ public record Plan(Optional<RecoveryPlan> plan, Optional<NextStep> hold) {
             .flatMap(v -> WhyMissing.silentNode(v.name(), known.member(v.id()), workload).stream())
             .distinct()
             .toList();
-    return "A rebuild could split the cluster, since %s may be alive: %s"
-        .formatted(
-            Words.names(unreachable.stream().map(Voter::name).toList()),
-            silent.size() > 1 ? Words.silentNodes(silent) : unreachable.get(0).detail());
+    String names = Words.names(unreachable.stream().map(Voter::name).toList());
+    String why = silent.size() > 1 ? Words.silentNodes(silent) : unreachable.get(0).detail();
+    return "A rebuild could split the cluster, since %s may be alive: %s".formatted(names, why);
   }
 
   /** Why the survivor would not start again with its data; empty if its pod may be stopped. */
   public static Optional<NextStep> whyNotStopped(String survivor, WorkloadView workload) {
     Optional<String> doomed = workload.doomedClaim(survivor);
     if (doomed.isPresent()) {
-      return block(
+      return blocked(
           Reason.SURVIVOR_VOLUME_DOOMED,
           "Claim %s, with the data to rebuild from, is marked for deletion and goes with its pod. Copy the data now"
               .formatted(doomed.get()));
     }
-    return workload
-        .cordonedNode(survivor)
-        .flatMap(
-            node ->
-                block(
-                    Reason.SURVIVOR_CORDONED,
-                    "%s, with the data to rebuild from, could not start again: node %s is cordoned, and no other node can mount its volume. Uncordon it"
-                        .formatted(survivor, node)));
+    Optional<String> cordoned = workload.cordonedNode(survivor);
+    if (cordoned.isPresent()) {
+      return blocked(
+          Reason.SURVIVOR_CORDONED,
+          "%s, with the data to rebuild from, could not start again: node %s is cordoned, and no other node can mount its volume. Uncordon it"
+              .formatted(survivor, cordoned.get()));
+    }
+    return Optional.empty();
   }
 
   /** Why no plan can be made for this survivor. */
-  private static Optional<NextStep> unfit(
-      String survivor, WorkloadView workload, StatefulSetView set) {
-    Optional<PodView> pod = workload.pod(survivor);
-    Optional<NextStep> notStopped = whyNotStopped(survivor, workload);
+  private static Optional<NextStep> unfit(String survivor, Situation now) {
+    Optional<NextStep> notStopped = whyNotStopped(survivor, now.workload());
     if (notStopped.isPresent()) {
       return notStopped;
     }
-    if (pod.filter(PodView::outdated).isPresent() && !set.armed()) {
-      return block(
+    Optional<PodView> pod = now.workload().pod(survivor);
+    if (pod.filter(PodView::outdated).isPresent() && !now.statefulSet().armed()) {
+      return blocked(
           Reason.TEMPLATE_CHANGED,
           "The pod template changed after pod %1$s was created, so %1$s may not start again. Take the change back until the cluster is rebuilt"
               .formatted(survivor));
     }
     return pod.filter(found -> !found.terminating()).isPresent()
         ? Optional.empty()
-        : block(
+        : blocked(
             Reason.SURVIVOR_POD_MISSING,
             "Waiting for pod %s, which has the latest data and does not exist".formatted(survivor));
   }
 
-  /**
-   * Returns the survivor's reported version, or else the image tag, which an up-to-date pod runs.
-   */
-  private static String version(Survivor survivor, Assessment loss, StatefulSetView set) {
-    return loss.voter(survivor.id())
-        .flatMap(Voter::status)
-        .map(MemberStatus::version)
-        .or(set::imageTag)
-        .orElse("");
+  /** Why no backup takes the place of a survivor. */
+  private static Optional<NextStep> noBackup(Situation now) {
+    return now.assessment().isAllGone()
+        ? LastBackup.obstacle(now)
+        : blocked(Reason.NO_SURVIVOR, SurvivorChoice.whyNone(now.assessment()));
+  }
+
+  /** Takes the survivor's reported version, or else the image tag, which an up-to-date pod runs. */
+  private static StrategyChoice strategy(Optional<Survivor> survivor, Situation now) {
+    String tag = now.statefulSet().imageTag().orElse("");
+    if (survivor.isEmpty()) {
+      return StrategyChoice.ofBackup(tag);
+    }
+    Voter voter = now.assessment().voter(survivor.get().id()).orElseThrow();
+    String version = voter.status().map(MemberStatus::version).orElse(tag);
+    ClusterGoal goal = now.seen().goal();
+    return StrategyChoice.of(
+        version, goal.recovery().strategy(), anyLearner(now), goal.vocabulary());
   }
 
   /** Whether the last confirmed member list, or any member's own list, has a learner. */
-  private static boolean anyLearner(Observation seen, LastKnown known) {
-    return known.members().stream().anyMatch(KnownMember::learner)
-        || seen.etcd().answers().values().stream()
-            .flatMap(answer -> answer.membersAsKnown().value().stream())
-            .flatMap(List::stream)
+  private static boolean anyLearner(Situation now) {
+    return now.known().members().stream().anyMatch(KnownMember::learner)
+        || now.seen().etcd().answers().values().stream()
+            .flatMap(answer -> answer.membersAsKnown().value().orElse(List.of()).stream())
             .anyMatch(Member::learner);
   }
 
-  private static Plan held(Reason reason, String message) {
-    return new Plan(Optional.empty(), block(reason, message));
-  }
-
-  private static Optional<NextStep> block(Reason reason, String message) {
+  static Optional<NextStep> blocked(Reason reason, String message) {
     return Optional.of(NextStep.block(reason, message));
   }
 }

@@ -1,14 +1,13 @@
 package dev.requorum.core.internal.plan;
 
-import dev.requorum.core.Observation;
 import dev.requorum.core.RecoveryPolicy;
 import dev.requorum.core.internal.account.LossAccount;
+import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.ports.etcd.MemberStatus;
 import dev.requorum.ports.record.Backup;
 import dev.requorum.ports.record.PassedOver;
 import dev.requorum.ports.record.RecoveryPlan;
-import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.Strategy;
 import dev.requorum.ports.record.Survivor;
 import java.nio.charset.StandardCharsets;
@@ -35,12 +34,11 @@ public record PlanDraft(RecoveryPolicy policy, String incident) {
     return of(survivor, choice, passedOver, bump, Optional.empty(), loss);
   }
 
-  RecoveryPlan ofBackup(
-      Observation seen, StrategyChoice choice, RecoveryRecord record, Assessment loss) {
-    Backup backup = LastBackup.newest(seen).orElseThrow();
-    Survivor survivor = LastBackup.survivor(seen, loss, backup);
-    long bump = LossAccount.revisionBump(backup, record, policy.revisionBump());
-    return of(survivor, choice, List.of(), bump, Optional.of(backup), loss);
+  RecoveryPlan ofBackup(Situation now, StrategyChoice choice) {
+    Backup backup = LastBackup.newest(now).orElseThrow();
+    Survivor survivor = LastBackup.survivor(now.seen(), now.assessment(), backup);
+    long bump = LossAccount.revisionBump(backup, now.record(), policy.revisionBump());
+    return of(survivor, choice, List.of(), bump, Optional.of(backup), now.assessment());
   }
 
   private RecoveryPlan of(

@@ -29,9 +29,25 @@ public record StrategyChoice(Optional<Strategy> strategy, String why) {
    */
   static StrategyChoice of(
       String version, Optional<Strategy> asked, boolean learners, Vocabulary words) {
-    return EtcdRelease.parse(version)
-        .map(release -> known(version, release, asked, learners))
-        .orElseGet(() -> unknown(version, asked, words));
+    Optional<EtcdRelease> release = EtcdRelease.parse(version);
+    boolean asksForForce = asked.equals(Optional.of(Strategy.FORCE_NEW_CLUSTER));
+    Optional<String> noForce = release.flatMap(etcd -> whyNotForce(version, etcd, learners));
+    if (asksForForce && noForce.isEmpty()) {
+      return new StrategyChoice(Optional.of(Strategy.FORCE_NEW_CLUSTER), "");
+    }
+    if (release.isEmpty()) {
+      return new StrategyChoice(
+          Optional.empty(),
+          "\"%s\" is not an etcd release such as 3.6.1. If --force-new-cluster is safe with it, set %sstrategy to ForceNewCluster"
+              .formatted(version, words.settings()));
+    }
+    Optional<String> noRestore = whyNotRestore(version, release.get());
+    if (noRestore.isEmpty()) {
+      return new StrategyChoice(Optional.of(Strategy.RESTORE), asksForForce ? noForce.get() : "");
+    }
+    return noForce.isEmpty()
+        ? new StrategyChoice(Optional.of(Strategy.FORCE_NEW_CLUSTER), noRestore.get())
+        : new StrategyChoice(Optional.empty(), noRestore.get() + ", and " + noForce.get());
   }
 
   /** A backup is a snapshot, which can only be restored. */
@@ -42,38 +58,6 @@ public record StrategyChoice(Optional<Strategy> strategy, String why) {
             .orElseGet(() -> Optional.of("\"%s\" is not an etcd release".formatted(version)));
     return new StrategyChoice(
         why.isEmpty() ? Optional.of(Strategy.RESTORE) : Optional.empty(), why.orElse(""));
-  }
-
-  private static StrategyChoice known(
-      String version, EtcdRelease release, Optional<Strategy> asked, boolean learners) {
-    Optional<String> noRestore = whyNotRestore(version, release);
-    Optional<String> noForce = whyNotForce(version, release, learners);
-    if (asksForForce(asked) && noForce.isEmpty()) {
-      return new StrategyChoice(Optional.of(Strategy.FORCE_NEW_CLUSTER), "");
-    }
-    if (noRestore.isEmpty()) {
-      return new StrategyChoice(
-          Optional.of(Strategy.RESTORE), asksForForce(asked) ? noForce.get() : "");
-    }
-    return noForce
-        .map(defect -> new StrategyChoice(Optional.empty(), noRestore.get() + ", and " + defect))
-        .orElseGet(
-            () -> new StrategyChoice(Optional.of(Strategy.FORCE_NEW_CLUSTER), noRestore.get()));
-  }
-
-  private static StrategyChoice unknown(
-      String version, Optional<Strategy> asked, Vocabulary words) {
-    return asksForForce(asked)
-        ? new StrategyChoice(Optional.of(Strategy.FORCE_NEW_CLUSTER), "")
-        : new StrategyChoice(
-            Optional.empty(),
-            ("\"%s\" is not an etcd release such as 3.6.1. If --force-new-cluster is safe with it,"
-                    + " set %sstrategy to ForceNewCluster")
-                .formatted(version, words.settings()));
-  }
-
-  private static boolean asksForForce(Optional<Strategy> asked) {
-    return asked.equals(Optional.of(Strategy.FORCE_NEW_CLUSTER));
   }
 
   private static Optional<String> whyNotRestore(String version, EtcdRelease etcd) {

@@ -1,15 +1,18 @@
 package dev.requorum.core.internal.plan;
 
 import dev.requorum.core.internal.account.Words;
+import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.internal.quorum.MemberVolume;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.core.quorum.Voter;
 import dev.requorum.ports.ClusterRef;
+import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.ports.etcd.MemberStatus;
 import dev.requorum.ports.kubernetes.WorkloadView;
 import dev.requorum.ports.record.KnownMember;
 import dev.requorum.ports.record.LastKnown;
 import dev.requorum.ports.record.Missing;
+import dev.requorum.ports.record.PassedOver;
 import dev.requorum.ports.record.Survivor;
 import java.util.Comparator;
 import java.util.List;
@@ -44,8 +47,34 @@ public final class SurvivorChoice {
         : freshest(cluster, assessment, known, workload);
   }
 
+  static Optional<Survivor> choose(Situation now) {
+    return choose(now.seen().goal().cluster(), now.assessment(), now.known(), now.workload());
+  }
+
+  /**
+   * Finds members that are only down and were last seen at a later revision than the survivor's,
+   * latest first; none without a survivor. The recovery waits for them until the grace period ends,
+   * then passes them over. Members that are gone for good do not count: writes that only they had
+   * are lost.
+   */
+  public static List<PassedOver> passedOver(Situation now) {
+    long survivors = choose(now).map(Survivor::revision).orElse(Long.MAX_VALUE);
+    return now.assessment().missing(Missing.DOWN).stream()
+        .flatMap(voter -> now.known().member(voter.id()).stream())
+        .filter(member -> member.revision() > survivors)
+        .flatMap(member -> withVolume(member, now.workload()).stream())
+        .sorted(Comparator.comparing(PassedOver::revision).reversed().thenComparing(PassedOver::id))
+        .toList();
+  }
+
+  private static Optional<PassedOver> withVolume(KnownMember member, WorkloadView workload) {
+    return workload
+        .volume(member.name())
+        .map(volume -> new PassedOver(member.id(), member.name(), volume.uid(), member.revision()));
+  }
+
   /** Why none was chosen, and what a human can do. */
-  public static String whyNone(Assessment assessment) {
+  static String whyNone(Assessment assessment) {
     List<String> waiting = waiting(assessment).map(Voter::name).toList();
     return waiting.isEmpty() || !assessment.up().isEmpty()
         ? Words.noSurvivor()
@@ -73,14 +102,10 @@ public final class SurvivorChoice {
   }
 
   private static Survivor asSurvivor(ClusterRef cluster, Voter voter) {
-    MemberStatus status = voter.status().orElseThrow();
+    MemberStatus has = voter.status().orElseThrow();
+    int ordinal = cluster.ordinalOf(voter.name()).orElseThrow();
     return new Survivor(
-        voter.id(),
-        voter.name(),
-        cluster.ordinalOf(voter.name()).orElseThrow(),
-        status.raftTerm(),
-        status.raftIndex(),
-        status.revision());
+        voter.id(), voter.name(), ordinal, has.raftTerm(), has.raftIndex(), has.revision());
   }
 
   /** The voters that run and wait for a leader. */
@@ -108,9 +133,7 @@ public final class SurvivorChoice {
 
   /** Whether the voters match the record. No member answers that could report newer ones. */
   private static boolean isLastKnown(Assessment assessment, LastKnown known) {
-    return assessment.voters().stream()
-        .map(Voter::id)
-        .toList()
-        .equals(known.voters().stream().map(KnownMember::id).toList());
+    List<MemberId> recorded = known.voters().stream().map(KnownMember::id).toList();
+    return assessment.voters().stream().map(Voter::id).toList().equals(recorded);
   }
 }

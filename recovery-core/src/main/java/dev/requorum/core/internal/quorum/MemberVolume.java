@@ -1,5 +1,6 @@
 package dev.requorum.core.internal.quorum;
 
+import dev.requorum.ports.kubernetes.PersistentVolumeView;
 import dev.requorum.ports.kubernetes.PersistentVolumeView.Reach;
 import dev.requorum.ports.kubernetes.VolumeView;
 import dev.requorum.ports.kubernetes.WorkloadView;
@@ -35,9 +36,12 @@ public final class MemberVolume {
   public static boolean isThere(
       String podName, Optional<KnownMember> known, WorkloadView workload) {
     Optional<VolumeView> now = workload.volume(podName);
-    return known
-        .flatMap(KnownMember::volumeUid)
-        .filter(uid -> now.stream().anyMatch(v -> v.isOf(uid)))
-        .isPresent();
+    return now.isPresent()
+        && known.flatMap(KnownMember::volumeUid).filter(now.get()::isOf).isPresent();
+  }
+
+  /** The PersistentVolume of the pod's claim; empty if there is none, or it is unknown. */
+  public static Optional<PersistentVolumeView> persistent(String podName, WorkloadView workload) {
+    return workload.volume(podName).flatMap(VolumeView::persistentVolume);
   }
 }

@@ -7,7 +7,7 @@ import dev.requorum.core.quorum.CanVote;
 import dev.requorum.core.quorum.Verdict;
 import dev.requorum.core.quorum.Voter;
 import dev.requorum.core.quorum.WhyMissing;
-import dev.requorum.ports.Fact;
+import dev.requorum.ports.etcd.EtcdView;
 import dev.requorum.ports.etcd.Member;
 import dev.requorum.ports.etcd.MemberAnswer;
 import dev.requorum.ports.etcd.MemberId;
@@ -34,10 +34,12 @@ import java.util.Optional;
 public final class QuorumAssessor {
 
   private final Observation observation;
+  private final EtcdView etcd;
   private final LastKnown known;
 
   private QuorumAssessor(Observation observation, LastKnown known) {
     this.observation = observation;
+    this.etcd = observation.etcd();
     this.known = known;
   }
 
@@ -48,39 +50,25 @@ public final class QuorumAssessor {
 
   private Assessment assess() {
     Optional<List<Member>> confirmed = confirmedMembers();
-    if (confirmed.isPresent()) {
-      List<Voter> voters = votersOf(confirmed.get());
-      return new Assessment(
-          Verdict.QUORATE,
-          voters,
-          confirmed,
-          leaderAmong(voters),
-          "a quorum confirmed the member list");
-    }
-    List<List<Voter>> accounts = accounts();
+    List<List<Voter>> accounts =
+        confirmed.isPresent() ? List.of(votersOf(confirmed.get())) : accounts();
     List<Voter> voters = accounts.isEmpty() ? List.of() : accounts.get(0);
     Optional<MemberId> leader = leaderAmong(voters);
+    if (confirmed.isPresent()) {
+      String why = "a quorum confirmed the member list";
+      return new Assessment(Verdict.QUORATE, voters, confirmed, leader, why);
+    }
     if (leader.isPresent()) {
-      return verdict(
-          Verdict.QUORATE,
-          voters,
-          leader,
-          "a majority of the voters follows leader " + leader.get());
+      String why = "a majority of the voters follows leader " + leader.get();
+      return new Assessment(Verdict.QUORATE, voters, confirmed, leader, why);
     }
-    if (!voters.isEmpty() && lost(voters) && accounts.stream().allMatch(a -> agrees(a, voters))) {
-      return verdict(
-          Verdict.LOST,
-          voters,
-          Optional.empty(),
+    if (lost(voters) && accounts.stream().allMatch(account -> agrees(account, voters))) {
+      String why =
           "%d of %d voters are gone or down, so no leader can be elected"
-              .formatted(Collections.frequency(votes(voters), CanVote.NO), voters.size()));
+              .formatted(Collections.frequency(votes(voters), CanVote.NO), voters.size());
+      return new Assessment(Verdict.LOST, voters, confirmed, leader, why);
     }
-    return verdict(Verdict.UNDETERMINED, voters, Optional.empty(), whyUndetermined(voters));
-  }
-
-  private static Assessment verdict(
-      Verdict verdict, List<Voter> voters, Optional<MemberId> leader, String why) {
-    return new Assessment(verdict, voters, Optional.empty(), leader, why);
+    return new Assessment(Verdict.UNDETERMINED, voters, confirmed, leader, whyUndetermined(voters));
   }
 
   private static boolean lost(List<Voter> voters) {
@@ -108,7 +96,7 @@ public final class QuorumAssessor {
 
   private boolean cannotElect(Voter one) {
     Optional<List<Member>> itsList =
-        observation.etcd().answer(one.name()).flatMap(answer -> answer.membersAsKnown().value());
+        etcd.answer(one.name()).flatMap(answer -> answer.membersAsKnown().value());
     return one.isUp()
         ? itsList.filter(members -> lost(votersOf(members))).isPresent()
         : one.canVote() == CanVote.NO;
@@ -118,32 +106,19 @@ public final class QuorumAssessor {
     if (voters.isEmpty()) {
       return "no membership is known and no member answers";
     }
-    String list = observation.etcd().linearizableMembers().why().orElse("it is empty");
-    return voters.stream()
-        .filter(voter -> voter.canVote() == CanVote.PERHAPS)
-        .findFirst()
-        .map(QuorumAssessor::whyUnknown)
-        .orElseGet(
-            () ->
-                "the voters that answer agree on no leader, and the member list: "
-                    + Words.quote(list));
-  }
-
-  private static String whyUnknown(Voter voter) {
-    return "%s: %s%s"
-        .formatted(
-            voter.name(),
-            voter.detail(),
-            voter.awaitsLeader()
-                ? ". It could elect one with others; look for what separates them"
-                : "");
+    for (Voter voter : voters) {
+      if (voter.canVote() == CanVote.PERHAPS) {
+        String hint = ". It could elect one with others; look for what separates them";
+        return voter.name() + ": " + voter.detail() + (voter.awaitsLeader() ? hint : "");
+      }
+    }
+    String list = etcd.linearizableMembers().why().orElse("it is empty");
+    return "the voters that answer agree on no leader, and the member list: " + Words.quote(list);
   }
 
   /** The linearizable member list, if it is this cluster's. */
   private Optional<List<Member>> confirmedMembers() {
-    return observation
-        .etcd()
-        .linearizableMembers()
+    return etcd.linearizableMembers()
         .value()
         .filter(members -> !members.isEmpty())
         .filter(members -> members.stream().anyMatch(member -> statusOf(member).isPresent()))
@@ -152,9 +127,7 @@ public final class QuorumAssessor {
 
   /** Returns this member's status; empty if another member answers in its place. */
   private Optional<MemberStatus> statusOf(Member member) {
-    return observation
-        .etcd()
-        .status(member.podName())
+    return etcd.status(member.podName())
         .filter(status -> status.id().equals(member.id()))
         .filter(this::isOurs);
   }
@@ -177,12 +150,11 @@ public final class QuorumAssessor {
     Comparator<MemberAnswer> freshness =
         Comparator.comparing(
             (MemberAnswer answer) -> answer.status().value().orElseThrow(), MemberStatus.FRESHNESS);
-    return observation.etcd().answers().values().stream()
+    return etcd.answers().values().stream()
         .filter(answer -> answer.status().value().filter(this::isOurs).isPresent())
         .filter(answer -> answer.membersAsKnown().isKnown())
         .max(freshness)
-        .map(MemberAnswer::membersAsKnown)
-        .flatMap(Fact::value);
+        .flatMap(answer -> answer.membersAsKnown().value());
   }
 
   private List<Voter> votersOf(List<Member> members) {
@@ -190,35 +162,28 @@ public final class QuorumAssessor {
   }
 
   private Voter voter(Member member) {
-    String name = member.podName();
-    Optional<MemberStatus> status = statusOf(member);
-    if (status.isPresent()) {
-      return Voter.up(member.id(), name, status.get());
-    }
-    if (observation.goal().cluster().ordinalOf(name).isEmpty()) {
-      return Voter.missing(
-          member.id(),
-          name,
-          unreachable("it runs in no pod of this cluster, so Kubernetes does not know it"));
-    }
-    Optional<KnownMember> last = known.member(member.id());
-    boolean peersOnly = observation.etcd().servesPeersOnly(name, known.clusterId());
-    WhyMissing why = WhyMissing.of(name, last, observation.workload(), peersOnly, leaderKnown());
-    return Voter.missing(
-        member.id(),
-        name,
-        observation
-            .etcd()
-            .tlsFailure(name)
-            .map(failure -> listening(why, failure))
-            .orElse(new WhyMissing(why.kind(), why.awaitsLeader(), why.detail() + stranger(name))));
+    return statusOf(member)
+        .map(status -> Voter.up(member.id(), member.podName(), status))
+        .orElseGet(() -> Voter.missing(member.id(), member.podName(), whyMissing(member)));
   }
 
-  /** A process listens at the member's address, but connections over TLS fail. */
-  private static WhyMissing listening(WhyMissing why, String tlsFailure) {
-    return why.kind() == Missing.GONE
-        ? why
-        : unreachable("its etcd runs, but TLS connections to it fail: " + Words.quote(tlsFailure));
+  private WhyMissing whyMissing(Member member) {
+    String name = member.podName();
+    if (observation.goal().cluster().ordinalOf(name).isEmpty()) {
+      return unreachable("it runs in no pod of this cluster, so Kubernetes does not know it");
+    }
+    Optional<KnownMember> last = known.member(member.id());
+    boolean peersOnly = etcd.servesPeersOnly(name, known.clusterId());
+    WhyMissing why = WhyMissing.of(name, last, observation.workload(), peersOnly, leaderKnown());
+    Optional<String> tlsFailure = etcd.tlsFailure(name).map(Words::quote);
+    if (tlsFailure.isPresent()) {
+      return why.kind() == Missing.GONE
+          ? why
+          : unreachable("its etcd runs, but TLS connections to it fail: " + tlsFailure.get());
+    }
+    String stranger =
+        etcd.status(name).map(other -> " (member " + other.id() + " answers there)").orElse("");
+    return new WhyMissing(why.kind(), why.awaitsLeader(), why.detail() + stranger);
   }
 
   private static WhyMissing unreachable(String detail) {
@@ -226,18 +191,9 @@ public final class QuorumAssessor {
   }
 
   private boolean leaderKnown() {
-    return observation.etcd().answers().values().stream()
+    return etcd.answers().values().stream()
         .flatMap(answer -> answer.status().value().stream())
         .anyMatch(status -> isOurs(status) && status.leader().isPresent());
-  }
-
-  /** Who answers in a member's place. */
-  private String stranger(String name) {
-    return observation
-        .etcd()
-        .status(name)
-        .map(other -> " (member %s answers there)".formatted(other.id()))
-        .orElse("");
   }
 
   /**

@@ -4,17 +4,17 @@ import static dev.requorum.core.internal.NextStep.first;
 
 import dev.requorum.core.Decision;
 import dev.requorum.core.internal.NextStep;
-import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.internal.growth.StoppedVoters;
-import dev.requorum.core.internal.incident.Decisions;
+import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.internal.plan.LastBackup;
+import dev.requorum.core.internal.plan.Plan;
 import dev.requorum.core.internal.quorum.MemberVolume;
 import dev.requorum.ports.Reason;
-import dev.requorum.ports.kubernetes.WorkloadView;
 import dev.requorum.ports.record.KnownMember;
 import dev.requorum.ports.record.Step;
-import dev.requorum.ports.record.Survivor;
+import java.time.Instant;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Abandons the survivor, runs all voters, and observes the loss again as a new incident. This
@@ -32,103 +32,84 @@ import java.util.Optional;
  * survivor is abandoned only if nothing but a backup is left. A survivor that only does not run is
  * not lost, because the rebuild stops it anyway.
  */
-final class AbandonedSurvivor {
-
-  private final RebuildContext context;
-  private final Survivor survivor;
-
-  AbandonedSurvivor(RebuildContext context) {
-    this.context = context;
-    this.survivor = context.survivor();
-  }
+record AbandonedSurvivor(RebuildContext context) {
 
   /** Empty if the rebuild continues. */
   Optional<Decision> next() {
-    if (context.incident().abandoned()) {
+    if (context.incident.abandoned()) {
       return Optional.of(runAllVoters());
     }
     if (context.isPastNoReturn()) {
-      return context.volumeIsLost() && onlyABackupIsLeft() ? Optional.of(lost()) : Optional.empty();
+      boolean onlyBackupIsLeft =
+          context.volumeIsLost() && LastBackup.obstacle(context.now).isEmpty();
+      return onlyBackupIsLeft ? lost() : Optional.empty();
     }
-    if (context.startsFromBackup()) {
-      Optional<NextStep> obstacle =
-          LastBackup.obstacle(
-              context.plan(), context.seen(), context.assessment(), context.record());
-      if (obstacle.isPresent()) {
-        return obstacle.get().reason() == Reason.EVIDENCE_INCOMPLETE
-            ? obstacle.map(context::decide)
-            : Optional.of(abandon(obstacle.get().reason(), obstacle.get().message()));
-      }
-    }
-    if (isLost() && anotherCouldSurvive()) {
-      return Optional.of(lost());
-    }
-    Optional<String> refusal = context.seen().refusal().value().flatMap(found -> found);
-    if (refusal.isPresent()) {
-      return Optional.of(abandon(Reason.ACT_REFUSED, Words.wouldBeRefused(refusal.get())));
-    }
-    return Fence.silentNodeOfOthers(context, Optional.of(survivor.name()))
-        .map(
-            node ->
-                abandon(
-                    Reason.MEMBER_UNREACHABLE,
-                    "The loss is observed anew, since %s. Nothing was changed".formatted(node)));
+    return first(this::ifBackupIsUnfit, this::ifLost, this::ifRefused, this::ifNodeFellSilent);
   }
 
-  private Decision lost() {
+  private Optional<Decision> ifBackupIsUnfit() {
+    Optional<NextStep> why =
+        context.startsFromBackup()
+            ? LastBackup.obstacle(context.plan, context.now)
+            : Optional.empty();
+    return why.isEmpty() || why.get().reason() == Reason.EVIDENCE_INCOMPLETE
+        ? why.map(context.now::within)
+        : abandon(why.get().reason(), why.get().message());
+  }
+
+  private Optional<Decision> ifLost() {
+    boolean isLost = context.volumeIsLost() || new Fence(context).impostor().isPresent();
+    boolean anotherCouldSurvive =
+        LastBackup.isThere(context.now)
+            || context.known.voters().stream().anyMatch(this::canReplace);
+    return isLost && anotherCouldSurvive ? lost() : Optional.empty();
+  }
+
+  private boolean canReplace(KnownMember member) {
+    return !member.id().equals(context.survivor.id())
+        && context.workload.volume(member.name()).filter(claim -> !claim.terminating()).isPresent()
+        && !MemberVolume.isLost(member.name(), Optional.of(member), context.workload);
+  }
+
+  private Optional<Decision> lost() {
     return abandon(
         Reason.SURVIVOR_LOST,
         "%s lost its data before the point of no return, so another survivor is chosen"
-            .formatted(survivor.name()));
+            .formatted(context.survivor.name()));
   }
 
-  private boolean isLost() {
-    return context.volumeIsLost() || Fence.impostor(context).isPresent();
+  private Optional<Decision> ifRefused() {
+    return Plan.refused(context.now)
+        .filter(why -> why.reason() == Reason.ACT_REFUSED)
+        .flatMap(why -> abandon(why.reason(), why.message()));
   }
 
-  private boolean onlyABackupIsLeft() {
-    return LastBackup.obstacle(context.seen(), context.assessment(), context.record()).isEmpty();
+  private Optional<Decision> ifNodeFellSilent() {
+    return new Fence(context)
+        .silentNode(Optional.of(context.survivor.name()))
+        .map(node -> "The loss is observed anew, since %s. Nothing was changed".formatted(node))
+        .flatMap(message -> abandon(Reason.MEMBER_UNREACHABLE, message));
   }
 
-  private boolean anotherCouldSurvive() {
-    return LastBackup.isThere(context.seen(), context.assessment())
-        || context.record().lastKnown().voters().stream()
-            .filter(member -> !member.id().equals(survivor.id()))
-            .anyMatch(this::couldSurvive);
-  }
-
-  private boolean couldSurvive(KnownMember member) {
-    WorkloadView workload = context.seen().workload();
-    return workload.volume(member.name()).filter(volume -> !volume.terminating()).isPresent()
-        && !MemberVolume.isLost(member.name(), Optional.of(member), workload);
-  }
-
-  private Decision abandon(Reason reason, String why) {
-    return new AbandonedSurvivor(
-            context
-                .at(Step.ABANDON)
-                .noting(draft -> draft.saying(reason, why).abandoned(context.seen().at())))
-        .runAllVoters();
+  private Optional<Decision> abandon(Reason reason, String why) {
+    Instant at = context.now.seen().at();
+    RebuildContext noted =
+        context.at(Step.ABANDON).noting(it -> it.saying(reason, why).abandoned(at));
+    return new AbandonedSurvivor(noted).next();
   }
 
   private Decision runAllVoters() {
-    return first(
-            () -> context.mustBeCalledOff(context.incident().reason()),
-            () -> context.mustHaveNoRestorePod("its survivor was abandoned"),
-            () -> context.mustBePointedBack(context.incident().reason()),
-            () ->
-                StoppedVoters.run(
-                        context.seen(),
-                        context.record().lastKnown().voters().stream().map(KnownMember::name))
-                    .map(context::decide))
+    Stream<String> voters = context.known.voters().stream().map(KnownMember::name);
+    return new Rebuild(context)
+        .undo(context.incident.reason(), "its survivor was abandoned")
+        .or(() -> StoppedVoters.run(context.now.seen(), voters).map(context.now::within))
         .orElseGet(this::observeAnew);
   }
 
   /** Records this survivor's revision, to compare the next survivor with. */
   private Decision observeAnew() {
-    return context
-        .knowingSurvivor(member -> member.at(Math.max(member.revision(), survivor.revision())))
-        .decisions()
-        .detect(context.assessment(), Decisions.AT_ONCE);
+    long revision = context.survivor.revision();
+    RebuildContext noted = context.knowingSurvivor(it -> it.at(Math.max(it.revision(), revision)));
+    return noted.now.detect(Situation.AT_ONCE);
   }
 }

@@ -2,8 +2,8 @@ package dev.requorum.core.internal.rebuild;
 
 import static dev.requorum.core.internal.NextStep.first;
 
+import dev.requorum.core.Action;
 import dev.requorum.core.Decision;
-import dev.requorum.core.internal.NextStep;
 import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.internal.incident.IncidentDraft;
 import dev.requorum.core.internal.plan.Plan;
@@ -12,7 +12,7 @@ import dev.requorum.ports.Reason;
 import dev.requorum.ports.kubernetes.NodeView;
 import dev.requorum.ports.kubernetes.OrdinalWindow;
 import dev.requorum.ports.kubernetes.PodView;
-import dev.requorum.ports.kubernetes.WorkloadView;
+import dev.requorum.ports.record.KnownMember;
 import dev.requorum.ports.record.Missing;
 import dev.requorum.ports.record.Step;
 import java.util.Optional;
@@ -28,15 +28,7 @@ import java.util.stream.Stream;
  * <p>Not guaranteed: that a process whose pod was deleted by force on a reporting node has ended
  * already; its kubelet ends it.
  */
-final class Fence {
-
-  private final RebuildContext context;
-  private final String survivor;
-
-  Fence(RebuildContext context) {
-    this.context = context;
-    this.survivor = context.survivor().name();
-  }
+record Fence(RebuildContext context) {
 
   /**
    * Scales the StatefulSet down to the survivor, and waits until no other member can run. If none
@@ -44,7 +36,9 @@ final class Fence {
    * was started again, the wait would prevent nothing.
    */
   Optional<Decision> cutOthersOff() {
-    if (context.runsNobody() || (!context.isPastNoReturn() && noOtherHasNode())) {
+    String survivor = context.survivor.name();
+    boolean noOtherHasNode = pods(Optional.of(survivor)).allMatch(pod -> pod.node().isEmpty());
+    if (runsNobody() || (!context.isPastNoReturn() && noOtherHasNode)) {
       return Optional.empty();
     }
     RebuildContext fencing = context.at(Step.FENCE);
@@ -57,10 +51,8 @@ final class Fence {
       return Optional.empty();
     }
     return whoCanRun(Optional.of(survivor))
-        .flatMap(
-            who ->
-                fencing.hold(
-                    Reason.FENCING, "Waiting until only %s can run: %s".formatted(survivor, who)));
+        .map(who -> "Waiting until only %s can run: %s".formatted(survivor, who))
+        .flatMap(message -> fencing.hold(Reason.FENCING, message));
   }
 
   /**
@@ -87,89 +79,75 @@ final class Fence {
       return Optional.empty();
     }
     RebuildContext stopping = context.at(Step.STOP);
-    if (context.runsNobody()) {
+    if (runsNobody()) {
       return whoCanRun(Optional.empty())
           .flatMap(
               who -> stopping.hold(Reason.STOPPING, "Waiting until no member can run: " + who));
     }
+    OrdinalWindow none = new OrdinalWindow(context.survivor.ordinal(), 0);
+    Action stop = new Action.Resize(context.statefulSet, none);
+    String message =
+        "Stopping %s, so that its database is whole".formatted(context.survivor.name());
     return first(
         () -> stopping.mustBeLost("stopping"),
         () -> context.startsFromBackup() ? Optional.empty() : stopping.mustStartAgain(),
-        () -> Plan.refused(context.seen()).map(stopping::decide),
+        () -> Plan.refused(context.now).map(stopping.now::within),
         () -> context.startsFromBackup() ? Optional.empty() : mustBeAsPlanned(stopping),
         () ->
-            stopping
-                .noting(IncidentDraft::outdatingDirectory)
-                .resize(
-                    new OrdinalWindow(context.survivor().ordinal(), 0),
-                    Reason.STOPPING,
-                    "Stopping %s, so that its database is whole".formatted(survivor)));
+            stopping.noting(IncidentDraft::outdatingDirectory).act(stop, Reason.STOPPING, message));
+  }
+
+  private boolean runsNobody() {
+    return context.statefulSet.window().replicas() == 0;
   }
 
   private Optional<Decision> mustBeAsPlanned(RebuildContext stopping) {
-    Optional<Voter> voter = context.assessment().voter(context.survivor().id());
+    Optional<Voter> voter = context.assessment.voter(context.survivor.id());
     if (voter.filter(one -> one.isUp() || one.isMissing(Missing.DOWN)).isPresent()) {
       return Optional.empty();
     }
-    Optional<String> impostor = impostor(context);
-    String why =
-        impostor
-            .or(() -> voter.map(Voter::detail))
-            .orElse("no member that answers lists it as a voter");
-    NextStep wait =
-        NextStep.hold(Reason.SURVIVOR_NOT_HEALTHY, "Not stopping %s: %s".formatted(survivor, why));
-    return Optional.of(stopping.decide(wait.blockedIf(impostor.isPresent())));
+    String notStopping = "Not stopping %s: ".formatted(context.survivor.name());
+    String why = voter.map(Voter::detail).orElse("no member that answers lists it as a voter");
+    return impostor()
+        .flatMap(other -> stopping.block(Reason.SURVIVOR_NOT_HEALTHY, notStopping + other))
+        .or(() -> stopping.hold(Reason.SURVIVOR_NOT_HEALTHY, notStopping + why));
   }
 
   /** Describes another member that answers in the survivor's place. */
-  static Optional<String> impostor(RebuildContext context) {
-    boolean itself =
-        context.assessment().voter(context.survivor().id()).filter(Voter::isUp).isPresent();
-    return itself
+  Optional<String> impostor() {
+    return context.assessment.voter(context.survivor.id()).filter(Voter::isUp).isPresent()
         ? Optional.empty()
-        : context.seen().etcd().status(context.survivor().name()).map(Words::impostor);
+        : context.status().map(Words::impostor);
   }
 
   /** Describes another member that can run, or what cannot be read. */
   private Optional<String> whoCanRun(Optional<String> except) {
-    return first(
-        () -> context.seen().workload().nodes().why().map(why -> Words.unreadable("nodes", why)),
-        () -> podLeft(except),
-        () -> silentNodeOfOthers(context, except));
+    return Words.unreadable("nodes", context.workload.nodes())
+        .or(() -> pods(except).findFirst().map(Fence::isStillThere))
+        .or(() -> silentNode(except));
   }
 
-  private boolean noOtherHasNode() {
-    return pods(Optional.of(survivor)).allMatch(pod -> pod.node().isEmpty());
-  }
-
-  private Optional<String> podLeft(Optional<String> except) {
-    return pods(except)
-        .findFirst()
-        .map(
-            pod ->
-                "pod %s is still there%s"
-                    .formatted(pod.name(), pod.node().map(" on node "::concat).orElse("")));
+  private static String isStillThere(PodView pod) {
+    return "pod " + pod.name() + " is still there" + pod.node().map(" on node "::concat).orElse("");
   }
 
   private Stream<PodView> pods(Optional<String> except) {
-    WorkloadView workload = context.seen().workload();
-    return workload.pods().value().orElseThrow().stream()
+    return context.workload.pods().value().orElseThrow().stream()
         .filter(pod -> !except.equals(Optional.of(pod.name())))
-        .filter(pod -> !workload.isOrphaned(pod));
+        .filter(pod -> !context.workload.isOrphaned(pod));
   }
 
   /** Describes the silent node of another member. */
-  static Optional<String> silentNodeOfOthers(RebuildContext context, Optional<String> except) {
-    return context.record().lastKnown().members().stream()
-        .filter(member -> !except.equals(Optional.of(member.name())))
-        .flatMap(
-            member ->
-                member.node().flatMap(context.seen().workload()::node).stream()
-                    .filter(NodeView::isSilent)
-                    .map(
-                        node ->
-                            "node %s, where %s last ran, does not report"
-                                .formatted(node.name(), member.name())))
-        .findFirst();
+  Optional<String> silentNode(Optional<String> except) {
+    for (KnownMember member : context.known.members()) {
+      Optional<NodeView> node =
+          member.node().flatMap(context.workload::node).filter(NodeView::isSilent);
+      if (node.isPresent() && !except.equals(Optional.of(member.name()))) {
+        String name = node.get().name();
+        return Optional.of(
+            "node %s, where %s last ran, does not report".formatted(name, member.name()));
+      }
+    }
+    return Optional.empty();
   }
 }

@@ -4,8 +4,8 @@ import static dev.requorum.core.internal.NextStep.first;
 
 import dev.requorum.core.Action;
 import dev.requorum.core.Decision;
-import dev.requorum.core.internal.account.LossAccount;
 import dev.requorum.ports.Reason;
+import dev.requorum.ports.etcd.Member;
 import dev.requorum.ports.record.Step;
 import java.util.List;
 import java.util.Optional;
@@ -20,76 +20,48 @@ import java.util.Optional;
  * flag, etcd discards log entries not yet marked committed, which can include the last acknowledged
  * write.
  */
-final class ForceNewCluster {
-
-  private final RebuildContext context;
-  private final Fence fence;
-  private final NewDirectory directory;
-  private final RebuiltSurvivor survivor;
-
-  ForceNewCluster(RebuildContext context) {
-    this.context = context;
-    this.fence = new Fence(context);
-    this.directory = new NewDirectory(context);
-    this.survivor = new RebuiltSurvivor(context);
-  }
+record ForceNewCluster(RebuildContext context) {
 
   /** Takes the first unfinished step. */
   Decision next() {
-    return context.toBeForced() ? withFlag() : withoutFlag();
+    RebuiltSurvivor survivor = new RebuiltSurvivor(context);
+    return context.toBeForced() ? withFlag(survivor) : withoutFlag(survivor);
   }
 
-  private Decision withFlag() {
+  /** Ends by recording the data loss, once. From then on the survivor must run without the flag. */
+  private Decision withFlag(RebuiltSurvivor survivor) {
+    Fence fence = new Fence(context);
+    Action arm =
+        new Action.Arm(context.statefulSet, context.survivor.name(), context.incident.id());
     return first(
             fence::cutOthersOff,
             fence::stopSurvivor,
-            directory::make,
-            () -> context.at(Step.ADOPT).mustBeLost("starting"),
-            directory::markVolumes,
-            directory::pointMembers,
-            this::force,
-            directory::discardPod,
+            new NewDirectory(context.at(Step.RESTORE))::make,
+            () -> new Adoption(context).next(arm),
             () -> survivor.verify(Step.VERIFY, Reason.VERIFYING))
-        .orElseGet(this::account);
+        .orElseGet(() -> new Rebuild(survivor.withDataLoss().at(Step.DISARM)).next());
   }
 
-  private Decision withoutFlag() {
+  private Decision withoutFlag(RebuiltSurvivor survivor) {
+    Adoption adoption = new Adoption(context);
     return first(
-            directory::markVolumes,
-            directory::pointMembers,
-            this::runAlone,
+            adoption::markVolumes,
+            adoption::pointMembers,
             this::restartWithoutFlag,
             () -> survivor.verify(Step.VERIFY_AGAIN, Reason.VERIFYING_AGAIN),
             this::removeFormerMember)
         .orElseGet(survivor::scaleOut);
   }
 
-  private Optional<Decision> force() {
-    return directory.start(
-        new Action.Arm(context.statefulSet(), context.survivor().name(), context.incident().id()));
-  }
-
-  /** Records the data loss once. From then on the survivor must run without the flag. */
-  private Decision account() {
-    return Rebuild.next(
-        context
-            .at(Step.DISARM)
-            .noting(
-                draft ->
-                    draft.withDataLoss(
-                        LossAccount.of(context.seen(), context.record(), survivor.status()))));
-  }
-
-  /** The StatefulSet may have been scaled since. */
-  private Optional<Decision> runAlone() {
-    return context.runsSurvivorAlone()
-        ? Optional.empty()
-        : context.at(Step.DISARM).cutToSurvivor(Reason.RESIZING);
-  }
-
-  /** Restarts a pod that still has the flag from the previous template. */
+  /**
+   * Restarts a pod that still has the flag from the previous template. It must run alone, and the
+   * StatefulSet may have been scaled since.
+   */
   private Optional<Decision> restartWithoutFlag() {
     RebuildContext disarming = context.at(Step.DISARM);
+    if (!context.runsSurvivorAlone()) {
+      return disarming.cutToSurvivor(Reason.RESIZING);
+    }
     return context.pod().filter(pod -> !pod.forceFlag()).isPresent()
         ? Optional.empty()
         : first(
@@ -99,17 +71,13 @@ final class ForceNewCluster {
 
   /** Some releases of etcd keep former members in the list. */
   private Optional<Decision> removeFormerMember() {
-    return context.assessment().members().stream()
-        .flatMap(List::stream)
-        .filter(member -> !member.id().equals(context.survivor().id()))
-        .findFirst()
-        .flatMap(
-            member ->
-                context
-                    .at(Step.VERIFY_AGAIN)
-                    .act(
-                        new Action.Remove(member.id()),
-                        Reason.REMOVING_MEMBER,
-                        "Removing former member %s (%s)".formatted(member.podName(), member.id())));
+    for (Member member : context.assessment.members().orElse(List.of())) {
+      if (!member.id().equals(context.survivor.id())) {
+        String message = "Removing former member %s (%s)".formatted(member.podName(), member.id());
+        Action remove = new Action.Remove(member.id());
+        return context.at(Step.VERIFY_AGAIN).act(remove, Reason.REMOVING_MEMBER, message);
+      }
+    }
+    return Optional.empty();
   }
 }

@@ -4,27 +4,17 @@ import static dev.requorum.core.internal.NextStep.first;
 
 import dev.requorum.core.Action;
 import dev.requorum.core.Decision;
-import dev.requorum.core.Observation;
-import dev.requorum.core.RecoveryPolicy;
 import dev.requorum.core.internal.NextStep;
-import dev.requorum.core.internal.account.Unreadable;
-import dev.requorum.core.internal.incident.Decisions;
 import dev.requorum.core.internal.incident.IncidentDraft;
+import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.internal.plan.LastBackup;
-import dev.requorum.core.quorum.Assessment;
+import dev.requorum.core.internal.plan.Plan;
 import dev.requorum.core.quorum.Verdict;
 import dev.requorum.core.rebuild.SurvivorHealth;
 import dev.requorum.ports.Reason;
-import dev.requorum.ports.kubernetes.StatefulSetView;
-import dev.requorum.ports.kubernetes.VolumeMark;
-import dev.requorum.ports.kubernetes.VolumeMarks.KeptDirectory;
 import dev.requorum.ports.kubernetes.WorkloadView;
-import dev.requorum.ports.record.Incident;
-import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.Survivor;
-import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /**
  * Rebuilds a cluster from its survivor. First it removes a flag that is no longer needed, calls the
@@ -40,35 +30,25 @@ public final class Rebuild {
 
   private final RebuildContext context;
 
-  private Rebuild(RebuildContext context) {
+  Rebuild(RebuildContext context) {
     this.context = context;
   }
 
-  /** The decision on the record's incident. */
-  public static Decision next(
-      Observation seen,
-      Assessment assessment,
-      RecoveryRecord record,
-      RecoveryPolicy policy,
-      SurvivorHealth health) {
-    WorkloadView workload = seen.workload();
-    Incident incident = record.incident().orElseThrow();
-    Decisions decisions = new Decisions(seen.at(), record, policy);
+  public static Decision next(Situation now, SurvivorHealth health) {
+    WorkloadView workload = now.workload();
     Optional<NextStep> unreadable =
-        Unreadable.block("The StatefulSet or its pods", workload.statefulSet(), workload.pods());
+        Plan.unreadable("The StatefulSet or its pods", workload.statefulSet(), workload.pods());
     if (unreadable.isPresent()) {
-      return decisions.within(incident, unreadable.get());
+      return now.within(unreadable.get());
     }
-    Optional<StatefulSetView> set = workload.statefulSet().value().orElseThrow();
-    if (set.isEmpty()) {
-      Survivor survivor = incident.survivor().orElseThrow();
+    if (workload.statefulSet().value().orElseThrow().isEmpty()) {
+      Survivor survivor = now.incident().survivor().orElseThrow();
       String message =
           "The StatefulSet was deleted during a rebuild. Create it again with spec.ordinals.start %d and spec.replicas 1, so that it runs %s alone"
               .formatted(survivor.ordinal(), survivor.name());
-      return decisions.within(incident, NextStep.block(Reason.WORKLOAD_MISSING, message));
+      return now.within(NextStep.block(Reason.WORKLOAD_MISSING, message));
     }
-    return next(
-        unlessForced(new RebuildContext(seen, assessment, record, set.get(), policy, health)));
+    return new Rebuild(unlessForced(new RebuildContext(now, health))).next();
   }
 
   /**
@@ -76,29 +56,22 @@ public final class Rebuild {
    * survivor was not forced, and a new directory is made for it as for any other.
    */
   private static RebuildContext unlessForced(RebuildContext context) {
-    return context.incident().forcedInPlace()
-            && context.toBeForced()
-            && !context.statefulSet().armed()
+    return context.incident.forcedInPlace() && context.toBeForced() && !context.statefulSet.armed()
         ? context.noting(IncidentDraft::beforeNoReturn)
         : context;
   }
 
-  static Decision next(RebuildContext context) {
-    return new Rebuild(context).next();
+  Decision next() {
+    AbandonedSurvivor abandoned = new AbandonedSurvivor(context);
+    return first(this::removeFlag, this::callOff, abandoned::next, this::mustHaveItsData)
+        .orElseGet(this::followPlan);
   }
 
-  private Decision next() {
-    return first(
-            this::removeFlag,
-            this::callOff,
-            new AbandonedSurvivor(context)::next,
-            this::mustHaveItsData)
-        .orElseGet(
-            () ->
-                switch (context.plan().strategy()) {
-                  case RESTORE -> new Restore(context).next();
-                  case FORCE_NEW_CLUSTER -> new ForceNewCluster(context).next();
-                });
+  private Decision followPlan() {
+    return switch (context.plan.strategy()) {
+      case RESTORE -> new Restore(context).next();
+      case FORCE_NEW_CLUSTER -> new ForceNewCluster(context).next();
+    };
   }
 
   /**
@@ -108,76 +81,62 @@ public final class Rebuild {
    */
   private Optional<Decision> removeFlag() {
     boolean needed = context.isStarted() && context.toBeForced() && !context.volumeIsLost();
-    return context.statefulSet().armed() && !needed
-        ? context.act(
-            new Action.Disarm(context.statefulSet()),
-            Reason.DISARMING,
-            "Removing --force-new-cluster from the pod template")
+    String message = "Removing --force-new-cluster from the pod template";
+    return context.statefulSet.armed() && !needed
+        ? context.act(new Action.Disarm(context.statefulSet), Reason.DISARMING, message)
         : Optional.empty();
   }
 
   /** Once the survivor was started in its new directory, the quorum may be its own. */
   private Optional<Decision> callOff() {
-    if (context.isStarted() || context.assessment().verdict() != Verdict.QUORATE) {
+    if (context.isStarted() || context.assessment.verdict() != Verdict.QUORATE) {
       return Optional.empty();
     }
-    return first(
-        () -> context.mustBeCalledOff(Reason.HEALED),
-        () -> context.mustHaveNoRestorePod("the quorum is back"),
-        () -> context.mustBePointedBack(Reason.HEALED),
-        this::unmarkVolumes,
-        () ->
-            Optional.of(
-                context
-                    .decisions()
-                    .forget(
-                        context.incident(),
-                        "The quorum is back, so the rebuild was called off. No data was changed")));
+    String message = "The quorum is back, so the rebuild was called off. No data was changed";
+    return undo(Reason.HEALED, "the quorum is back")
+        .or(new Adoption(context)::unmarkVolumes)
+        .or(() -> Optional.of(context.now.forget(message)));
   }
 
-  /** Nothing was lost, so no claim keeps anything for this incident. */
-  private Optional<Decision> unmarkVolumes() {
-    Predicate<KeptDirectory> ofOthers = kept -> !kept.incident().equals(context.incident().id());
-    List<VolumeMark> marks =
-        context.seen().workload().volumes().value().stream()
-            .flatMap(List::stream)
-            .filter(volume -> !volume.marks().kept().stream().allMatch(ofOthers))
-            .map(volume -> volume.keeping(ofOthers))
-            .toList();
-    return marks.isEmpty()
-        ? Optional.empty()
-        : context.act(
-            new Action.MarkVolumes(marks),
-            Reason.HEALED,
-            "The quorum is back. Removing the marks of this rebuild from the claims");
+  /**
+   * Ensures that no pending action of this rebuild can change the StatefulSet. Then deletes the
+   * restore pod, and points members to their former directory.
+   */
+  Optional<Decision> undo(Reason reason, String why) {
+    String id = context.incident.id();
+    if (!context.statefulSet.calledOff().equals(Optional.of(id))) {
+      Action callOff = new Action.CallOff(context.statefulSet, id);
+      return context.act(callOff, reason, "Calling the rebuild off");
+    }
+    return context.mustHaveNoRestorePod(why).or(() -> new Adoption(context).pointBack(reason));
   }
 
   /** Started alone without its data, the survivor would begin an empty cluster. */
   private Optional<Decision> mustHaveItsData() {
-    return Unreadable.block("The volumes", context.seen().workload().volumes())
-        .map(context::decide)
+    return context
+        .mustBeKnown("The volumes", context.workload.volumes())
         .or(() -> context.volumeIsLost() ? first(this::seal, this::whyNoData) : Optional.empty());
   }
 
   /** On another volume, a survivor configured to start alone would begin an empty cluster. */
   private Optional<Decision> seal() {
-    boolean open = context.seen().workload().told().filter(told -> !told.isSealed()).isPresent();
+    boolean open = context.workload.told().filter(told -> !told.isSealed()).isPresent();
     return context.isPastNoReturn() && open
-        ? new NewDirectory(context).pointMembers()
+        ? new Adoption(context).pointMembers()
         : Optional.empty();
   }
 
   private Optional<Decision> whyNoData() {
-    return LastBackup.isThere(context.seen(), context.assessment())
-        ? LastBackup.obstacle(context.seen(), context.assessment(), context.record())
-            .map(context::decide)
-        : context.block(
-            Reason.NO_SURVIVOR,
-            "The volume of %s, the survivor, is lost, and %s. Restore from a backup"
-                .formatted(
-                    context.survivor().name(),
-                    context.isPastNoReturn()
-                        ? "no other member has what was written since the rebuild"
-                        : "no other voter has its volume"));
+    if (LastBackup.isThere(context.now)) {
+      return LastBackup.obstacle(context.now).map(context.now::within);
+    }
+    String others =
+        context.isPastNoReturn()
+            ? "no other member has what was written since the rebuild"
+            : "no other voter has its volume";
+    return context.block(
+        Reason.NO_SURVIVOR,
+        "The volume of %s, the survivor, is lost, and %s. Restore from a backup"
+            .formatted(context.survivor.name(), others));
   }
 }

@@ -2,92 +2,101 @@ package dev.requorum.core.internal.rebuild;
 
 import dev.requorum.core.Action;
 import dev.requorum.core.Decision;
-import dev.requorum.core.Observation;
-import dev.requorum.core.RecoveryPolicy;
 import dev.requorum.core.internal.NextStep;
-import dev.requorum.core.internal.account.Words;
-import dev.requorum.core.internal.incident.Decisions;
 import dev.requorum.core.internal.incident.IncidentDraft;
+import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.internal.plan.Plan;
 import dev.requorum.core.internal.quorum.MemberVolume;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.core.quorum.Verdict;
-import dev.requorum.core.quorum.Voter;
 import dev.requorum.core.rebuild.SurvivorHealth;
+import dev.requorum.ports.Fact;
 import dev.requorum.ports.Reason;
-import dev.requorum.ports.kubernetes.InitialCluster;
+import dev.requorum.ports.etcd.MemberStatus;
 import dev.requorum.ports.kubernetes.OrdinalWindow;
 import dev.requorum.ports.kubernetes.PodView;
 import dev.requorum.ports.kubernetes.RestoreView;
 import dev.requorum.ports.kubernetes.StatefulSetView;
 import dev.requorum.ports.kubernetes.VolumeView;
+import dev.requorum.ports.kubernetes.WorkloadView;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.KnownMember;
-import dev.requorum.ports.record.Missing;
+import dev.requorum.ports.record.LastKnown;
 import dev.requorum.ports.record.RecoveryPlan;
-import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.Step;
 import dev.requorum.ports.record.Strategy;
 import dev.requorum.ports.record.Survivor;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** One observation during a rebuild, the preconditions that steps share, and their decisions. */
-record RebuildContext(
-    Observation seen,
-    Assessment assessment,
-    RecoveryRecord record,
-    StatefulSetView statefulSet,
-    RecoveryPolicy policy,
-    SurvivorHealth health) {
+final class RebuildContext {
 
-  Incident incident() {
-    return record.incident().orElseThrow();
-  }
+  final Situation now;
+  final SurvivorHealth health;
+  final WorkloadView workload;
+  final StatefulSetView statefulSet;
+  final Assessment assessment;
+  final LastKnown known;
+  final Incident incident;
+  final RecoveryPlan plan;
+  final Survivor survivor;
 
-  RecoveryPlan plan() {
-    return incident().plan().orElseThrow();
-  }
-
-  Survivor survivor() {
-    return plan().survivor();
+  RebuildContext(Situation now, SurvivorHealth health) {
+    this.now = now;
+    this.health = health;
+    this.workload = now.workload();
+    this.statefulSet = now.statefulSet();
+    this.assessment = now.assessment();
+    this.known = now.known();
+    this.incident = now.incident();
+    this.plan = incident.plan().orElseThrow();
+    this.survivor = plan.survivor();
   }
 
   /** The survivor's pod, unless it is being deleted. */
   Optional<PodView> pod() {
-    return seen.workload().pod(survivor().name()).filter(pod -> !pod.terminating());
+    return workload.pod(survivor.name()).filter(pod -> !pod.terminating());
   }
 
   /** The survivor's claim. */
   Optional<VolumeView> volume() {
-    return seen.workload().volume(survivor().name());
+    return workload.volume(survivor.name());
+  }
+
+  /** What the etcd in the survivor's pod answers. It may be another member. */
+  Optional<MemberStatus> status() {
+    return now.seen().etcd().status(survivor.name());
+  }
+
+  /** Returns the restore pod; empty if it is missing or unknown. */
+  Optional<RestoreView> restorePod() {
+    return now.seen().restore().value().flatMap(found -> found);
+  }
+
+  /**
+   * The directory in which the survivor is started again; empty for the volume's top directory, and
+   * before the first try to make one.
+   */
+  Optional<String> newDirectory() {
+    return incident.forcedInPlace() ? known.dataDirectory() : incident.newDirectory();
   }
 
   /** Whether the survivor's data is still in a backup, not on its volume. */
   boolean startsFromBackup() {
-    return plan().backup().isPresent() && !isPastNoReturn();
+    return plan.backup().isPresent() && !isPastNoReturn();
   }
 
   /** Whether the survivor's data is certainly gone with its volume. */
   boolean volumeIsLost() {
     return !startsFromBackup()
-        && MemberVolume.isLost(
-            survivor().name(), record.lastKnown().member(survivor().id()), seen.workload());
+        && MemberVolume.isLost(survivor.name(), known.member(survivor.id()), workload);
   }
 
   boolean runsSurvivorAlone() {
-    return statefulSet.window().equals(survivorAlone());
-  }
-
-  private OrdinalWindow survivorAlone() {
-    return OrdinalWindow.only(survivor().ordinal());
-  }
-
-  boolean runsNobody() {
-    return statefulSet.window().replicas() == 0;
+    return statefulSet.window().equals(OrdinalWindow.only(survivor.ordinal()));
   }
 
   /**
@@ -95,7 +104,7 @@ record RebuildContext(
    * the first action that leads there, so nothing was changed earlier.
    */
   boolean isPastNoReturn() {
-    return incident().noReturnAt().isPresent();
+    return incident.noReturnAt().isPresent();
   }
 
   /**
@@ -111,36 +120,7 @@ record RebuildContext(
 
   /** Whether the survivor still needs {@code --force-new-cluster} to become its own cluster. */
   boolean toBeForced() {
-    return plan().strategy() == Strategy.FORCE_NEW_CLUSTER && incident().dataLoss().isEmpty();
-  }
-
-  /**
-   * Returns the initial cluster for the new directory: a new cluster of only the survivor while it
-   * is to be forced and has its data, otherwise the seal.
-   */
-  InitialCluster initialCluster() {
-    InitialCluster content =
-        toBeForced() && !volumeIsLost()
-            ? new InitialCluster(
-                InitialCluster.State.NEW,
-                Map.of(survivor().name(), seen.goal().peerUrl(survivor().ordinal())))
-            : InitialCluster.sealed();
-    return content.in(newDirectory());
-  }
-
-  /**
-   * The directory in which the survivor is started again; empty for the volume's top directory, and
-   * before the first try to make one.
-   */
-  Optional<String> newDirectory() {
-    return incident().forcedInPlace()
-        ? record.lastKnown().dataDirectory()
-        : incident().newDirectory();
-  }
-
-  /** Returns the restore pod; empty if it is missing or unknown. */
-  Optional<RestoreView> restorePod() {
-    return seen.restore().value().flatMap(found -> found);
+    return plan.strategy() == Strategy.FORCE_NEW_CLUSTER && incident.dataLoss().isEmpty();
   }
 
   // Preconditions: each returns empty if it holds, otherwise a decision.
@@ -157,139 +137,85 @@ record RebuildContext(
       return Optional.empty();
     }
     if (assessment.verdict() != Verdict.LOST) {
-      return block(
-          Reason.QUORUM_UNDETERMINED,
-          "Not %s %s: %s".formatted(act, survivor().name(), assessment.why()));
+      String message = "Not %s %s: %s".formatted(act, survivor.name(), assessment.why());
+      return block(Reason.QUORUM_UNDETERMINED, message);
     }
-    List<Voter> others =
-        assessment.missing(Missing.UNREACHABLE).stream()
-            .filter(voter -> !voter.id().equals(survivor().id()))
-            .toList();
-    return others.isEmpty()
-        ? Optional.empty()
-        : block(
-            Reason.MEMBER_UNREACHABLE,
-            Plan.mayBeAlive(others, seen.workload(), record.lastKnown()));
+    return Plan.unreachable(now, voter -> !voter.id().equals(survivor.id())).map(now::within);
   }
 
   /** Requires that the survivor can start again with its data when its pod stops. */
   Optional<Decision> mustStartAgain() {
-    return Plan.whyNotStopped(survivor().name(), seen.workload()).map(this::decide);
+    return Plan.whyNotStopped(survivor.name(), workload).map(now::within);
   }
 
-  /** Ensures that no pending action of this rebuild can change the StatefulSet. */
-  Optional<Decision> mustBeCalledOff(Reason reason) {
-    String id = incident().id();
-    return statefulSet.calledOff().equals(Optional.of(id))
-        ? Optional.empty()
-        : act(new Action.CallOff(statefulSet, id), reason, "Calling the rebuild off");
-  }
-
-  /** Points members back from the new directory to the former one. */
-  Optional<Decision> mustBePointedBack(Reason reason) {
-    Optional<InitialCluster> told = seen.workload().told();
-    boolean pointed =
-        incident().newDirectory().isPresent()
-            && told.flatMap(InitialCluster::directory).equals(newDirectory());
-    return pointed
-        ? act(
-            new Action.WriteInitialCluster(
-                told, InitialCluster.sealed().in(record.lastKnown().dataDirectory())),
-            reason,
-            "Pointing members to their former directory again")
-        : Optional.empty();
+  Optional<Decision> mustBeKnown(String what, Fact<?> fact) {
+    return Plan.unreadable(what, fact).map(now::within);
   }
 
   /** Deletes the restore pod, if any, and waits until it is gone. */
   Optional<Decision> mustHaveNoRestorePod(String why) {
-    return restorePod()
-        .flatMap(
-            pod ->
-                pod.terminating()
-                    ? holdBriefly(
-                        Reason.RESTORING, "Waiting for pod %s to be deleted".formatted(pod.pod()))
-                    : act(
-                        new Action.DiscardRestore(pod.uid()),
-                        Reason.RESTORING,
-                        Words.deletingPod(pod.pod(), why)));
+    if (restorePod().isEmpty()) {
+      return Optional.empty();
+    }
+    RestoreView pod = restorePod().orElseThrow();
+    return pod.terminating()
+        ? holdBriefly(Reason.RESTORING, "Waiting for pod %s to be deleted".formatted(pod.pod()))
+        : discard(pod, Reason.RESTORING, why);
+  }
+
+  // Copies, with a change to the record that is stored before anything else is done.
+
+  RebuildContext noting(UnaryOperator<IncidentDraft> change) {
+    return new RebuildContext(now.noting(change), health);
+  }
+
+  RebuildContext at(Step step) {
+    return noting(draft -> draft.entering(step, now.seen().at()));
+  }
+
+  /** Changes what was last known of the survivor. */
+  RebuildContext knowingSurvivor(UnaryOperator<KnownMember> change) {
+    List<KnownMember> members =
+        known.members().stream()
+            .map(member -> member.id().equals(survivor.id()) ? change.apply(member) : member)
+            .toList();
+    return new RebuildContext(now.knowing(known.withMembers(members)), health);
   }
 
   // Decisions, always present.
 
-  /** Returns a copy with a change to the incident that is stored before anything else is done. */
-  RebuildContext noting(UnaryOperator<IncidentDraft> change) {
-    Incident next = change.apply(IncidentDraft.of(incident())).build();
-    return with(record.withIncident(Optional.of(next)));
-  }
-
-  /** Returns a copy that records the survivor's current volume, if it starts from a backup. */
-  RebuildContext onVolumeOfNow() {
-    return startsFromBackup()
-        ? knowingSurvivor(member -> member.onVolume(volume().map(VolumeView::uid)))
-        : this;
-  }
-
-  /** Returns a copy with a change to what was last known of the survivor. */
-  RebuildContext knowingSurvivor(UnaryOperator<KnownMember> change) {
-    List<KnownMember> members =
-        record.lastKnown().members().stream()
-            .map(member -> member.id().equals(survivor().id()) ? change.apply(member) : member)
-            .toList();
-    return with(record.withLastKnown(record.lastKnown().withMembers(members)));
-  }
-
-  private RebuildContext with(RecoveryRecord next) {
-    return new RebuildContext(seen, assessment, next, statefulSet, policy, health);
-  }
-
-  /** Returns a copy that reports this step. */
-  RebuildContext at(Step step) {
-    return noting(draft -> draft.entering(step, seen.at()));
-  }
-
   Optional<Decision> act(Action action, Reason reason, String message) {
-    return Optional.of(decide(NextStep.act(action, reason, message)));
+    return Optional.of(now.within(NextStep.act(action, reason, message)));
   }
 
-  Optional<Decision> resize(OrdinalWindow window, Reason reason, String message) {
-    return act(new Action.Resize(statefulSet, window), reason, message);
+  Optional<Decision> discard(RestoreView pod, Reason reason, String why) {
+    String message = "Deleting pod %s: %s".formatted(pod.pod(), why);
+    return act(new Action.DiscardRestore(pod.uid()), reason, message);
   }
 
   Optional<Decision> cutToSurvivor(Reason reason) {
-    return resize(
-        survivorAlone(),
-        reason,
-        "Cutting the StatefulSet to %s alone".formatted(survivor().name()));
+    Action cut = new Action.Resize(statefulSet, OrdinalWindow.only(survivor.ordinal()));
+    return act(cut, reason, "Cutting the StatefulSet to %s alone".formatted(survivor.name()));
   }
 
   /** Restarts the survivor, or waits for its new pod. */
   Optional<Decision> restart(Reason reason, String how) {
-    String message = "Restarting %s %s".formatted(survivor().name(), how);
+    String message = "Restarting %s %s".formatted(survivor.name(), how);
     return pod()
-        .map(pod -> act(new Action.RestartPod(pod.name(), pod.uid()), reason, message))
-        .orElseGet(() -> holdBriefly(reason, message));
+        .flatMap(pod -> act(new Action.RestartPod(pod.name(), pod.uid()), reason, message))
+        .or(() -> holdBriefly(reason, message));
   }
 
   Optional<Decision> hold(Reason reason, String message) {
-    return Optional.of(decide(NextStep.hold(reason, message)));
+    return Optional.of(now.within(NextStep.hold(reason, message)));
   }
 
-  /** Reports a problem that waiting alone will not fix. */
-  Optional<Decision> block(Reason reason, String message) {
-    return Optional.of(decide(NextStep.block(reason, message)));
-  }
-
-  /** Waits for a shorter interval. */
   Optional<Decision> holdBriefly(Reason reason, String message) {
-    Duration brief = policy.incidentInterval().dividedBy(4);
-    return Optional.of(decisions().within(incident(), NextStep.hold(reason, message), brief));
+    Duration brief = now.policy().incidentInterval().dividedBy(4);
+    return Optional.of(now.within(NextStep.hold(reason, message), brief));
   }
 
-  Decision decide(NextStep step) {
-    return decisions().within(incident(), step);
-  }
-
-  Decisions decisions() {
-    return new Decisions(seen.at(), record, policy);
+  Optional<Decision> block(Reason reason, String message) {
+    return Optional.of(now.within(NextStep.block(reason, message)));
   }
 }

@@ -5,6 +5,8 @@ import static dev.requorum.core.internal.NextStep.first;
 import dev.requorum.core.Action;
 import dev.requorum.core.Decision;
 import dev.requorum.ports.Reason;
+import dev.requorum.ports.etcd.ClusterId;
+import dev.requorum.ports.etcd.MemberStatus;
 import dev.requorum.ports.kubernetes.OrdinalWindow;
 import dev.requorum.ports.record.Step;
 import java.util.Optional;
@@ -13,44 +15,27 @@ import java.util.Optional;
  * Rebuilds a cluster by restoring the survivor's database: it becomes a new cluster, with a
  * revision that no client has seen.
  */
-final class Restore {
-
-  private final RebuildContext context;
-  private final Fence fence;
-  private final NewDirectory directory;
-  private final RebuiltSurvivor survivor;
-
-  Restore(RebuildContext context) {
-    this.context = context;
-    this.fence = new Fence(context);
-    this.directory = new NewDirectory(context);
-    this.survivor = new RebuiltSurvivor(context);
-  }
+record Restore(RebuildContext context) {
 
   /** Takes the first unfinished step. */
   Decision next() {
+    Fence fence = new Fence(context);
+    RebuiltSurvivor survivor = new RebuiltSurvivor(context);
+    OrdinalWindow alone = OrdinalWindow.only(context.survivor.ordinal());
     return first(
             fence::cutOthersOff,
             fence::stopSurvivor,
-            directory::make,
-            () -> context.at(Step.ADOPT).mustBeLost("starting"),
-            directory::markVolumes,
-            directory::pointMembers,
-            this::start,
-            directory::discardPod,
+            new NewDirectory(context.at(Step.RESTORE))::make,
+            () -> new Adoption(context).next(new Action.Resize(context.statefulSet, alone)),
             this::leaveOriginal,
             () -> survivor.verify(Step.VERIFY, Reason.VERIFYING))
         .orElseGet(survivor::scaleOut);
   }
 
-  private Optional<Decision> start() {
-    return directory.start(
-        new Action.Resize(context.statefulSet(), OrdinalWindow.only(context.survivor().ordinal())));
-  }
-
   /** The survivor may have been started before it was pointed to the new directory. */
   private Optional<Decision> leaveOriginal() {
-    return survivor.isStillOfTheFormerCluster()
+    Optional<ClusterId> cluster = context.status().map(MemberStatus::clusterId);
+    return cluster.isPresent() && cluster.equals(context.known.clusterId())
         ? context.at(Step.VERIFY).restart(Reason.VERIFYING, "since it runs on its original data")
         : Optional.empty();
   }

@@ -1,14 +1,25 @@
 package dev.requorum.core.internal.recovery;
 
-import dev.requorum.core.Observation;
+import static dev.requorum.core.internal.NextStep.hold;
+
 import dev.requorum.core.RecoveryPolicy;
+import dev.requorum.core.internal.NextStep;
+import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.internal.incident.Incidents;
+import dev.requorum.core.internal.incident.Situation;
+import dev.requorum.core.internal.plan.SurvivorChoice;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.core.quorum.Verdict;
 import dev.requorum.core.quorum.Voter;
+import dev.requorum.ports.Reason;
+import dev.requorum.ports.kubernetes.WorkloadView;
 import dev.requorum.ports.record.LossEvidence;
 import dev.requorum.ports.record.Missing;
+import dev.requorum.ports.record.PassedOver;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.Collections;
+import java.util.List;
 
 /**
  * Tracks how much of the grace period has passed. If the quorum returns, the incident ends ({@link
@@ -31,13 +42,13 @@ import java.time.Duration;
 record GraceWindow(Duration observed, Duration length) {
 
   /** The window after this observation. */
-  static GraceWindow after(
-      LossEvidence before, Observation seen, Assessment now, RecoveryPolicy policy) {
+  static GraceWindow after(Situation now) {
+    LossEvidence before = now.incident().evidence();
     Duration observed =
-        startsAnew(before, seen, now)
+        startsAnew(before, now.workload(), now.assessment())
             ? Duration.ZERO
-            : before.observedLost().plus(credit(before, seen, now, policy));
-    return new GraceWindow(observed, length(now, policy));
+            : before.observedLost().plus(credit(before, now));
+    return new GraceWindow(observed, length(now.assessment(), now.policy()));
   }
 
   private static Duration length(Assessment loss, RecoveryPolicy policy) {
@@ -52,16 +63,33 @@ record GraceWindow(Duration observed, Duration length) {
     return length.minus(observed);
   }
 
-  private static Duration credit(
-      LossEvidence before, Observation seen, Assessment now, RecoveryPolicy policy) {
-    Duration since = Duration.between(before.lastLook(), seen.at());
-    if (now.verdict() != Verdict.LOST || since.isNegative()) {
-      return Duration.ZERO;
+  /** Says how long the wait is, and for whom if a member that is down has later writes. */
+  NextStep waiting(Situation now) {
+    List<PassedOver> later = SurvivorChoice.passedOver(now);
+    if (later.isEmpty()) {
+      return hold(
+          Reason.WAITING_GRACE_PERIOD,
+          "The quorum has been lost for %d of %d s: %s"
+              .formatted(observed.toSeconds(), length.toSeconds(), now.assessment().why()));
     }
-    return since.compareTo(policy.longestCredit()) > 0 ? policy.longestCredit() : since;
+    boolean runs = now.assessment().voter(later.get(0).id()).orElseThrow().awaitsLeader();
+    return hold(
+        Reason.FRESHER_VOLUME,
+        "Waiting until %s for %s, which has later writes than the members that answer. %s"
+            .formatted(
+                now.seen().at().plus(left()).truncatedTo(ChronoUnit.SECONDS),
+                Words.atRevisions(later),
+                runs ? "Start other members until a majority runs" : "Start its pod to keep them"));
   }
 
-  private static boolean startsAnew(LossEvidence before, Observation seen, Assessment now) {
+  private static Duration credit(LossEvidence before, Situation now) {
+    Duration since = Duration.between(before.lastLook(), now.seen().at());
+    return now.assessment().verdict() != Verdict.LOST || since.isNegative()
+        ? Duration.ZERO
+        : Collections.min(List.of(since, now.policy().longestCredit()));
+  }
+
+  private static boolean startsAnew(LossEvidence before, WorkloadView workload, Assessment now) {
     boolean committed = before.raftIndex() > 0 && Incidents.highestIndex(now) > before.raftIndex();
     boolean sawALeader =
         before.missing().stream()
@@ -69,7 +97,7 @@ record GraceWindow(Duration observed, Duration length) {
             .anyMatch(voter -> now.voter(voter.id()).filter(Voter::isUp).isPresent());
     boolean ready =
         now.verdict() != Verdict.LOST
-            && now.missing().stream().anyMatch(voter -> seen.workload().isReady(voter.name()));
+            && now.missing().stream().anyMatch(voter -> workload.isReady(voter.name()));
     return committed || sawALeader || ready;
   }
 }

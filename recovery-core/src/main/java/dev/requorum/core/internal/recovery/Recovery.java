@@ -1,5 +1,7 @@
 package dev.requorum.core.internal.recovery;
 
+import static dev.requorum.core.internal.NextStep.hold;
+
 import dev.requorum.core.Action;
 import dev.requorum.core.Decision;
 import dev.requorum.core.Observation;
@@ -11,11 +13,9 @@ import dev.requorum.core.internal.growth.PodRestart;
 import dev.requorum.core.internal.growth.Rollout;
 import dev.requorum.core.internal.growth.StoppedVoters;
 import dev.requorum.core.internal.growth.UnstartedPod;
-import dev.requorum.core.internal.incident.Decisions;
-import dev.requorum.core.internal.incident.IncidentDraft;
 import dev.requorum.core.internal.incident.Incidents;
 import dev.requorum.core.internal.incident.LastKnownUpdate;
-import dev.requorum.core.internal.plan.FresherVolumes;
+import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.internal.plan.LastBackup;
 import dev.requorum.core.internal.plan.Plan;
 import dev.requorum.core.internal.quorum.QuorumAssessor;
@@ -31,12 +31,11 @@ import dev.requorum.ports.record.DataLoss;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.KnownMember;
 import dev.requorum.ports.record.LastKnown;
+import dev.requorum.ports.record.LossEvidence;
 import dev.requorum.ports.record.Missing;
-import dev.requorum.ports.record.PassedOver;
 import dev.requorum.ports.record.Phase;
 import dev.requorum.ports.record.RecoveryRecord;
 import java.time.Duration;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 
@@ -56,64 +55,52 @@ public final class Recovery {
 
   private final Observation seen;
   private final Assessment assessment;
-  private final RecoveryRecord record;
   private final RecoveryPolicy policy;
   private final SurvivorHealth health;
-  private final Decisions decisions;
+  private final Situation now;
 
-  /**
-   * @param recorded the record as it is stored
-   * @param health when a rebuilt survivor is good enough
-   */
   public Recovery(
-      Observation seen, RecoveryRecord recorded, RecoveryPolicy policy, SurvivorHealth health) {
+      Observation seen, RecoveryRecord stored, RecoveryPolicy policy, SurvivorHealth health) {
     this.seen = seen;
-    this.assessment = QuorumAssessor.assess(seen, recorded.lastKnown());
-    this.record =
-        Incidents.acknowledge(recorded, seen.goal().acknowledgedIncident(), seen.at())
-            .withLastKnown(LastKnownUpdate.withNodes(seen, recorded.lastKnown()));
+    this.assessment = QuorumAssessor.assess(seen, stored.lastKnown());
     this.policy = policy;
     this.health = health;
-    this.decisions = new Decisions(seen.at(), record, policy);
+    RecoveryRecord record =
+        Incidents.acknowledge(stored, seen.goal().acknowledgedIncident(), seen.at())
+            .withLastKnown(LastKnownUpdate.withNodes(seen, stored.lastKnown()));
+    this.now = new Situation(seen, assessment, record, policy);
   }
 
-  /** The verdict on the observation. */
   public Assessment assessment() {
     return assessment;
   }
 
   public Decision decide() {
-    Decision decision = record.ongoing().map(this::inPhase).orElseGet(this::withoutIncident);
-    boolean rebuilds =
-        decision.next().ongoing().filter(one -> one.phase() == Phase.REBUILDING).isPresent();
+    Decision decision =
+        switch (now.record().incident().map(Incident::phase).orElse(Phase.COMPLETED)) {
+          case DETECTING -> detecting();
+          case REBUILDING -> Rebuild.next(now, health);
+          case SCALING_OUT -> scalingOut();
+          case COMPLETED -> withoutIncident();
+        };
+    boolean rebuilds = Incidents.rebuilding(decision.next()).isPresent();
     return decision.action() instanceof Action.None && !rebuilds ? meanwhile(decision) : decision;
-  }
-
-  private Decision inPhase(Incident incident) {
-    return switch (incident.phase()) {
-      case DETECTING -> detecting(incident);
-      case REBUILDING -> Rebuild.next(seen, assessment, record, policy, health);
-      case SCALING_OUT -> scalingOut(incident);
-      case COMPLETED -> withoutIncident();
-    };
   }
 
   private Decision withoutIncident() {
     if (assessment.verdict() == Verdict.QUORATE) {
       return tend();
     }
-    if (!record.lastKnown().bootstrapped()) {
-      return decisions.idle(NextStep.hold(Reason.NEVER_BOOTSTRAPPED, neverBootstrapped()));
+    if (!now.known().bootstrapped()) {
+      return now.decide(hold(Reason.NEVER_BOOTSTRAPPED, neverBootstrapped()));
     }
     if (assessment.verdict() == Verdict.LOST) {
-      return isRecoverable() ? detect() : onlyMember();
+      return isRecoverable() ? now.detect(policy.incidentInterval()) : now.decide(onlyMember());
     }
-    boolean majorityUp =
-        QuorumRule.majorityUp(assessment.voters().stream().map(Voter::canVote).toList());
-    return decisions.idle(
-        majorityUp
-            ? NextStep.hold(Reason.QUORUM_UNDETERMINED, assessment.why())
-            : undetermined().blockedIf(!assessment.missing(Missing.UNREACHABLE).isEmpty()));
+    if (QuorumRule.majorityUp(assessment.voters().stream().map(Voter::canVote).toList())) {
+      return now.decide(hold(Reason.QUORUM_UNDETERMINED, assessment.why()));
+    }
+    return now.decide(undetermined().blockedIf(!assessment.missing(Missing.UNREACHABLE).isEmpty()));
   }
 
   private String neverBootstrapped() {
@@ -125,34 +112,27 @@ public final class Recovery {
 
   /** A single member can be recovered only from a backup. */
   private boolean isRecoverable() {
-    return assessment.voters().size() > 1 || LastBackup.isThere(seen, assessment);
+    return assessment.voters().size() > 1 || LastBackup.isThere(now);
   }
 
   /** No other member has its data, so there is nothing to recover from. */
-  private Decision onlyMember() {
+  private NextStep onlyMember() {
     Voter member = assessment.voters().get(0);
-    return decisions.idle(
-        NextStep.block(
-            Reason.SINGLE_MEMBER,
-            member.isMissing(Missing.GONE)
-                ? "%s, the only member, lost its data: %s. Restore it from a backup"
-                    .formatted(member.name(), member.detail())
-                : "%s, the only member, does not run, but has its data: %s. Correct what keeps it from starting"
-                    .formatted(member.name(), member.detail())));
-  }
-
-  private Decision detect() {
-    return decisions.detect(assessment, policy.incidentInterval());
+    String state =
+        member.isMissing(Missing.GONE)
+            ? "lost its data: %s. Restore it from a backup".formatted(member.detail())
+            : "does not run, but has its data: %s. Correct what keeps it from starting"
+                .formatted(member.detail());
+    return NextStep.block(Reason.SINGLE_MEMBER, member.name() + ", the only member, " + state);
   }
 
   /** Brings a healthy cluster to what was asked for, and rolls out its pod template. */
   private Decision tend() {
-    RecoveryRecord next = record.withLastKnown(lastKnown());
-    Optional<NextStep> step = growth(next).or(() -> Rollout.next(seen, assessment));
-    return step.isPresent()
-        ? decisions.decision(next, step.get(), decisions.pace(step.get()))
-        : decisions.decision(
-            next, NextStep.hold(Reason.AS_DESIRED, asDesired()), policy.calmInterval());
+    Situation next = withMembersOfNow();
+    return Growth.next(seen, assessment, next.record(), policy.downGracePeriod())
+        .or(() -> Rollout.next(seen, assessment))
+        .map(next::decide)
+        .orElseGet(() -> next.decide(hold(Reason.AS_DESIRED, asDesired()), policy.calmInterval()));
   }
 
   private String asDesired() {
@@ -160,118 +140,73 @@ public final class Recovery {
     return (size == 1 ? "1 member" : size + " members") + ", as the manifest asks";
   }
 
-  private LastKnown lastKnown() {
-    return LastKnownUpdate.after(seen, assessment, record.lastKnown(), policy.lastKnownInterval());
+  private Situation withMembersOfNow() {
+    Duration interval = policy.lastKnownInterval();
+    return now.knowing(LastKnownUpdate.after(seen, assessment, now.known(), interval));
   }
 
-  private Optional<NextStep> growth(RecoveryRecord next) {
-    return Growth.next(seen, assessment, next, policy.downGracePeriod());
-  }
-
-  private Decision detecting(Incident incident) {
+  private Decision detecting() {
     if (assessment.verdict() == Verdict.QUORATE) {
-      return decisions.forget(incident, "The quorum is back, and nothing was changed");
+      return now.forget("The quorum is back, and nothing was changed");
     }
-    GraceWindow window = GraceWindow.after(incident.evidence(), seen, assessment, policy);
-    Incident observed =
-        IncidentDraft.of(incident)
-            .withEvidence(
-                Incidents.evidence(
-                    assessment, window.observed(), seen.at(), incident.evidence().raftIndex()))
-            .planning(Optional.empty())
-            .build();
+    GraceWindow window = GraceWindow.after(now);
+    long raftIndex = now.incident().evidence().raftIndex();
+    LossEvidence evidence = Incidents.evidence(assessment, window.observed(), seen.at(), raftIndex);
+    Situation next = now.noting(draft -> draft.withEvidence(evidence).planning(Optional.empty()));
     if (assessment.verdict() == Verdict.UNDETERMINED) {
-      Duration age = Duration.between(incident.detectedAt(), seen.at());
-      boolean overdue = age.compareTo(policy.gracePeriod()) > 0;
-      return decisions.within(observed, undetermined().blockedIf(overdue));
+      Duration age = Duration.between(now.incident().detectedAt(), seen.at());
+      return next.within(undetermined().blockedIf(age.compareTo(policy.gracePeriod()) > 0));
     }
-    return window.isOver()
-        ? plan(observed)
-        : decisions.within(observed, waiting(window), window.left());
+    return window.isOver() ? plan(next) : next.within(window.waiting(now), window.left());
   }
 
   /** Waits while the quorum is uncertain: a voter may be alive, or there is no leader. */
   private NextStep undetermined() {
     List<Voter> unreachable = assessment.missing(Missing.UNREACHABLE);
     return unreachable.isEmpty()
-        ? NextStep.hold(Reason.QUORUM_UNDETERMINED, assessment.why())
-        : NextStep.hold(
-            Reason.MEMBER_UNREACHABLE,
-            Plan.mayBeAlive(unreachable, seen.workload(), record.lastKnown()));
-  }
-
-  private NextStep waiting(GraceWindow window) {
-    List<PassedOver> later = FresherVolumes.ofAny(seen, assessment, record.lastKnown());
-    if (later.isEmpty()) {
-      return NextStep.hold(
-          Reason.WAITING_GRACE_PERIOD,
-          "The quorum has been lost for %d of %d s: %s"
-              .formatted(
-                  window.observed().toSeconds(), window.length().toSeconds(), assessment.why()));
-    }
-    boolean runs = assessment.voter(later.get(0).id()).filter(Voter::awaitsLeader).isPresent();
-    return NextStep.hold(
-        Reason.FRESHER_VOLUME,
-        "Waiting until %s for %s, which has later writes than the members that answer. %s"
-            .formatted(
-                seen.at().plus(window.left()).truncatedTo(ChronoUnit.SECONDS),
-                Words.atRevisions(later),
-                runs ? "Start other members until a majority runs" : "Start its pod to keep them"));
+        ? hold(Reason.QUORUM_UNDETERMINED, assessment.why())
+        : hold(
+            Reason.MEMBER_UNREACHABLE, Plan.mayBeAlive(unreachable, seen.workload(), now.known()));
   }
 
   /** Commits to a rebuild: the attempt is counted, and nothing is done before that is stored. */
-  private Decision plan(Incident incident) {
-    Plan plan = Plan.of(seen, assessment, record, policy);
+  private Decision plan(Situation observed) {
+    Plan plan = Plan.of(now);
+    Situation next = observed.noting(draft -> draft.planning(plan.plan()));
     if (plan.hold().isPresent()) {
-      return decisions.within(
-          IncidentDraft.of(incident).planning(plan.plan()).build(), plan.hold().get());
+      return next.within(plan.hold().get());
     }
-    Incident committed =
-        IncidentDraft.of(incident)
-            .committedTo(plan.plan().orElseThrow(), seen.at())
-            .saying(Reason.RECOVERY_STARTED, Words.plan(plan.plan().orElseThrow()))
-            .build();
-    return decisions.told(
-        record.withOneMoreAttempt().withIncident(Optional.of(committed)), Decisions.AT_ONCE);
+    return next.with(next.record().withOneMoreAttempt())
+        .enter(Phase.REBUILDING, Reason.RECOVERY_STARTED, Words.plan(plan.plan().orElseThrow()));
   }
 
-  private Decision scalingOut(Incident incident) {
+  private Decision scalingOut() {
     if (assessment.verdict() == Verdict.LOST) {
-      return isRecoverable() ? detect() : survivorMissing(incident);
+      return isRecoverable()
+          ? now.detect(policy.incidentInterval())
+          : now.within(survivorMissing());
     }
-    LastKnown known = lastKnown();
-    RecoveryRecord next = record.withLastKnown(known);
-    Optional<NextStep> step = growth(next);
-    Decisions after = new Decisions(seen.at(), next, policy);
-    if (step.isPresent()) {
-      return after.within(sinceLastVoter(incident, known), step.get());
+    Situation next = withMembersOfNow();
+    Optional<NextStep> step =
+        Growth.next(seen, assessment, next.record(), policy.downGracePeriod());
+    if (step.isEmpty()) {
+      String message = "All members are back: " + asDesired();
+      return next.enter(Phase.COMPLETED, Reason.RECOVERY_COMPLETED, message);
     }
-    Incident completed =
-        IncidentDraft.of(incident)
-            .entering(Phase.COMPLETED, seen.at())
-            .saying(Reason.RECOVERY_COMPLETED, "All members are back: " + asDesired())
-            .build();
-    return after.told(next.withIncident(Optional.of(completed)), Decisions.AT_ONCE);
-  }
-
-  /** Restarts the phase's timer with each new voter, because that is progress. */
-  private Incident sinceLastVoter(Incident incident, LastKnown now) {
-    return now.voters().size() > record.lastKnown().voters().size()
-        ? IncidentDraft.of(incident).entering(Phase.SCALING_OUT, seen.at()).build()
-        : incident;
+    // Each new voter is progress, and restarts the timer of the phase.
+    return next.known().voters().size() > now.known().voters().size()
+        ? next.noting(draft -> draft.entering(Phase.SCALING_OUT, seen.at())).within(step.get())
+        : next.within(step.get());
   }
 
   /** The survivor is gone, or restarts, before another member has its data. */
-  private Decision survivorMissing(Incident incident) {
+  private NextStep survivorMissing() {
     Voter survivor = assessment.missing().get(0);
-    String original = incident.dataLoss().flatMap(DataLoss::original).orElse("unknown");
-    return decisions.within(
-        incident,
-        NextStep.hold(
-                Reason.SINGLE_MEMBER,
-                "The survivor, the only member so far, is missing: %s. Its data from before the rebuild: %s"
-                    .formatted(survivor.detail(), original))
-            .blockedIf(survivor.isMissing(Missing.GONE)));
+    String original = now.incident().dataLoss().flatMap(DataLoss::original).orElse("unknown");
+    String message =
+        "The survivor, the only member so far, is missing: %s. Its data from before the rebuild: %s"
+            .formatted(survivor.detail(), original);
+    return hold(Reason.SINGLE_MEMBER, message).blockedIf(survivor.isMissing(Missing.GONE));
   }
 
   /**
@@ -280,16 +215,17 @@ public final class Recovery {
    */
   private Decision meanwhile(Decision wait) {
     LastKnown known = wait.next().lastKnown();
-    boolean calm = wait.next().ongoing().isEmpty() && known.bootstrapped();
-    return StoppedVoters.run(seen, known.voters().stream().map(KnownMember::name))
-        .or(() -> UnstartedPod.makeAnew(seen, known))
-        .or(() -> calm ? PodRestart.awaited(seen, assessment) : Optional.empty())
-        .map(
-            step ->
-                step.decided(
-                    wait.next(),
-                    step.waits() ? wait.recheckAfter() : Decisions.AT_ONCE,
-                    wait.announcements()))
+    Optional<NextStep> act =
+        StoppedVoters.run(seen, known.voters().stream().map(KnownMember::name))
+            .or(() -> UnstartedPod.makeAnew(seen, known));
+    if (act.isPresent()) {
+      return act.get().decided(wait.next(), Situation.AT_ONCE, wait.announcements());
+    }
+    if (wait.next().ongoing().isPresent() || !known.bootstrapped()) {
+      return wait;
+    }
+    return PodRestart.awaited(seen, assessment)
+        .map(step -> step.decided(wait.next(), wait.recheckAfter(), wait.announcements()))
         .orElse(wait);
   }
 }

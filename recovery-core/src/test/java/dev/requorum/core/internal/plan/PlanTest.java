@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.core.RecoveryPolicy;
 import dev.requorum.core.internal.NextStep;
+import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.internal.quorum.QuorumAssessor;
 import dev.requorum.core.model.Look;
 import dev.requorum.core.model.Recorded;
@@ -55,7 +56,7 @@ class PlanTest {
   void plan(Look look, Reason reason) {
     look.leaderless();
     Assessment loss = look.assess();
-    Plan plan = Plan.of(look.seen(), loss, record(look), POLICY);
+    Plan plan = Plan.of(new Situation(look.seen(), loss, record(look), POLICY));
     assertThat(plan.hold().map(NextStep::reason).orElse(Reason.RECOVERY_STARTED)).isEqualTo(reason);
     assertThat(plan.hold().stream()).allMatch(NextStep::blocked);
     assertThat(plan.plan().isPresent()).isEqualTo(plan.hold().isEmpty());
@@ -70,7 +71,7 @@ class PlanTest {
   void refused(String tried, Reason reason, String inWords) {
     Look look = lost().leaderless().but(tried);
     Assessment loss = look.assess();
-    Plan plan = Plan.of(look.seen(), loss, record(look), POLICY);
+    Plan plan = Plan.of(new Situation(look.seen(), loss, record(look), POLICY));
 
     assertThat(plan.plan()).isPresent();
     assertThat(plan.hold().orElseThrow().reason()).isEqualTo(reason);
@@ -83,7 +84,7 @@ class PlanTest {
   void databaseSize(long bytes) {
     Look look = lost().answer(2, status -> with(status, "dbSize", bytes)).leaderless();
     Assessment loss = look.assess();
-    Plan plan = Plan.of(look.seen(), loss, record(look), POLICY);
+    Plan plan = Plan.of(new Situation(look.seen(), loss, record(look), POLICY));
 
     assertThat(plan.plan().orElseThrow().databaseBytes())
         .isEqualTo(bytes == 0 ? OptionalLong.empty() : OptionalLong.of(bytes));

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.requorum.core.RecoveryPolicy;
+import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.model.Answers;
 import dev.requorum.core.model.Look;
 import dev.requorum.core.model.Recorded;
@@ -127,10 +128,8 @@ class StrategyChoiceTest {
   }
 
   private static Plan weigh(Look look, LastKnown known) {
+    var record = Recorded.detecting(look, Duration.ofMinutes(20), 50).withLastKnown(known);
     return Plan.of(
-        look.seen(),
-        look.assess(known),
-        Recorded.detecting(look, Duration.ofMinutes(20), 50).withLastKnown(known),
-        RecoveryPolicy.defaults());
+        new Situation(look.seen(), look.assess(known), record, RecoveryPolicy.defaults()));
   }
 }

@@ -5,6 +5,7 @@ import static dev.requorum.core.model.Look.lost;
 
 import dev.requorum.core.Decision;
 import dev.requorum.core.RecoveryPolicy;
+import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.model.Look;
 import dev.requorum.core.model.Pods;
 import dev.requorum.core.model.Recorded;
@@ -174,11 +175,9 @@ public final class Rebuilds {
 
   /** What a rebuild does next. */
   public static Decision next(Look look, RecoveryRecord before) {
-    return Rebuild.next(
-        look.seen(),
-        look.assess(before.lastKnown()),
-        before,
-        RecoveryPolicy.defaults(),
-        SurvivorHealth.leadsItself());
+    var now =
+        new Situation(
+            look.seen(), look.assess(before.lastKnown()), before, RecoveryPolicy.defaults());
+    return Rebuild.next(now, SurvivorHealth.leadsItself());
   }
 }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.core.RecoveryPolicy;
 import dev.requorum.core.internal.account.Words;
+import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.internal.plan.Plan;
 import dev.requorum.core.model.Answers;
 import dev.requorum.core.model.Look;
@@ -88,7 +89,7 @@ class LastSeenSurvivorTest {
 
   private static Plan weigh(Look look) {
     look.leaderless();
-    return Plan.of(
-        look.seen(), look.assess(), Recorded.detecting(look, Duration.ofMinutes(20), 50), POLICY);
+    var record = Recorded.detecting(look, Duration.ofMinutes(20), 50);
+    return Plan.of(new Situation(look.seen(), look.assess(), record, POLICY));
   }
 }

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.core.Decision;
 import dev.requorum.core.RecoveryPolicy;
-import dev.requorum.core.internal.incident.Decisions;
 import dev.requorum.core.internal.incident.IncidentDraft;
+import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.model.Look;
 import dev.requorum.core.model.Recorded;
 import dev.requorum.ports.Reason;
@@ -42,7 +42,7 @@ class PatienceTest {
   void pace() {
     Look uncut = lost();
     assertThat(uncut.decide(Recorded.rebuilding(uncut, Step.FENCE, 2)).recheckAfter())
-        .isEqualTo(Decisions.AT_ONCE);
+        .isEqualTo(Situation.AT_ONCE);
     Look unfenced = lost().window(2, 3).pod(1, false, false);
     assertThat(unfenced.decide(Recorded.rebuilding(unfenced, Step.FENCE, 2)).recheckAfter())
         .isEqualTo(POLICY.incidentInterval());
@@ -54,7 +54,7 @@ class PatienceTest {
     assertThat(steady(healthy(3)).recheckAfter()).isEqualTo(POLICY.calmInterval());
     assertThat(steady(healthy(3)).message()).isEqualTo("3 members, as the manifest asks");
     assertThat(steady(healthy(3).down(1)).recheckAfter()).isEqualTo(POLICY.incidentInterval());
-    assertThat(steady(healthy(3).gone(1)).recheckAfter()).isEqualTo(Decisions.AT_ONCE);
+    assertThat(steady(healthy(3).gone(1)).recheckAfter()).isEqualTo(Situation.AT_ONCE);
   }
 
   @Test
@@ -62,7 +62,7 @@ class PatienceTest {
   void completed() {
     Decision end = healthy(3).decide(Recorded.in(healthy(3), Phase.SCALING_OUT, 2));
     assertThat(end.reason()).isEqualTo(Reason.RECOVERY_COMPLETED);
-    assertThat(end.recheckAfter()).isEqualTo(Decisions.AT_ONCE);
+    assertThat(end.recheckAfter()).isEqualTo(Situation.AT_ONCE);
   }
 
   @Test

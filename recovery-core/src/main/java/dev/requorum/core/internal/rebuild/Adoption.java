@@ -1,0 +1,157 @@
+package dev.requorum.core.internal.rebuild;
+
+import static dev.requorum.core.internal.NextStep.first;
+
+import dev.requorum.core.Action;
+import dev.requorum.core.Decision;
+import dev.requorum.core.internal.account.Words;
+import dev.requorum.ports.Reason;
+import dev.requorum.ports.etcd.MemberId;
+import dev.requorum.ports.kubernetes.InitialCluster;
+import dev.requorum.ports.kubernetes.VolumeMark;
+import dev.requorum.ports.kubernetes.VolumeMarks;
+import dev.requorum.ports.kubernetes.VolumeMarks.KeptDirectory;
+import dev.requorum.ports.kubernetes.VolumeView;
+import dev.requorum.ports.record.Incident;
+import dev.requorum.ports.record.Step;
+import java.net.URI;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Starts the survivor in the complete new directory. It first names the directory on the claims,
+ * which outlive the EtcdCluster, and in the initial cluster. Each of these actions records the
+ * point of no return.
+ */
+record Adoption(RebuildContext context) {
+
+  /** Takes the first unfinished step up to the survivor's start, which is this action. */
+  Optional<Decision> next(Action start) {
+    return first(
+        () -> context.at(Step.ADOPT).mustBeLost("starting"),
+        this::markVolumes,
+        this::pointMembers,
+        () -> start(start),
+        this::discardPod);
+  }
+
+  /**
+   * Writes on each claim which directory is used and what is kept. All former data is kept, and
+   * only the survivor has data in the new directory.
+   */
+  Optional<Decision> markVolumes() {
+    if (context.incident.forcedInPlace()) {
+      return Optional.empty();
+    }
+    List<VolumeMark> marks =
+        context.workload.volumes().value().orElseThrow().stream()
+            .filter(volume -> !volume.terminating() && !volume.marks().equals(marks(volume)))
+            .map(volume -> new VolumeMark(volume.member(), volume.uid(), marks(volume)))
+            .toList();
+    String message = "Marking the volumes: %s is used, former data is kept".formatted(directory());
+    return marks.isEmpty() ? Optional.empty() : adopt(new Action.MarkVolumes(marks), message);
+  }
+
+  private VolumeMarks marks(VolumeView volume) {
+    Incident incident = context.incident;
+    boolean survivors = volume.member().equals(context.survivor.name());
+    Set<KeptDirectory> kept = new LinkedHashSet<>(volume.marks().kept());
+    if (context.plan.backup().isEmpty()) {
+      kept.add(new KeptDirectory(incident.id(), context.known.dataDirectory()));
+    }
+    int tries = survivors ? incident.restore().orElseThrow().number() : 1;
+    for (int failed = 1; failed < tries; failed++) {
+      kept.add(new KeptDirectory(incident.id(), Optional.of(incident.newDirectory(failed))));
+    }
+    Optional<MemberId> owner = survivors ? Optional.of(context.survivor.id()) : Optional.empty();
+    return new VolumeMarks(
+        context.newDirectory(), owner, List.copyOf(kept), volume.marks().cluster());
+  }
+
+  /** If the quorum is back, nothing was lost, so no claim keeps anything for this incident. */
+  Optional<Decision> unmarkVolumes() {
+    Predicate<KeptDirectory> ofOthers = kept -> !kept.incident().equals(context.incident.id());
+    List<VolumeMark> marks =
+        context.workload.volumes().value().orElse(List.of()).stream()
+            .filter(volume -> !volume.marks().kept().stream().allMatch(ofOthers))
+            .map(volume -> volume.keeping(ofOthers))
+            .toList();
+    String message = "The quorum is back. Removing the marks of this rebuild from the claims";
+    return marks.isEmpty()
+        ? Optional.empty()
+        : context.act(new Action.MarkVolumes(marks), Reason.HEALED, message);
+  }
+
+  /** Points starting members to the directory, and lets none join with an empty disk. */
+  Optional<Decision> pointMembers() {
+    InitialCluster wanted = membership().in(context.newDirectory());
+    Optional<InitialCluster> told = context.workload.told();
+    if (told.equals(Optional.of(wanted))) {
+      return Optional.empty();
+    }
+    String message =
+        "Pointing members to "
+            + directory()
+            + (wanted.isSealed() ? "" : ", for the survivor alone");
+    return context
+        .at(Step.ADOPT)
+        .mustBeKnown("The initial cluster", context.workload.initialCluster())
+        .or(() -> adopt(new Action.WriteInitialCluster(told, wanted), message));
+  }
+
+  /** Only the survivor, as a new cluster, while it is to be forced and has its data. */
+  private InitialCluster membership() {
+    URI peerUrl = context.now.seen().goal().peerUrl(context.survivor.ordinal());
+    return context.toBeForced() && !context.volumeIsLost()
+        ? new InitialCluster(InitialCluster.State.NEW, Map.of(context.survivor.name(), peerUrl))
+        : InitialCluster.sealed();
+  }
+
+  /** Points members back from the new directory to the former one. */
+  Optional<Decision> pointBack(Reason reason) {
+    Optional<InitialCluster> told = context.workload.told();
+    Optional<String> made = context.incident.newDirectory();
+    Action write =
+        new Action.WriteInitialCluster(
+            told, InitialCluster.sealed().in(context.known.dataDirectory()));
+    return made.isPresent() && told.flatMap(InitialCluster::directory).equals(made)
+        ? context.act(write, reason, "Pointing members to their former directory again")
+        : Optional.empty();
+  }
+
+  private Optional<Decision> start(Action start) {
+    return context.runsSurvivorAlone()
+        ? Optional.empty()
+        : adopt(start, "Starting %s in %s".formatted(context.survivor.name(), directory()));
+  }
+
+  /** Deletes the restore pod, because no other pod may use the survivor's claim. */
+  private Optional<Decision> discardPod() {
+    return context
+        .restorePod()
+        .filter(pod -> !pod.terminating())
+        .flatMap(pod -> pastNoReturn().discard(pod, Reason.ADOPTING, "it succeeded"));
+  }
+
+  private String directory() {
+    return Words.directory(context.newDirectory());
+  }
+
+  private Optional<Decision> adopt(Action action, String message) {
+    return pastNoReturn().act(action, Reason.ADOPTING, message);
+  }
+
+  /** A survivor that starts from a backup is known by its current volume from here on. */
+  private RebuildContext pastNoReturn() {
+    boolean wasForced = context.incident.dataLoss().isPresent();
+    RebuildContext next = context.at(wasForced ? Step.DISARM : Step.ADOPT);
+    if (context.startsFromBackup()) {
+      next = next.knowingSurvivor(member -> member.onVolume(context.volume().map(VolumeView::uid)));
+    }
+    return next.noting(draft -> draft.passingNoReturn(context.now.seen().at()));
+  }
+}
