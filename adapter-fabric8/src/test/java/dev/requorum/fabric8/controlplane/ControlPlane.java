@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.http.Interceptor;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +64,11 @@ public final class ControlPlane {
   /** A client with all rights. */
   public KubernetesClient admin() {
     return admin;
+  }
+
+  /** A kubeconfig with all rights. */
+  public Path kubeconfig() {
+    return server.kubeconfig("default", admin.getConfiguration().getOauthToken());
   }
 
   /** A client with only the rights that the adapters need. */

@@ -1,5 +1,9 @@
 package dev.requorum.operator.fleet;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.base.Stopwatch;
+import dev.requorum.operator.world.TestCluster;
 import io.etcd.jetcd.api.ClusterGrpc;
 import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.api.MemberListRequest;
@@ -7,69 +11,39 @@ import io.etcd.jetcd.api.MemberListResponse;
 import io.etcd.jetcd.api.ResponseHeader;
 import io.etcd.jetcd.api.StatusRequest;
 import io.etcd.jetcd.api.StatusResponse;
-import io.grpc.Context;
-import io.grpc.Contexts;
-import io.grpc.Grpc;
-import io.grpc.Metadata;
 import io.grpc.Server;
-import io.grpc.ServerCall;
-import io.grpc.ServerCallHandler;
-import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
-import java.net.SocketAddress;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Plays the members of clusters {@code c-0}, {@code c-1} and so on and their node. Each has a
- * loopback address of its own, which says who is asked.
+ * loopback address of its own.
  */
-public final class PlayedMembers implements AutoCloseable, ServerInterceptor {
+public final class PlayedMembers implements AutoCloseable {
 
   private static final int SIZE = 3;
-  private static final Context.Key<Member> ASKED = Context.key("asked");
-
-  private record Member(int cluster, int ordinal) {
-
-    long id() {
-      return cluster * 10L + ordinal + 1;
-    }
-  }
 
   private final Set<Integer> lost = ConcurrentHashMap.newKeySet();
   private final Set<Integer> silent = ConcurrentHashMap.newKeySet();
-  private final long startedNanos = System.nanoTime();
+  private final Stopwatch age = Stopwatch.createStarted();
+  private final List<Server> servers = new ArrayList<>();
   private final String namespace;
-  private final Map<SocketAddress, Member> members = new HashMap<>();
-  private final Server server;
   private final PlayedNode node;
 
   public PlayedMembers(String namespace, int clusters) {
     this.namespace = namespace;
     for (int i = 0; i < clusters * SIZE; i++) {
-      var at = new InetSocketAddress(address(i / SIZE, i % SIZE), 2379);
-      members.put(at, new Member(i / SIZE, i % SIZE));
+      servers.add(new Member(i / SIZE, i % SIZE).start());
     }
-    var addresses = members.keySet().iterator();
-    var etcd = NettyServerBuilder.forAddress(addresses.next()).directExecutor().intercept(this);
-    addresses.forEachRemaining(etcd::addListenAddress);
-    try {
-      server = etcd.addService(new Maintenance()).addService(new Membership()).build().start();
-      node = new PlayedNode(namespace);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  static String name(int cluster) {
-    return "c-" + cluster;
+    node = new PlayedNode(namespace);
   }
 
   static String address(int cluster, int ordinal) {
@@ -90,83 +64,68 @@ public final class PlayedMembers implements AutoCloseable, ServerInterceptor {
   @Override
   public void close() {
     node.close();
-    try {
-      server.shutdownNow().awaitTermination();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+    servers.forEach(Server::shutdownNow);
+    TestCluster.eventually(() -> assertThat(servers).allMatch(Server::isTerminated));
+  }
+
+  private final class Member implements MaintenanceGrpc.AsyncService, ClusterGrpc.AsyncService {
+
+    private final int cluster;
+    private final int ordinal;
+
+    Member(int cluster, int ordinal) {
+      this.cluster = cluster;
+      this.ordinal = ordinal;
     }
-  }
 
-  private ResponseHeader header(Member member) {
-    long seconds = (System.nanoTime() - startedNanos) / 1_000_000_000;
-    return ResponseHeader.newBuilder()
-        .setClusterId(member.cluster() + 1L)
-        .setMemberId(member.id())
-        .setRaftTerm(2)
-        .setRevision(1000 + seconds * 10)
-        .build();
-  }
-
-  private void refuse(Member asked, StreamObserver<?> reply) {
-    if (asked.ordinal() == 0 || !silent.contains(asked.cluster())) {
-      reply.onError(Status.UNAVAILABLE.asRuntimeException());
+    Server start() {
+      var etcd =
+          NettyServerBuilder.forAddress(new InetSocketAddress(address(cluster, ordinal), 2379));
+      etcd.addService(MaintenanceGrpc.bindService(this)).addService(ClusterGrpc.bindService(this));
+      try {
+        return etcd.directExecutor().build().start();
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
     }
-  }
-
-  @Override
-  public <Q, R> ServerCall.Listener<Q> interceptCall(
-      ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
-    Member asked = members.get(call.getAttributes().get(Grpc.TRANSPORT_ATTR_LOCAL_ADDR));
-    return Contexts.interceptCall(Context.current().withValue(ASKED, asked), call, headers, next);
-  }
-
-  private final class Maintenance extends MaintenanceGrpc.MaintenanceImplBase {
 
     @Override
     public void status(StatusRequest request, StreamObserver<StatusResponse> reply) {
-      Member asked = ASKED.get();
-      boolean quorum = !lost.contains(asked.cluster());
-      if (!quorum && asked.ordinal() > 0) {
-        refuse(asked, reply);
-        return;
-      }
-      ResponseHeader header = header(asked);
-      reply.onNext(
-          StatusResponse.newBuilder()
-              .setHeader(header)
-              .setVersion("3.6.16")
-              .setDbSize(1 << 20)
-              .setLeader(quorum ? new Member(asked.cluster(), 0).id() : 0)
-              .setRaftTerm(2)
-              .setRaftIndex(header.getRevision())
-              .setRaftAppliedIndex(header.getRevision())
-              .build());
-      reply.onCompleted();
+      ResponseHeader header = header();
+      var status = StatusResponse.newBuilder().setHeader(header).setRaftTerm(2);
+      status.setVersion("3.6.16").setDbSize(1 << 20).setLeader(lost.contains(cluster) ? 0 : id(0));
+      status.setRaftIndex(header.getRevision()).setRaftAppliedIndex(header.getRevision());
+      answer(reply, status.build(), false);
     }
-  }
-
-  private final class Membership extends ClusterGrpc.ClusterImplBase {
 
     @Override
     public void memberList(MemberListRequest request, StreamObserver<MemberListResponse> reply) {
-      Member asked = ASKED.get();
+      var list = MemberListResponse.newBuilder().setHeader(header());
+      for (int i = 0; i < SIZE; i++) {
+        String name = "c-%d-%d".formatted(cluster, i);
+        String url = "http://%s.c-%d.%s.svc.cluster.local:2380".formatted(name, cluster, namespace);
+        list.addMembersBuilder().setID(id(i)).setName(name).addPeerURLs(url);
+      }
       boolean linearizable = !request.getUnknownFields().asMap().isEmpty();
-      if (lost.contains(asked.cluster()) && (linearizable || asked.ordinal() > 0)) {
-        refuse(asked, reply);
-        return;
+      answer(reply, list.build(), linearizable);
+    }
+
+    private <T> void answer(StreamObserver<T> reply, T answer, boolean needsQuorum) {
+      if (!lost.contains(cluster) || (ordinal == 0 && !needsQuorum)) {
+        reply.onNext(answer);
+        reply.onCompleted();
+      } else if (ordinal == 0 || !silent.contains(cluster)) {
+        reply.onError(Status.UNAVAILABLE.asRuntimeException());
       }
-      MemberListResponse.Builder list = MemberListResponse.newBuilder().setHeader(header(asked));
-      for (int ordinal = 0; ordinal < SIZE; ordinal++) {
-        String name = name(asked.cluster()) + "-" + ordinal;
-        list.addMembersBuilder()
-            .setID(new Member(asked.cluster(), ordinal).id())
-            .setName(name)
-            .addPeerURLs(
-                "http://%s.%s.%s.svc.cluster.local:2380"
-                    .formatted(name, name(asked.cluster()), namespace));
-      }
-      reply.onNext(list.build());
-      reply.onCompleted();
+    }
+
+    private ResponseHeader header() {
+      var header = ResponseHeader.newBuilder().setClusterId(cluster + 1L).setMemberId(id(ordinal));
+      return header.setRaftTerm(2).setRevision(1000 + age.elapsed().toSeconds() * 10).build();
+    }
+
+    private long id(int member) {
+      return cluster * 10L + member + 1;
     }
   }
 }
