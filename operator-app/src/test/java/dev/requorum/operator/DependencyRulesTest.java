@@ -1,20 +1,26 @@
 package dev.requorum.operator;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.properties.HasName.AndFullName.Predicates.fullNameMatching;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@DisplayName("The arrows between the modules")
+@DisplayName("The arrows between the modules, and the API of the libraries")
 class DependencyRulesTest {
 
   private static final String CLOCK_OR_DICE =
@@ -103,6 +109,36 @@ class DependencyRulesTest {
         .orShould()
         .accessField(System.class, "err")
         .check(CLASSES);
+  }
+
+  @Test
+  @DisplayName("The API has no internal type in a signature")
+  void closed() {
+    var internal = nameMatching("dev.requorum.*[.]internal[.].*");
+    assertThat(CLASSES.that(nameMatching("dev.requorum.(core|fabric8).*").and(not(internal))))
+        .filteredOn(type -> type.getModifiers().contains(JavaModifier.PUBLIC))
+        .flatMap(JavaClass::getMembers)
+        .filteredOn(member -> member.getModifiers().contains(JavaModifier.PUBLIC))
+        .isNotEmpty()
+        .allSatisfy(member -> assertThat(member.getAllInvolvedRawTypes()).noneMatch(internal));
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "ports.Announcer, announce",
+    "ports.etcd.MemberProbe, probe",
+    "ports.etcd.Membership, addLearner clearAlarm moveLeader promote remove updatePeerUrl",
+    "ports.kubernetes.Restoration, discard find mark restore",
+    "ports.kubernetes.Workload, arm callOff disarm discardVolume observe replaceVolume resize restartPod writeInitialCluster",
+    "ports.record.RecoveryRecords, load store",
+    "core.rebuild.SurvivorHealth, complaint",
+  })
+  @DisplayName("Each method that an interface got after the first release has a default")
+  void defaults(String type, String released) throws ClassNotFoundException {
+    assertThat(Class.forName("dev.requorum." + type).getMethods())
+        .filteredOn(method -> Modifier.isAbstract(method.getModifiers()))
+        .extracting(Method::getName)
+        .containsExactlyInAnyOrder(released.split(" "));
   }
 
   /** Takes patterns of class names. It also fails if the first one matches no class. */

@@ -41,8 +41,10 @@ class LeaseTest {
     roundMayEnd.complete(null);
     startUntilFirstRound();
 
-    takeLease();
+    OperatorWorld.edit(lease, held -> held.getSpec().setHolderIdentity("other"));
     assertThat(operator.leadershipLost.await(1, TimeUnit.MINUTES)).isTrue();
+    operator.close();
+    assertThat(holder()).as("it gives back only its own Lease").isEqualTo("other");
   }
 
   @Test
@@ -70,16 +72,6 @@ class LeaseTest {
   }
 
   @Test
-  @DisplayName("does not give back a Lease that another process has taken")
-  void leaseOfAnother() {
-    operator.start();
-    eventually(() -> assertThat(holder()).isEqualTo("requorum-0"));
-    takeLease();
-    operator.close();
-    assertThat(holder()).isEqualTo("other");
-  }
-
-  @Test
   @DisplayName("keeps its Lease and tells at once, when it stops and a round does not end")
   void roundDoesNotEnd() throws Exception {
     startUntilFirstRound();
@@ -99,10 +91,6 @@ class LeaseTest {
         };
     operator.start();
     assertThat(holderThen.get(1, TimeUnit.MINUTES)).isEqualTo("requorum-0");
-  }
-
-  private void takeLease() {
-    OperatorWorld.edit(lease, held -> held.getSpec().setHolderIdentity("other"));
   }
 
   private String holder() {

@@ -1,6 +1,7 @@
 package dev.requorum.operator.deploy;
 
 import static dev.requorum.operator.spec.SampleClusters.READER;
+import static dev.requorum.operator.world.OperatorWorld.read;
 import static dev.requorum.operator.world.OperatorWorld.repository;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -29,29 +30,29 @@ import org.junit.jupiter.params.provider.MethodSource;
 @DisplayName("deploy/")
 class InstallTest {
 
-  private static final Path SAMPLES = repository("deploy/samples");
-  private static final String BACKUP = "backup-now.yaml";
+  private static final String BACKUP = "deploy/samples/backup-now.yaml";
 
   private final OperatorWorld world = OperatorWorld.shared();
   private final String namespace = world.newNamespace();
 
   @Test
-  @DisplayName("Every object is one that the API server takes")
+  @DisplayName("The API server takes every object, and the EtcdBackup of the samples")
   void taken() {
-
     for (HasMetadata object : world.shipped(".*")) {
       if ("requorum".equals(object.getMetadata().getNamespace())) {
         object.getMetadata().setNamespace(namespace);
-        assertThat(world.admin().resource(object).dryRun().create().getMetadata().getName())
+        assertThat(dryRun(object).getMetadata().getName())
             .isEqualTo(object.getMetadata().getName());
       }
     }
+    EtcdBackup backup = dryRun(Serialization.unmarshal(read(BACKUP), EtcdBackup.class));
+    assertThat(backup.getSpec().clusterRef).isEqualTo("demo");
+    assertThat(backup.getMetadata().getName()).startsWith("demo-");
   }
 
   @Test
   @DisplayName("The operator's pod keeps to the restricted pod security standard")
   void restricted() {
-
     Map<String, String> labels = installed(Namespace.class).getMetadata().getLabels();
     assertThat(labels).containsEntry("pod-security.kubernetes.io/enforce", "restricted");
     var ours = world.admin().namespaces().withName(namespace);
@@ -61,9 +62,9 @@ class InstallTest {
     pod.withNewMetadata().withName("operator").withNamespace(namespace).endMetadata();
     pod.editSpec().withServiceAccountName(null).withPriorityClassName(null).endSpec();
 
-    assertThat(world.admin().resource(pod.build()).dryRun().create()).isNotNull();
+    assertThat(dryRun(pod.build())).isNotNull();
     pod.editSpec().editSecurityContext().withRunAsNonRoot(false).endSecurityContext().endSpec();
-    assertThatThrownBy(() -> world.admin().resource(pod.build()).dryRun().create())
+    assertThatThrownBy(() -> dryRun(pod.build()))
         .isInstanceOf(KubernetesClientException.class)
         .hasMessageContaining("violates PodSecurity \"restricted");
   }
@@ -72,7 +73,6 @@ class InstallTest {
   @MethodSource("samples")
   @DisplayName("The API server and the operator accept each sample, with all its fields")
   void samples(Path file) throws IOException {
-
     EtcdCluster stored = world.create(namespace, Files.readString(file));
 
     assertThat(READER.refusal(stored)).isEmpty();
@@ -84,22 +84,14 @@ class InstallTest {
     assertThat(kept).as("nothing of the sample is dropped as unknown").isEqualTo(asked);
   }
 
-  @Test
-  @DisplayName("The EtcdBackup of the samples is one that the API server takes")
-  void backup() throws IOException {
-    EtcdBackup sample =
-        Serialization.unmarshal(Files.readString(SAMPLES.resolve(BACKUP)), EtcdBackup.class);
-
-    EtcdBackup stored = world.admin().resource(sample).inNamespace(namespace).dryRun().create();
-
-    assertThat(stored.getSpec().clusterRef).isEqualTo("demo");
-    assertThat(stored.getMetadata().getName()).startsWith("demo-");
-  }
-
   static List<Path> samples() throws IOException {
-    try (Stream<Path> files = Files.list(SAMPLES)) {
+    try (Stream<Path> files = Files.list(repository("deploy/samples"))) {
       return files.filter(file -> !file.endsWith(BACKUP)).sorted().toList();
     }
+  }
+
+  private <T extends HasMetadata> T dryRun(T object) {
+    return world.admin().resource(object).inNamespace(namespace).dryRun().create();
   }
 
   private <T> T installed(Class<T> kind) {

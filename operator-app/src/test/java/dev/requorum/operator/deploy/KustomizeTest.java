@@ -1,10 +1,12 @@
 package dev.requorum.operator.deploy;
 
+import static dev.requorum.operator.world.OperatorWorld.read;
 import static dev.requorum.operator.world.OperatorWorld.repository;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.common.collect.Iterables;
+import dev.requorum.fabric8.controlplane.Binaries;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.rbac.ClusterRole;
@@ -13,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,9 +28,7 @@ class KustomizeTest {
   @Test
   @DisplayName("of the base is install.yaml, to the letter")
   void base() throws Exception {
-    String install = Files.readString(repository("deploy/install.yaml"));
-
-    assertThat(install.replaceFirst("\\A(#.*\\n)+", ""))
+    assertThat(read("deploy/install.yaml").replaceFirst("\\A(#.*\\n)+", ""))
         .as("deploy/install.yaml; deploy/generate.sh writes it")
         .isEqualTo(kustomize(repository("deploy/base")));
   }
@@ -35,12 +36,12 @@ class KustomizeTest {
   @Test
   @DisplayName("of the namespaced overlay has the same rights, but only in the watched namespaces")
   void namespaced() throws Exception {
-    List<HasMetadata> objects = objects(repository("deploy/namespaced"));
+    List<HasMetadata> objects = parse(kustomize(repository("deploy/namespaced")));
     var operator = Iterables.getOnlyElement(Iterables.filter(objects, Deployment.class));
     var env = operator.getSpec().getTemplate().getSpec().getContainers().get(0).getEnv();
     String watched =
         Iterables.find(env, one -> one.getName().equals("WATCH_NAMESPACES")).getValue();
-    var everywhere = (ClusterRole) rights(objects(repository("deploy/base")), "ClusterRole").get(0);
+    var everywhere = (ClusterRole) rights(parse(read("deploy/install.yaml")), "ClusterRole").get(0);
 
     assertThat(objects).extracting("kind").doesNotContain("ClusterRole", "ClusterRoleBinding");
     assertThat(rights(objects, "Role")).extracting("rules").containsOnly(everywhere.getRules());
@@ -59,8 +60,8 @@ class KustomizeTest {
     String text = Files.readString(overlay).replaceAll("# (components:|  - nodes)", "$1");
     Files.writeString(overlay, text);
 
-    List<HasMetadata> more = new ArrayList<>(objects(overlay.getParent()));
-    more.removeAll(objects(repository("deploy/namespaced")));
+    List<HasMetadata> more = new ArrayList<>(parse(kustomize(overlay.getParent())));
+    more.removeAll(parse(kustomize(repository("deploy/namespaced"))));
 
     assertThat(more).extracting("kind").containsExactly("ClusterRole", "ClusterRoleBinding");
     assertThat(((ClusterRole) more.get(0)).getRules())
@@ -78,17 +79,16 @@ class KustomizeTest {
         .toList();
   }
 
-  private List<HasMetadata> objects(Path folder) throws Exception {
-    return new KubernetesSerialization().unmarshal(kustomize(folder));
+  private static List<HasMetadata> parse(String yaml) {
+    return new KubernetesSerialization().unmarshal(yaml);
   }
 
   private String kustomize(Path folder) throws Exception {
-    String versions = Files.readString(repository("e2e/binaries/versions.env"));
+    String versions = read("e2e/binaries/versions.env");
     String name = versions.replaceFirst("(?sm).*^KUBERNETES_VERSION=(\\S+).*", "kubectl-$1");
-    Path kubectl = Path.of(System.getenv().getOrDefault("REQUORUM_BIN", ""), name).toAbsolutePath();
-    assumeTrue(
-        Files.isExecutable(kubectl),
-        "$REQUORUM_BIN lacks " + name + ": run e2e/binaries/ensure.sh --for cluster kubectl");
-    return Program.run(work, kubectl, "kustomize", folder).result();
+    Optional<Path> kubectl = Binaries.find(name);
+    String advice = "$REQUORUM_BIN lacks %s: run e2e/binaries/ensure.sh --for cluster kubectl";
+    assumeTrue(kubectl.isPresent(), advice.formatted(name));
+    return Program.run(work, kubectl.get(), "kustomize", folder).result();
   }
 }

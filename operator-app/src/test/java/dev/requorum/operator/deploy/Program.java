@@ -11,6 +11,8 @@ import java.util.stream.Stream;
 /** What a program printed, and its exit code. */
 public record Program(int code, String output, String errors) {
 
+  public static final Path JAVA = Path.of(System.getProperty("java.home"), "bin", "java");
+
   /** Runs it in a scratch directory, for up to two minutes. */
   public static Program run(Path work, Object... command) throws IOException, InterruptedException {
     Path output = work.resolve("output");

@@ -1,11 +1,10 @@
 package dev.requorum.operator.image;
 
+import static dev.requorum.operator.world.OperatorWorld.read;
+import static dev.requorum.operator.world.OperatorWorld.repository;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.requorum.operator.deploy.Program;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -17,66 +16,42 @@ import org.junit.jupiter.api.io.TempDir;
 @DisplayName("The image's definition")
 class ImageDefinitionTest {
 
-  private static final Path DOCKERFILE = Path.of("..", "Dockerfile");
-  private static final Path JIB = Path.of("pom.xml");
-  private static final Path OPTIONS = Path.of("src", "main", "image", "jvm.options");
-  private static final Path DEPLOYMENT = Path.of("..", "deploy", "install.yaml");
+  private static final String OPTIONS = "operator-app/src/main/image/jvm.options";
 
   /** What the operator takes besides, with a thousand clusters: docs/decisions/0008-image.md. */
   private static final int BESIDES_THE_HEAP_MIB = 200;
 
-  @Test
-  @DisplayName("names the same entry point in the Dockerfile and for jib, and it is there")
-  void entryPoint() throws IOException {
-    List<String> ofDocker =
-        all("\"([^\"]+)\"", only("(?m)^ENTRYPOINT (.*)$", Files.readString(DOCKERFILE)));
-    List<String> ofJib =
-        all("<arg>(.*?)</arg>", only("(?s)<entrypoint>(.*)</entrypoint>", Files.readString(JIB)));
-
-    assertThat(ofDocker).isEqualTo(ofJib);
-    assertThatCode(() -> Class.forName(ofJib.get(2)).getMethod("main", String[].class))
-        .doesNotThrowAnyException();
-  }
+  private final String docker = read("Dockerfile");
+  private final String jib = read("operator-app/pom.xml");
+  private final String deployment = read("deploy/install.yaml");
 
   @Test
-  @DisplayName("names the same user in the Dockerfile, for jib and in the Deployment")
-  void user() throws IOException {
-    String user = only("(?m)^USER (.*)$", Files.readString(DOCKERFILE));
-    String deployment = Files.readString(DEPLOYMENT);
-
-    assertThat(user)
-        .isEqualTo(only("<user>(.*)</user>", Files.readString(JIB)))
+  @DisplayName("has the same entry point, user and version wherever they stand")
+  void same() throws ReflectiveOperationException {
+    var entryPoint = all("<arg>(.*?)</arg>", only("(?s)<entrypoint>(.*)</entrypoint>", jib));
+    assertThat(all("\"([^\"]+)\"", only("(?m)^ENTRYPOINT (.*)$", docker))).isEqualTo(entryPoint);
+    assertThat(Class.forName(entryPoint.get(2)).getMethod("main", String[].class)).isNotNull();
+    assertThat(only("(?m)^USER (.*)$", docker))
+        .isEqualTo(only("<user>(.*)</user>", jib))
         .isEqualTo(
-            only("runAsUser: (\\d+)", deployment) + ":" + only("runAsGroup: (\\d+)", deployment));
+            only("runAsUser: (.+)", deployment) + ":" + only("runAsGroup: (.+)", deployment));
+    assertThat(only(" image: (\\S+)", deployment))
+        .isEqualTo("requorum/operator:" + only("(?s)<parent>.*?<version>(.*?)<", read("pom.xml")));
   }
 
   @Test
   @DisplayName("has options that Java takes without a word")
   void options(@TempDir Path work) throws Exception {
-    Path java = Path.of(System.getProperty("java.home"), "bin", "java");
-
-    assertThat(Program.run(work, java, "@" + OPTIONS.toAbsolutePath(), "--version"))
+    assertThat(Program.run(work, Program.JAVA, "@" + repository(OPTIONS), "--version"))
         .extracting(Program::code, Program::errors)
         .containsExactly(0, "");
   }
 
   @Test
-  @DisplayName("has the version of the project in the Deployment")
-  void version() throws IOException {
-    String pom = Files.readString(Path.of("..", "pom.xml"));
-
-    assertThat(only(" image: (\\S+)", Files.readString(DEPLOYMENT)))
-        .isEqualTo("requorum/operator:" + only("(?s)<parent>.*?<version>(.*?)<", pom));
-  }
-
-  @Test
   @DisplayName("leaves room in the Deployment's memory limit for what Java takes besides the heap")
-  void memory() throws IOException {
-    int heapPercent =
-        Integer.parseInt(only("(?m)^-XX:MaxRAMPercentage=(\\d+)$", Files.readString(OPTIONS)));
-    int limit =
-        Integer.parseInt(only("(?s)limits:\\s+memory: (\\d+)Mi", Files.readString(DEPLOYMENT)));
-
+  void memory() {
+    int heapPercent = Integer.parseInt(only("(?m)^-XX:MaxRAMPercentage=(\\d+)$", read(OPTIONS)));
+    int limit = Integer.parseInt(only("(?s)limits:\\s+memory: (\\d+)Mi", deployment));
     assertThat(limit - limit * heapPercent / 100).isGreaterThanOrEqualTo(BESIDES_THE_HEAP_MIB);
   }
 

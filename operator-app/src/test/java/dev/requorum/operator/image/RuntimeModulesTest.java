@@ -1,13 +1,12 @@
 package dev.requorum.operator.image;
 
+import static dev.requorum.operator.world.OperatorWorld.read;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.lang.module.ModuleFinder;
 import java.lang.module.ModuleReference;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,20 +20,20 @@ import org.junit.jupiter.api.Test;
 @DisplayName("The image's Java runtime")
 class RuntimeModulesTest {
 
-  private static final Path LIST = Path.of("..", "scripts", "image", "modules");
+  private static final String LIST = "scripts/image/modules";
 
   /** Written by the build: what the operator runs with, without what its tests add. */
-  private static final Path CLASS_PATH = Path.of("target", "runtime-classpath");
+  private static final String CLASS_PATH = "operator-app/target/runtime-classpath";
 
   /** In the image although no class refers to it. */
   private static final String BY_NAME_ONLY = "jdk.crypto.ec";
 
   @Test
   @DisplayName("has, or names as left out, exactly the modules that the operator refers to")
-  void modules() throws IOException {
+  void modules() {
     Set<String> referredTo = new TreeSet<>();
     List<String> unnamed = new ArrayList<>(List.of("target/classes"));
-    for (String entry : Files.readString(CLASS_PATH).strip().split(":")) {
+    for (String entry : read(CLASS_PATH).strip().split(":")) {
       ModuleFinder.of(Path.of(entry)).findAll().stream()
           .map(ModuleReference::descriptor)
           .filter(module -> !module.isAutomatic())
@@ -47,8 +46,8 @@ class RuntimeModulesTest {
     referredTo.removeIf(module -> !module.matches("(java|jdk)\\..*"));
     referredTo.add(BY_NAME_ONLY);
 
-    assertThat(Files.readAllLines(LIST))
-        .as(LIST.toString())
+    assertThat(read(LIST).lines())
+        .as(LIST)
         .filteredOn(line -> line.matches("[+-].*"))
         .map(line -> line.split("\\s+")[1])
         .hasSameElementsAs(referredTo);

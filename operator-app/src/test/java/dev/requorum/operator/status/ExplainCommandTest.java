@@ -81,8 +81,8 @@ class ExplainCommandTest {
   @ParameterizedTest
   @EnumSource
   @DisplayName("of a reason is its row in docs/reasons.md, which makes sense by itself")
-  void reasons(Reason reason) throws IOException {
-    assertThat(Files.readString(OperatorWorld.repository("docs/reasons.md")))
+  void reasons(Reason reason) {
+    assertThat(OperatorWorld.read("docs/reasons.md"))
         .containsPattern("\n\\| `%s` \\| [^|]+ \\| [^|]*\\|\n".formatted(reason.word()));
     assertThat(ExplainCommand.toDo(reason.word()))
         .doesNotContain("`", "*", "](", "see above", "see below");

@@ -7,6 +7,7 @@ import static dev.requorum.operator.status.Finding.Type.PROGRESSING;
 import static dev.requorum.operator.status.Turns.healthy;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.requorum.core.engine.Turn;
 import dev.requorum.ports.Copy;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.Reason;
@@ -50,10 +51,10 @@ class FindingsTest {
   @DisplayName("say that an act was refused or failed, but not that a delayed eviction was refused")
   void trouble() {
     Turns turn = healthy().waiting(Reason.PROMOTING, "promoting");
-    assertProgress(turn.trouble(false, "timeout").report(), "True PortFailed: promoting: timeout");
-    assertProgress(turn.trouble(true, "not yet").report(), "True ActRefused: promoting: not yet");
+    assertProgress(troubled(turn, false, "timeout"), "True PortFailed: promoting: timeout");
+    assertProgress(troubled(turn, true, "not yet"), "True ActRefused: promoting: not yet");
     turn.evicting(Reason.ROLLING_OUT, "restarting");
-    assertProgress(turn.report(), "True RollingOut: restarting: not yet");
+    assertProgress(troubled(turn, true, "not yet"), "True RollingOut: restarting: not yet");
   }
 
   @Test
@@ -78,6 +79,11 @@ class FindingsTest {
     assertThat(loss(SampleRecords.detecting().withHistory(List.of(open)))).contains(asks);
     assertThat(loss(done))
         .isEqualTo("False DataLossAcknowledged: Every data loss was acknowledged.");
+  }
+
+  private static StatusReport troubled(Turns turn, boolean refused, String why) {
+    var trouble = Optional.of(new Turn.Trouble(refused, why));
+    return StatusReport.of(Copy.with(turn.turn(), "trouble", trouble));
   }
 
   private static String loss(RecoveryRecord record) {

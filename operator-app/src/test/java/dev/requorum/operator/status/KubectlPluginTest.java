@@ -1,33 +1,28 @@
 package dev.requorum.operator.status;
 
+import static dev.requorum.operator.world.OperatorWorld.repository;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.operator.OperatorMain;
 import dev.requorum.operator.api.EtcdBackup;
-import dev.requorum.operator.world.OperatorWorld;
+import dev.requorum.operator.deploy.Program;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** With a script in place of kubectl, which notes its arguments. */
 @DisplayName("kubectl requorum")
 class KubectlPluginTest {
 
-  private static final long LIMIT_SECONDS = 60;
   private static final String EXEC =
       "exec --stdin pod/%s -n etcd --context prod --namespace requorum -- /opt/java/bin/java"
           + " @/app/jvm.options -Xms8m -Xmx32m dev.requorum.operator.OperatorMain explain";
@@ -35,16 +30,14 @@ class KubectlPluginTest {
   @TempDir private Path directory;
 
   @Test
-  @DisplayName(
-      "explain reads the cluster with the user's options and asks the pods until one answers")
+  @DisplayName("explain reads the cluster with the user's options, and asks pods until one answers")
   void explains() throws Exception {
     kubectl(
         "case \"$1 $2 $3\" in 'get pods '*) echo pod/dead pod/alive ;; get*) echo '{the cluster}'"
             + " ;; *alive) cat ;; *) exit 1 ;; esac");
 
-    assertThat(run("explain", "demo", "-n", "etcd", "--context", "prod"))
-        .isEqualTo("{the cluster}\nexit code 0");
-    assertThat(Files.readAllLines(directory.resolve("calls")))
+    assertThat(run("explain demo -n etcd --context prod")).isEqualTo("{the cluster}\nexit code 0");
+    assertThat(calls())
         .containsExactly(
             "get etcdclusters.operator.etcd.io demo -n etcd --context prod --output json",
             "get pods -n etcd --context prod --namespace requorum --selector"
@@ -56,39 +49,33 @@ class KubectlPluginTest {
   @Test
   @DisplayName("explain prints all characters, though the container of the operator has no locale")
   void encoding() throws Exception {
-    String cluster =
-        "{\"status\":{\"conditions\":[{\"type\":\"Available\",\"message\":\"quota…\"}]}}";
     kubectl(
-        "case $1 in exec) LC_ALL=C exec '%s/bin/java' -cp '%s' %s explain ;; esac; [ $2 = pods ] && echo pod/alive || echo '%s'"
+        """
+        case "$1 $2" in
+          'get pods') echo pod/alive ;;
+          get*) echo '{"status": {"conditions": [{"type": "Available", "message": "quota…"}]}}' ;;
+          *) LC_ALL=C exec '%s' -XX:TieredStopAtLevel=1 -cp '%s' %s explain ;;
+        esac
+        """
             .formatted(
-                System.getProperty("java.home"),
-                System.getProperty("java.class.path"),
-                OperatorMain.class.getName(),
-                cluster));
+                Program.JAVA, System.getProperty("java.class.path"), OperatorMain.class.getName()));
 
-    assertThat(run("explain", "demo")).contains(": quota…\n").endsWith("exit code 0");
-  }
-
-  static Stream<Arguments> failures() {
-    return Stream.of(
-        Arguments.of("explain", "echo not found >&2; exit 1", "not found"),
-        Arguments.of(
-            "explain",
-            "[ $1 = get ] && echo pod/dead",
-            "(?s).*no pod of the operator answered.*kubectl -n requorum get pods.*"),
-        Arguments.of("backup", "[ $1 = create ] && echo x || echo 'Failed: full'", "Failed: full"),
-        Arguments.of(
-            "backups",
-            "case $1 in get) echo pod/one pod/two ;; exec) echo 'no spec.backup' >&2; exit 3 ;; esac",
-            "no spec.backup"));
+    assertThat(run("explain demo")).contains(": quota…\n").endsWith("exit code 0");
   }
 
   @ParameterizedTest(name = "{0}: {2}")
-  @MethodSource
+  @CsvSource(
+      textBlock =
+          """
+          explain, echo not found >&2; exit 1, not found
+          explain, [ $1 = get ] && echo pod/dead, (?s).*no pod of the operator answered.*kubectl -n requorum get pods.*
+          backup,  [ $1 = create ] && echo x || echo Failed: full, Failed: full
+          backups, case $1 in get) echo pod/one pod/two ;; exec) echo no spec.backup >&2; exit 3 ;; esac, no spec.backup
+          """)
   @DisplayName("says once what went wrong, and ends with 1")
   void failures(String command, String kubectl, String output) throws Exception {
     kubectl(kubectl);
-    assertThat(run(command, "demo")).matches(output + "\nexit code 1");
+    assertThat(run(command + " demo")).matches(output + "\nexit code 1");
   }
 
   @Test
@@ -107,9 +94,9 @@ class KubectlPluginTest {
         esac
         """);
 
-    assertThat(run("backup", "demo", "-n", "etcd"))
+    assertThat(run("backup demo -n etcd"))
         .isEqualTo("Running: step 1\nno connection\nSucceeded: stored\nexit code 0");
-    assertThat(Files.readAllLines(directory.resolve("calls")))
+    assertThat(calls())
         .startsWith(
             "create -n etcd --output name --filename -",
             "get etcdbackup/demo-x -n etcd --output jsonpath={.status.phase}: {.status.message}");
@@ -124,36 +111,34 @@ class KubectlPluginTest {
     kubectl(
         "[ $1 = create ] && echo etcdbackup/demo-x || { echo 'Running: step 1'; kill -INT $PPID; }");
 
-    assertThat(run("backup", "demo", "-n", "etcd"))
+    assertThat(run("backup demo -n etcd"))
         .contains("the backup goes on. To see it: kubectl get etcdbackup/demo-x -n etcd\n")
         .endsWith("exit code 130");
   }
-
-  private static final String LISTING =
-      """
-      case "$1 $2" in
-        'get pods') echo pod/operator ;;
-        'get etcdclusters'*) echo '{the cluster}' ;;
-        exec*) cat; echo " $@" ;;
-        create*) cat >created; echo pod/demo-backups-x ;;
-        'get pod/'*) echo %s ;;
-        logs*) echo 'the table' ;;
-      esac
-      """;
 
   @ParameterizedTest
   @CsvSource({"Succeeded, 0", "Failed, 1"})
   @DisplayName("backups creates the pod that the operator describes, prints its log and deletes it")
   void backups(String phase, int exitCode) throws Exception {
-    kubectl(LISTING.formatted(phase));
+    kubectl(
+        """
+        case "$1 $2" in
+          'get pods') echo pod/operator ;;
+          'get etcdclusters'*) echo '{the cluster}' ;;
+          exec*) cat; echo " $@" ;;
+          create*) cat >created; echo pod/demo-backups-x ;;
+          'get pod/'*) echo %s ;;
+          logs*) echo 'the table' ;;
+        esac
+        """
+            .formatted(phase));
 
-    assertThat(run("backups", "demo", "-n", "etcd")).isEqualTo("the table\nexit code " + exitCode);
+    assertThat(run("backups demo -n etcd")).isEqualTo("the table\nexit code " + exitCode);
     assertThat(directory.resolve("created"))
         .content()
         .startsWith("{the cluster}")
         .contains("OperatorMain listing-pod pod/operator");
-    assertThat(Files.readAllLines(directory.resolve("calls")))
-        .endsWith("delete pod/demo-backups-x -n etcd --wait=false");
+    assertThat(calls()).endsWith("delete pod/demo-backups-x -n etcd --wait=false");
   }
 
   @ParameterizedTest
@@ -161,31 +146,26 @@ class KubectlPluginTest {
       strings = {"", "demo", "explain", "explain -n etcd demo", "backup", "backups -n etcd"})
   @DisplayName("says how to call it")
   void misused(String arguments) throws Exception {
-    assertThat(run(arguments.split(" "))).startsWith("usage: ").endsWith("exit code 2");
+    assertThat(run(arguments)).startsWith("usage: ").endsWith("exit code 2");
   }
 
   private void kubectl(String script) throws IOException {
     Path file = directory.resolve("kubectl");
-    Files.writeString(
-        file, "#!/bin/sh\ncd '%s'\necho \"$@\" >>calls\n%s\n".formatted(directory, script));
+    Files.writeString(file, "#!/bin/sh\necho \"$@\" >>calls\n" + script);
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
   }
 
+  private List<String> calls() throws IOException {
+    return Files.readAllLines(directory.resolve("calls"));
+  }
+
   /** What it printed, and its exit code. */
-  private String run(String... arguments) throws Exception {
+  private String run(String arguments) throws Exception {
     // A build in the background ignores SIGINT, and a shell cannot trap what it inherited so.
-    List<String> command = new ArrayList<>(List.of("env", "--default-signal=INT"));
-    command.add(OperatorWorld.repository("deploy/kubectl-requorum").toString());
-    command.addAll(List.of(arguments));
-    Path output = directory.resolve("output");
-    ProcessBuilder plugin =
-        new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
-    plugin.environment().merge("PATH", directory.toString(), (all, first) -> first + ":" + all);
-    Process process = plugin.start();
-    if (!process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS)) {
-      process.destroyForcibly();
-      throw new IllegalStateException("the plugin does not end");
-    }
-    return Files.readString(output) + "exit code " + process.exitValue();
+    String line =
+        "PATH=$PWD:$PATH exec env --default-signal=INT \"$0\" %s 2>&1".formatted(arguments);
+    Program plugin =
+        Program.run(directory, "sh", "-c", line, repository("deploy/kubectl-requorum"));
+    return plugin.output() + "exit code " + plugin.code();
   }
 }

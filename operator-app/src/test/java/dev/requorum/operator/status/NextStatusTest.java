@@ -18,6 +18,7 @@ import dev.requorum.ports.record.Missing;
 import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.SampleRecords;
 import java.net.URI;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,11 +47,10 @@ class NextStatusTest {
   @DisplayName("joins members with their answers by id, and has no empty name")
   void joinedById() {
     Turns turn = healthy().missing(0, Missing.DOWN, "");
-    turn.listed(
-        new Member(id(2), "demo-2", List.of(), false),
-        new Member(id(7), "", List.of(URI.create("http://demo-3.demo.test.svc:2380")), true),
-        new Member(id(0), "demo-0", List.of(), false),
-        new Member(id(9), "", List.of(), true));
+    URI fourth = URI.create("http://demo-3.demo.test.svc:2380");
+    Collections.reverse(turn.listed);
+    turn.listed.set(1, new Member(id(7), "", List.of(fourth), true));
+    turn.listed.add(new Member(id(9), "", List.of(), true));
     var members = next(turn.report(), 4).members;
     assertThat(members).map(it -> it.name).containsExactly("demo-2", "demo-3", "demo-0", null);
     assertThat(members).map(it -> it.id).containsExactly("102", "107", "100", "109");

@@ -1,5 +1,6 @@
 package dev.requorum.operator.status;
 
+import static dev.requorum.operator.world.OperatorWorld.read;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.operator.api.EtcdBackupSpec;
@@ -8,11 +9,8 @@ import dev.requorum.operator.api.PodTemplate;
 import dev.requorum.operator.api.RecoverySpec;
 import dev.requorum.operator.api.StorageSpec;
 import dev.requorum.operator.api.UpkeepSpec;
-import dev.requorum.operator.world.OperatorWorld;
 import io.fabric8.generator.annotation.Default;
-import java.io.IOException;
 import java.lang.reflect.Modifier;
-import java.nio.file.Files;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,11 +23,7 @@ class ReferenceTest {
 
   private static final String SOURCES = "operator-app/src/main/java/dev/requorum/operator/";
 
-  private final String page;
-
-  ReferenceTest() throws IOException {
-    page = Files.readString(OperatorWorld.repository("docs/reference.md"));
-  }
+  private final String page = read("docs/reference.md");
 
   @ParameterizedTest
   @CsvSource({
@@ -38,9 +32,8 @@ class ReferenceTest {
     "telemetry/ClusterGauges.java, requorum_[a-z_]+"
   })
   @DisplayName("every setting and every metric")
-  void literals(String file, String form) throws IOException {
-    String source = Files.readString(OperatorWorld.repository(SOURCES + file));
-    assertThat(Pattern.compile("\"(" + form + ")\"").matcher(source).results())
+  void literals(String file, String form) {
+    assertThat(Pattern.compile("\"(" + form + ")\"").matcher(read(SOURCES + file)).results())
         .isNotEmpty()
         .allSatisfy(found -> assertThat(page).contains("`" + found.group(1).replace('.', '_')));
   }

@@ -4,7 +4,6 @@ import dev.requorum.core.Action;
 import dev.requorum.core.Decision;
 import dev.requorum.core.Observation;
 import dev.requorum.core.engine.Turn;
-import dev.requorum.core.engine.TurnListener;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.core.quorum.Verdict;
 import dev.requorum.core.quorum.Voter;
@@ -44,34 +43,31 @@ public final class Turns {
   static final ClusterRef CLUSTER = new ClusterRef("test", "demo");
   static final String LOST = "2 of 3 voters are gone or down, so no leader can be elected";
   public static final Instant AT = Instant.parse("2026-01-31T12:00:00Z");
+  private static final String CALM = "3 members, as the manifest asks";
+  private static final Duration SOON = Duration.ofSeconds(1);
 
-  private final List<Voter> voters = new ArrayList<>();
-
+  private final Map<Integer, Voter> voters = new TreeMap<>();
   private final List<PodView> pods = new ArrayList<>();
   private final Map<String, String> causes = new TreeMap<>();
   private Verdict verdict = Verdict.QUORATE;
-  private Optional<List<Member>> members;
-
-  private RecoveryRecord record = RecoveryRecord.empty();
-  private Action action = Action.none();
-  private Reason reason = Reason.AS_DESIRED;
-  private String message = "3 members, as the manifest asks";
   private String why = "a quorum confirmed the member list";
-  private boolean blocked;
-  private Optional<Turn.Trouble> trouble = Optional.empty();
+  private Decision decision =
+      new Decision(
+          RecoveryRecord.empty(), Action.none(), Reason.AS_DESIRED, CALM, false, SOON, List.of());
 
-  private Turns() {
-    List<Member> listed = new ArrayList<>();
-    for (int ordinal = 0; ordinal < 3; ordinal++) {
-      listed.add(new Member(id(ordinal), CLUSTER.memberName(ordinal), List.of(), false));
-      pods.add(pod(ordinal, true, ""));
-      up(ordinal);
-    }
-    members = Optional.of(listed);
-  }
+  /** The members that a quorum lists, in this order. */
+  final List<Member> listed = new ArrayList<>();
+
+  private Turns() {}
 
   public static Turns healthy() {
-    return new Turns();
+    Turns turn = new Turns();
+    for (int ordinal = 0; ordinal < 3; ordinal++) {
+      turn.listed.add(new Member(id(ordinal), CLUSTER.memberName(ordinal), List.of(), false));
+      turn.pods.add(pod(ordinal, true, ""));
+      turn.up(ordinal);
+    }
+    return turn;
   }
 
   static MemberId id(int ordinal) {
@@ -86,49 +82,43 @@ public final class Turns {
   Turns noQuorum(Verdict found, String because) {
     verdict = found;
     why = because;
-    members = Optional.empty();
-    return this;
-  }
-
-  /** The quorum lists these members, in this order. */
-  Turns listed(Member... listed) {
-    members = Optional.of(List.of(listed));
     return this;
   }
 
   Turns neverStarted() {
     voters.clear();
-
     noQuorum(Verdict.UNDETERMINED, "no membership is known and no member answers");
-    return waiting(
-        Reason.NEVER_BOOTSTRAPPED,
-        "Waiting until all members are healthy for the first time: " + why);
+    String waits = "Waiting until all members are healthy for the first time: ";
+    return waiting(Reason.NEVER_BOOTSTRAPPED, waits + why);
   }
 
   public Turns up(int ordinal, String... errors) {
-    return up(ordinal, status(ordinal, errors));
+    return database(ordinal, 4096, 4096, errors);
   }
 
   /** The database of this member has so many bytes, and so many in use. */
   public Turns database(int ordinal, long size, long inUse, String... errors) {
-    return up(
-        ordinal,
-        Copy.with(Copy.with(status(ordinal, errors), "dbSize", size), "dbSizeInUse", inUse));
-  }
-
-  private Turns up(int ordinal, MemberStatus status) {
-    return voter(Voter.up(id(ordinal), CLUSTER.memberName(ordinal), status));
+    MemberId id = id(ordinal);
+    var cluster = new ClusterId(7);
+    var leader = Optional.of(id(0));
+    String version = "3.6." + (16 - ordinal);
+    var status =
+        new MemberStatus(
+            id, cluster, leader, 2, 10, 10, 5, false, version, size, List.of(errors), inUse);
+    voters.put(ordinal, Voter.up(id, CLUSTER.memberName(ordinal), status));
+    return this;
   }
 
   /** This one is no voter. */
   public Turns without(int ordinal) {
-    voters.removeIf(voter -> voter.id().equals(id(ordinal)));
+    voters.remove(ordinal);
     return this;
   }
 
   public Turns missing(int ordinal, Missing how, String detail) {
     WhyMissing cause = new WhyMissing(how, false, detail);
-    return voter(Voter.missing(id(ordinal), CLUSTER.memberName(ordinal), cause));
+    voters.put(ordinal, Voter.missing(id(ordinal), CLUSTER.memberName(ordinal), cause));
+    return this;
   }
 
   Turns podTrouble(int ordinal, String detail) {
@@ -144,28 +134,23 @@ public final class Turns {
   }
 
   public Turns record(RecoveryRecord stored) {
-    record = stored;
-    return this;
+    return deciding("next", stored);
   }
 
   Turns evicting(Reason because, String inWords) {
-    action = new Action.EvictPod("demo-1", "uid");
-    return waiting(because, inWords);
+    return waiting(because, inWords).deciding("action", new Action.EvictPod("demo-1", "uid"));
   }
 
   public Turns waiting(Reason because, String inWords) {
-    reason = because;
-    message = inWords;
-    return this;
+    return deciding("reason", because).deciding("message", inWords);
   }
 
   public Turns blocked(Reason because, String inWords) {
-    blocked = true;
-    return waiting(because, inWords);
+    return waiting(because, inWords).deciding("blocked", true);
   }
 
-  Turns trouble(boolean refused, String inWords) {
-    trouble = Optional.of(new Turn.Trouble(refused, inWords));
+  private Turns deciding(String component, Object value) {
+    decision = Copy.with(decision, component, value);
     return this;
   }
 
@@ -173,44 +158,29 @@ public final class Turns {
     return StatusReport.of(turn());
   }
 
-  /** Calls a listener as the engine does. */
-  public void tell(TurnListener listener, RecoveryRecord before) {
-    listener.decided(observation(), before, turn().decision());
-    listener.recorded(observation(), before, turn().decision());
-    listener.acted(observation(), before, turn().decision());
-  }
-
   public Turn turn() {
-    return new Turn(
-        observation(),
-        new Assessment(verdict, voters, members, members.map(any -> id(0)), why),
-        new Decision(record, action, reason, message, blocked, Duration.ofSeconds(1), List.of()),
-        trouble,
-        Duration.ofSeconds(1));
-  }
-
-  private Observation observation() {
-    StatefulSetView statefulSet =
-        new StatefulSetView(
-            "uid", 1, new OrdinalWindow(0, 3), Optional.empty(), false, Storage.CLAIM_PER_MEMBER);
-    WorkloadView workload =
-        new WorkloadView(
-            Fact.known(Optional.of(statefulSet)),
-            Fact.known(pods),
-            Fact.known(List.of()),
-            Fact.known(List.of()),
-            Fact.known(Optional.empty()),
-            causes);
-    var answers = voters.stream().collect(Collectors.toMap(Voter::name, Turns::answer));
+    Optional<List<Member>> members =
+        verdict == Verdict.QUORATE ? Optional.of(listed) : Optional.empty();
+    List<Voter> all = List.copyOf(voters.values());
+    var answers = all.stream().collect(Collectors.toMap(Voter::name, Turns::answer));
     EtcdView etcd = new EtcdView(answers, members.map(Fact::known).orElse(Fact.unknown("none")));
     ClusterGoal goal = new ClusterGoal(CLUSTER, 3, ClusterGoal.Scheme.HTTP, Optional.empty());
-    return new Observation(AT, goal, workload, etcd, Fact.unknown("not looked for"));
+    var assessment = new Assessment(verdict, all, members, members.map(any -> id(0)), why);
+    var seen = new Observation(AT, goal, workload(), etcd);
+    return new Turn(seen, assessment, decision, Optional.empty(), SOON);
   }
 
-  private Turns voter(Voter voter) {
-    voters.removeIf(before -> before.id().equals(voter.id()));
-    voters.add(voter);
-    return this;
+  private WorkloadView workload() {
+    var three = new OrdinalWindow(0, 3);
+    var set =
+        new StatefulSetView("uid", 1, three, Optional.empty(), false, Storage.CLAIM_PER_MEMBER);
+    return new WorkloadView(
+        Fact.known(Optional.of(set)),
+        Fact.known(pods),
+        Fact.known(List.of()),
+        Fact.known(List.of()),
+        Fact.known(Optional.empty()),
+        causes);
   }
 
   private static MemberAnswer answer(Voter voter) {
@@ -218,14 +188,6 @@ public final class Turns {
         new MemberEndpoint(voter.name(), URI.create("http://" + voter.name() + ":2379")),
         voter.status().map(Fact::known).orElse(Fact.unknown("refused")),
         Fact.unknown("not asked"));
-  }
-
-  private static MemberStatus status(int ordinal, String... errors) {
-    var cluster = new ClusterId(7);
-    var leader = Optional.of(id(0));
-    String version = "3.6." + (16 - ordinal);
-    return new MemberStatus(
-        id(ordinal), cluster, leader, 2, 10, 10, 5, false, version, 4096, List.of(errors));
   }
 
   private static PodView pod(int ordinal, boolean running, String detail) {

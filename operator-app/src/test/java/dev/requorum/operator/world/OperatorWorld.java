@@ -3,8 +3,12 @@ package dev.requorum.operator.world;
 import static dev.requorum.operator.world.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.contentOf;
 
+import com.google.common.base.Suppliers;
 import dev.requorum.fabric8.controlplane.ControlPlane;
+import dev.requorum.fabric8.controlplane.Kubectl;
+import dev.requorum.fabric8.controlplane.Manifests;
 import dev.requorum.operator.api.EtcdBackup;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.spec.SampleClusters;
@@ -12,24 +16,20 @@ import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
-import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.EditReplacePatchable;
 import io.fabric8.kubernetes.client.dsl.Resource;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.utils.Serialization;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.awaitility.Awaitility;
 
 /**
@@ -39,8 +39,7 @@ import org.awaitility.Awaitility;
 public final class OperatorWorld {
 
   private static final String CRD = "/META-INF/fabric8/%s.operator.etcd.io-v1.yml";
-
-  private static OperatorWorld shared;
+  private static final Supplier<OperatorWorld> SHARED = Suppliers.memoize(OperatorWorld::new);
 
   private final KubernetesClient admin = ControlPlane.shared().admin();
 
@@ -55,11 +54,8 @@ public final class OperatorWorld {
     shipped("Namespace|ServiceAccount|.*Role.*").forEach(right -> admin.resource(right).create());
   }
 
-  public static synchronized OperatorWorld shared() {
-    if (shared == null) {
-      shared = new OperatorWorld();
-    }
-    return shared;
+  public static OperatorWorld shared() {
+    return SHARED.get();
   }
 
   /** A client that may do everything. */
@@ -73,12 +69,9 @@ public final class OperatorWorld {
   }
 
   public KubernetesClient as(String user) {
-    Config config =
-        new ConfigBuilder(admin.getConfiguration())
-            .withImpersonateUsername(user)
-            .withImpersonateGroups("system:authenticated")
-            .build();
-    return new KubernetesClientBuilder().withConfig(config).build();
+    var config = new ConfigBuilder(admin.getConfiguration()).withImpersonateUsername(user);
+    config.withImpersonateGroups("system:authenticated");
+    return new KubernetesClientBuilder().withConfig(config.build()).build();
   }
 
   public String newNamespace() {
@@ -107,8 +100,8 @@ public final class OperatorWorld {
   }
 
   private static <T> T object(String namespace, Class<T> kind, String name, String fields) {
-    String yaml = "--- {metadata: {namespace: %s, name: %s}, %s}";
-    return Serialization.unmarshal(yaml.formatted(namespace, name, fields), kind);
+    return Manifests.parse(
+        kind, "metadata: {namespace: %s, name: %s}, %s", namespace, name, fields);
   }
 
   public EtcdCluster find(String namespace, String name) {
@@ -132,10 +125,7 @@ public final class OperatorWorld {
 
   /** Merges these fields into the status, such as {@code phase: Bound}. */
   public static void patchStatus(Resource<?> object, String fields) {
-    var patch = Serialization.unmarshal("status: {%s}".formatted(fields), Object.class);
-    object
-        .subresource("status")
-        .patch(PatchContext.of(PatchType.JSON_MERGE), Serialization.asJson(patch));
+    Kubectl.patch(object, "status: {%s}", fields);
   }
 
   /** The file of the repository, wherever the tests were started. */
@@ -143,6 +133,11 @@ public final class OperatorWorld {
     Path here = Path.of("").toAbsolutePath();
     Path root = Files.exists(here.resolve("mvnw")) ? here : here.getParent();
     return root.resolve(path);
+  }
+
+  /** The text of a file of the repository. */
+  public static String read(String path) {
+    return contentOf(repository(path).toFile(), StandardCharsets.UTF_8);
   }
 
   /** The definition that the build generates, such as of {@code etcdclusters}. */
@@ -154,11 +149,8 @@ public final class OperatorWorld {
 
   /** The objects in {@code deploy/install.yaml} whose kind matches the pattern. */
   public List<HasMetadata> shipped(String kinds) {
-    try (InputStream manifest = Files.newInputStream(repository("deploy/install.yaml"))) {
-      var all = admin.load(manifest).items();
-      return all.stream().filter(object -> object.getKind().matches(kinds)).toList();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    List<HasMetadata> all =
+        admin.getKubernetesSerialization().unmarshal(read("deploy/install.yaml"));
+    return all.stream().filter(object -> object.getKind().matches(kinds)).toList();
   }
 }

@@ -1,6 +1,7 @@
 package dev.requorum.operator.lease;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.requorum.operator.TestOperator;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
@@ -9,22 +10,23 @@ import io.fabric8.kubernetes.client.extended.leaderelection.LeaderElector;
 import java.time.Duration;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("A standby")
-class ObservedLeaseTest {
+@DisplayName("By the clock of its own process")
+class LeaseClocksTest {
 
   private final ZonedDateTime start = ZonedDateTime.now(ZoneOffset.UTC);
-  private long nanoTime;
+  private final AtomicLong nanoTime = new AtomicLong();
   private final ObservedLease lease =
-      new ObservedLease(new TestOperator("any").config().lease(), () -> nanoTime, begun -> {});
+      new ObservedLease(new TestOperator("any").config().lease(), nanoTime::get, begun -> {});
 
   @ParameterizedTest(name = "its clock is ahead by {0}")
   @ValueSource(strings = {"PT0S", "PT13S", "PT24H", "-PT13S", "-PT24H"})
-  @DisplayName("takes the Lease only when it has seen no renewal for as long as the Lease lasts")
+  @DisplayName("a standby takes the Lease only if it saw no renewal for as long as the Lease lasts")
   void clocks(Duration ahead) {
     for (int second = 0; second < 60; second += 2) {
       assertThat(mayTakeAfter(2, held("leader", start.minus(ahead).plusSeconds(second)))).isFalse();
@@ -36,10 +38,31 @@ class ObservedLeaseTest {
   }
 
   @Test
-  @DisplayName("takes a Lease that was given back, or that says nothing, at once")
+  @DisplayName("a standby takes a Lease that was given back, or that says nothing, at once")
   void free() {
     assertThat(mayTakeAfter(0, held("", start))).isTrue();
     assertThat(mayTakeAfter(0, new Lease())).isTrue();
+  }
+
+  @Test
+  @DisplayName("a leader does not act after the deadline, counted from the start of its renewal")
+  void noActAfterwards() {
+    try (var deadline = new RenewDeadline(Duration.ofSeconds(8), nanoTime::get, () -> {})) {
+      for (int renewal = 0; renewal < 3; renewal++) {
+        long begun = nanoTime.get();
+        pass(5); // the call is slow
+        deadline.renewed(begun);
+        pass(2);
+        deadline.recorded(null, null, null);
+      }
+      pass(1);
+      assertThatThrownBy(() -> deadline.recorded(null, null, null))
+          .hasMessageContaining("not renewed in time");
+    }
+  }
+
+  private void pass(int seconds) {
+    nanoTime.addAndGet(Duration.ofSeconds(seconds).toNanos());
   }
 
   private static Lease held(String holder, ZonedDateTime renewed) {
@@ -49,7 +72,7 @@ class ObservedLeaseTest {
 
   /** Asks the rule of the library, which is protected. */
   private boolean mayTakeAfter(int seconds, Lease stored) {
-    nanoTime += Duration.ofSeconds(seconds).toNanos();
+    pass(seconds);
     return new LeaderElector(null, null, null) {
       boolean mayTake() {
         return canBecomeLeader(lease.toRecord(stored));

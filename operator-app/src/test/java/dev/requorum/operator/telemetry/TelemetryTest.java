@@ -1,7 +1,13 @@
 package dev.requorum.operator.telemetry;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.LIST;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import dev.requorum.core.engine.Turn;
+import dev.requorum.core.engine.TurnListener;
 import dev.requorum.operator.api.BackupSpec;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.api.EtcdClusterStatus;
@@ -14,11 +20,14 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
-@DisplayName("The metrics show")
-class OperatorMetricsTest {
+@DisplayName("The metrics and the log show")
+class TelemetryTest {
 
   private final EtcdCluster cluster = SampleClusters.cluster("");
   private final Instant loss = SampleRecords.rebuilding().incident().orElseThrow().detectedAt();
@@ -73,9 +82,39 @@ class OperatorMetricsTest {
     assertThat(after(Turns.healthy()).lines()).contains(first.findFirst().orElseThrow());
   }
 
+  @Test
+  @Tag("S10")
+  @DisplayName("a line only for a transition, with cluster, phase, reason and attempt as fields")
+  void transition() {
+    ListAppender<ILoggingEvent> lines = new ListAppender<>();
+    lines.list = new CopyOnWriteArrayList<>();
+    lines.start();
+    ((Logger) LoggerFactory.getLogger("dev.requorum.recovery")).addAppender(lines);
+    Turns rebuilding = Turns.healthy().record(SampleRecords.rebuilding());
+    rebuilding.waiting(Reason.RECOVERY_STARTED, "words");
+
+    tell(new TransitionLog(), SampleRecords.detecting(), rebuilding.turn());
+    tell(new TransitionLog(), SampleRecords.rebuilding(), rebuilding.turn());
+    lines.stop();
+
+    // other tests log their clusters at the same time
+    assertThat(lines.list)
+        .map(line -> line.getKeyValuePairs().stream().map(it -> it.key + "=" + it.value).toList())
+        .filteredOn(fields -> fields.contains("cluster=test/demo"))
+        .singleElement(LIST)
+        .contains("phaseBefore=Detecting", "phase=Rebuilding")
+        .contains("reason=RecoveryStarted", "attempt=1");
+  }
+
   /** Without the labels that name the cluster. */
   private String after(Turns turn) {
-    turn.tell(metrics, RecoveryRecord.empty());
+    tell(metrics, RecoveryRecord.empty(), turn.turn());
     return metrics.scrape(List.of(cluster)).replaceAll("name=\"demo\",namespace=\"test\",?", "");
+  }
+
+  private static void tell(TurnListener listener, RecoveryRecord before, Turn turn) {
+    listener.decided(turn.observation(), before, turn.decision());
+    listener.recorded(turn.observation(), before, turn.decision());
+    listener.acted(turn.observation(), before, turn.decision());
   }
 }
