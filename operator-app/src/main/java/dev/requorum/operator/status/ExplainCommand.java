@@ -49,14 +49,18 @@ public final class ExplainCommand {
     ObjectMapper json =
         new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
     try {
-      new ExplainCommand(json.readValue(in, EtcdCluster.class), out).explain();
-      return 0;
-    } catch (IOException e) {
-      err.println(
-          "explain: the input must be the JSON of an EtcdCluster, such as from kubectl get"
-              + " etcdcluster demo -o json");
-      return 1;
+      EtcdCluster cluster = json.readValue(in, EtcdCluster.class);
+      if (cluster != null) {
+        new ExplainCommand(cluster, out).explain();
+        return 0;
+      }
+    } catch (IOException notACluster) {
+      // the same advice as for the JSON value null
     }
+    err.println(
+        "explain: the input must be the JSON of an EtcdCluster, such as from kubectl get"
+            + " etcdcluster demo -o json");
+    return 1;
   }
 
   private void explain() {

@@ -71,7 +71,7 @@ class ExplainCommandTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "{", "just words", "{\"status\": {\"conditions\": 1}}"})
+  @ValueSource(strings = {"", "{", "null", "just words", "{\"status\": {\"conditions\": 1}}"})
   @DisplayName("is one line if the input is not an EtcdCluster")
   void noCluster(String input) {
     assertThat(explain(input, 1)).isEmpty();
