@@ -89,7 +89,7 @@ public final class StatefulSets {
     return sharedClaim(set).isPresent() ? Storage.SHARED_CLAIM : Storage.EPHEMERAL;
   }
 
-  private static Optional<PersistentVolumeClaim> claimTemplate(StatefulSet set) {
+  public static Optional<PersistentVolumeClaim> claimTemplate(StatefulSet set) {
     return set.getSpec().getVolumeClaimTemplates().stream()
         .filter(claim -> ClusterReader.CLAIM_TEMPLATE.equals(claim.getMetadata().getName()))
         .findFirst();

@@ -25,6 +25,13 @@ public class EtcdClusterSpec implements SparseJson {
   /** The largest sensible number of members. */
   public static final int LARGEST = 9;
 
+  /** Matches options that the operator sets itself, or that undo what it sets; in RE2 and Java. */
+  private static final String OWNED_OPTION =
+      "^--?(name|data-dir|wal-dir|config-file|initial-[a-z-]+|listen-peer-urls|listen-client-urls"
+          + "|listen-client-http-urls|advertise-[a-z-]+|force-new-cluster[a-z-]*|discovery[a-z-]*"
+          + "|strict-reconfig-check|proxy[a-z-]*|cert-file|key-file|client-[a-z-]+|trusted-ca-file"
+          + "|auto-tls|peer-[a-z-]+|self-signed-cert-validity)([= ].*)?$";
+
   @JsonPropertyDescription("The number of voting members.")
   @Required
   @Min(1)
@@ -54,11 +61,11 @@ public class EtcdClusterSpec implements SparseJson {
       "More command-line options of etcd. Options that the operator sets itself are refused.")
   @Size(max = 64)
   @ValidationRule(
-      value = "!self.exists(o, o.matches('" + OwnedOptions.PATTERN + "'))",
+      value = "!self.exists(o, o.matches('" + OWNED_OPTION + "'))",
       message = "spec.etcdOptions names an option that the operator sets itself",
       messageExpression =
           "'spec.etcdOptions must not set ' + self.filter(o, o.matches('"
-              + OwnedOptions.PATTERN
+              + OWNED_OPTION
               + "'))[0] + ': the operator sets it itself'")
   public List<@Size(max = 1024) String> etcdOptions;
 
@@ -88,6 +95,10 @@ public class EtcdClusterSpec implements SparseJson {
   @JsonPropertyDescription(
       "Neither change nor recover the cluster. Its status, backups and certificates are still kept up.")
   public Boolean paused;
+
+  public static boolean isOwned(String option) {
+    return option.matches("(?s)" + OWNED_OPTION);
+  }
 
   /** {@code podTemplate.spec}, or an empty one. */
   public PodTemplate.Spec pods() {

@@ -23,7 +23,7 @@ final class AppliedObjects {
 
   void apply(ClusterApi api, HasMetadata wanted) {
     var request = api.resource(wanted).fieldManager(ClusterObjects.FIELD_MANAGER).forceConflicts();
-    HasMetadata stored = ApplyFailedException.write(wanted, request::serverSideApply);
+    HasMetadata stored = NotWrittenException.write(wanted, request::serverSideApply);
     applied.put(Ownership.describe(wanted), mark(wanted, stored));
   }
 

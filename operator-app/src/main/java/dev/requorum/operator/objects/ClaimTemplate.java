@@ -2,6 +2,7 @@ package dev.requorum.operator.objects;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.requorum.fabric8.internal.StatefulSets;
 import dev.requorum.operator.api.EtcdClusterSpec;
 import dev.requorum.operator.api.StorageSpec;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -38,16 +39,10 @@ final class ClaimTemplate {
         .build();
   }
 
-  static Optional<PersistentVolumeClaim> in(StatefulSet live) {
-    return live.getSpec().getVolumeClaimTemplates().stream()
-        .filter(template -> EtcdPod.DATA_VOLUME.equals(template.getMetadata().getName()))
-        .findFirst();
-  }
-
   /** The StatefulSet with the size and the class that are asked for; empty if it has them. */
   static Optional<StatefulSet> corrected(StatefulSet live, EtcdClusterSpec asked, Instant now) {
     StatefulSet corrected = Serialization.clone(live);
-    PersistentVolumeClaim template = in(corrected).orElse(null);
+    PersistentVolumeClaim template = StatefulSets.claimTemplate(corrected).orElse(null);
     if (template == null || !asked.hasOwnClaims() || isSame(template, of(asked.storageSpec))) {
       return Optional.empty();
     }
@@ -64,7 +59,7 @@ final class ClaimTemplate {
   static boolean isOf(StatefulSet live, PersistentVolumeClaim claim) {
     String created = claim.getMetadata().getCreationTimestamp();
     boolean younger = created.compareTo(live.getMetadata().getCreationTimestamp()) >= 0;
-    return in(live)
+    return StatefulSets.claimTemplate(live)
         .filter(template -> made(template).equals(made(claim)))
         .filter(template -> younger || isSame(claim, template))
         .isPresent();

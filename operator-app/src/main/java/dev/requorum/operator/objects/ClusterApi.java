@@ -1,10 +1,13 @@
 package dev.requorum.operator.objects;
 
 import com.google.common.collect.Maps;
+import dev.requorum.fabric8.InitialClusterData;
 import dev.requorum.fabric8.internal.ApiServer;
+import dev.requorum.fabric8.internal.ClusterReader;
 import dev.requorum.fabric8.internal.EtcdContainer;
 import dev.requorum.fabric8.internal.JsonPatch;
 import dev.requorum.operator.api.EtcdCluster;
+import dev.requorum.ports.ClusterRef;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LabelSelector;
@@ -12,6 +15,7 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.dsl.Resource;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,8 +23,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Reads and writes the objects of one cluster. {@code create} and {@code patch} throw {@link
- * ApplyFailedException} if the request fails, all others {@link dev.requorum.ports.PortFailure}.
+ * Reads and writes the objects of one cluster. All methods can throw {@link
+ * dev.requorum.ports.PortFailure}. {@code create} and {@code patch} throw {@link
+ * NotWrittenException} if the API server refuses.
  */
 public record ClusterApi(ApiServer server, EtcdCluster cluster) {
 
@@ -39,7 +44,7 @@ public record ClusterApi(ApiServer server, EtcdCluster cluster) {
   }
 
   Optional<ConfigMap> state() {
-    return find(ConfigMap.class, SupportingObjects.stateName(cluster));
+    return find(ConfigMap.class, InitialClusterData.configMapName(cluster.ref()));
   }
 
   /** The pods of the StatefulSet, whatever their ordinal. */
@@ -61,14 +66,11 @@ public record ClusterApi(ApiServer server, EtcdCluster cluster) {
   /** The claims that are named after a member, by its ordinal. Anybody may have made them. */
   public Map<Integer, PersistentVolumeClaim> claims() {
     var all = server.client().persistentVolumeClaims().inNamespace(cluster.namespace());
-    String prefix = EtcdPod.DATA_VOLUME + "-";
+    // they are numbered as the members of a cluster etcd-data-<name> would be
+    var named = new ClusterRef(cluster.namespace(), ClusterReader.claimName(cluster.name()));
     Map<Integer, PersistentVolumeClaim> claims = new LinkedHashMap<>();
     for (var claim : server.call("list the claims of " + cluster.name(), all::list).getItems()) {
-      String name = claim.getMetadata().getName();
-      if (name.startsWith(prefix)) {
-        String member = name.substring(prefix.length());
-        cluster.ref().ordinalOf(member).ifPresent(ordinal -> claims.put(ordinal, claim));
-      }
+      named.ordinalOf(claim.getMetadata().getName()).ifPresent(one -> claims.put(one, claim));
     }
     return claims;
   }
@@ -78,12 +80,23 @@ public record ClusterApi(ApiServer server, EtcdCluster cluster) {
   }
 
   public void create(HasMetadata object) {
-    ApplyFailedException.write(object, resource(object)::create);
+    NotWrittenException.write(object, resource(object)::create);
   }
 
   /** Patches exactly the version that was read. */
   public <T extends HasMetadata> T patch(T live, JsonPatch patch) {
-    return ApplyFailedException.write(live, () -> patch.applyTo(server.client(), live));
+    return NotWrittenException.write(live, () -> patch.applyTo(server.client(), live));
+  }
+
+  /** Restores a lost owner reference, and returns the object as it is then. */
+  <T extends HasMetadata> T adopt(T live) {
+    if (Ownership.isOwned(cluster, live)) {
+      return live;
+    }
+    var owners = new ArrayList<>(live.getMetadata().getOwnerReferences());
+    owners.removeIf(owner -> owner.getUid().equals(cluster.uid()));
+    owners.add(Ownership.reference(cluster));
+    return patch(live, new JsonPatch().set("/metadata/ownerReferences", owners));
   }
 
   public void deleteAtOnce(Pod pod) {

@@ -17,7 +17,6 @@ import dev.requorum.ports.kubernetes.Serving;
 import dev.requorum.ports.record.Phase;
 import dev.requorum.ports.record.RecoveryRecord;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
@@ -74,26 +73,22 @@ public final class ClusterObjects {
    * @param waits whether members must keep starting as they do. Asked only if the manifest changed
    */
   public Ensured ensure(ClusterRequest request, RecoveryRecord record, BooleanSupplier waits) {
-    EtcdCluster cluster = request.cluster();
-    ClusterApi api = api(cluster);
-    SupportingObjects wanted = new SupportingObjects(cluster);
-    Optional<Service> service = Optional.of(wanted.service()).filter(one -> !isAsApplied(api, one));
+    ClusterApi api = api(request.cluster());
+    SupportingObjects wanted = new SupportingObjects(request.cluster());
+    LiveObjects live = read(api, find(api, wanted.service()));
+    FormerData former = FormerData.find(api, live);
     try {
-      LiveObjects live = read(api, service);
-      InheritedVolumes former = InheritedVolumes.find(api, live);
       Optional<Ensured> obstacle = obstacle(request, record, live, former);
       if (obstacle.isPresent()) {
         return obstacle.get();
       }
-      if (Ownership.adopt(api, live.all())) {
-        live = read(api, service);
-        former = InheritedVolumes.find(api, live);
-      }
+      live = live.adopt(api);
       boolean frozen = isRebuilding(record) && live.service().isPresent();
-      if (service.isPresent() && !frozen && !applied.matches(service.get(), live.service())) {
-        applied.apply(api, service.get());
+      if (!frozen && !applied.matches(wanted.service(), live.service())) {
+        applied.apply(api, wanted.service());
       }
-      var first = new FirstMembers(request.goal(), record, former.ordinals(), former.directory());
+      var first =
+          new FirstMembers(request.goal(), record, former.claims().keySet(), former.directory());
       Optional<StatefulSet> set = live.statefulSet();
       OrdinalWindow window = set.map(StatefulSets::window).orElseGet(first::window);
       if (live.state().isEmpty()) {
@@ -103,10 +98,10 @@ public final class ClusterObjects {
       if (!isRebuilding(record)) { // last, because its pods need the other objects to start
         set.ifPresentOrElse(found -> change(request, found, waits), () -> create(request, window));
       }
-      return new Ensured.Done(
-          set.flatMap(found -> new MoveToTls(found, cluster.getSpec().tls != null).account()));
-    } catch (ApplyFailedException e) {
-      return e.meaning();
+      boolean tls = request.cluster().getSpec().tls != null;
+      return new Ensured.Done(set.flatMap(found -> new MoveToTls(found, tls).account()));
+    } catch (NotWrittenException e) {
+      return e.result;
     }
   }
 
@@ -115,10 +110,7 @@ public final class ClusterObjects {
     ClusterApi api = api(cluster);
     try {
       for (HasMetadata budget : new SupportingObjects(cluster).budgets(turn)) {
-        if (isAsApplied(api, budget)) {
-          continue;
-        }
-        Optional<HasMetadata> live = api.find(budget);
+        Optional<HasMetadata> live = find(api, budget);
         if (live.isPresent() && !Ownership.isOwned(cluster, live.get())) {
           return Optional.of(new Refusal(Reason.ACT_REFUSED, Ownership.nameTaken(live.get())));
         }
@@ -127,8 +119,8 @@ public final class ClusterObjects {
         }
       }
       return Optional.empty();
-    } catch (ApplyFailedException e) {
-      return e.meaning().refusal();
+    } catch (NotWrittenException e) {
+      return e.result.refusal();
     }
   }
 
@@ -141,7 +133,7 @@ public final class ClusterObjects {
   /** Whether the cluster has lived, and no other controller has its StatefulSet or its state. */
   public boolean canBeRecovered(EtcdCluster cluster, RecoveryRecord record) {
     return hasLived(record)
-        && foreign(cluster, read(api(cluster), Optional.empty()), record).isEmpty();
+        && read(api(cluster), Optional.empty()).foreign(cluster, true).isEmpty();
   }
 
   /** What the manifest asks of the StatefulSet that is not so yet, in words. */
@@ -165,34 +157,21 @@ public final class ClusterObjects {
 
   /** Why the objects must not be written now. */
   private Optional<Ensured> obstacle(
-      ClusterRequest request, RecoveryRecord record, LiveObjects live, InheritedVolumes former) {
+      ClusterRequest request, RecoveryRecord record, LiveObjects live, FormerData former) {
     Optional<StatefulSet> set = live.statefulSet();
     if (set.isPresent() && StatefulSetRenewal.isGoing(set.get(), clock.instant())) {
       return Optional.of(new Ensured.Overtaken());
     }
-    Optional<HasMetadata> taken = foreign(request.cluster(), live, record);
-    if (taken.isPresent()) {
-      return Optional.of(new Refusal(Reason.NAME_TAKEN, Ownership.nameTaken(taken.get())));
+    Optional<Ensured> refusal =
+        live.foreign(request.cluster(), hasLived(record))
+            .map(Ownership::nameRefused)
+            .or(new ForbiddenChanges(request, set.map(EtcdContainer::of))::first);
+    if (refusal.isPresent() || live.state().isPresent() || set.isPresent()) {
+      return refusal;
     }
-    Optional<String> forbidden = new ForbiddenChanges(request, set.map(EtcdContainer::of)).first();
-    if (forbidden.isPresent()) {
-      return Optional.of(new Refusal(Reason.INVALID_SPEC, forbidden.get()));
-    }
-    if (live.state().isPresent() || set.isPresent()) {
-      return Optional.empty();
-    }
-    ClusterApi api = api(request.cluster());
-    return new FirstData(api, request, image)
+    return new FirstData(api(request.cluster()), request, image)
         .obstacle(hasLived(record), clock.instant())
-        .or(new FormerData(api, request, image.name(), former.directory())::obstacle);
-  }
-
-  private static Optional<HasMetadata> foreign(
-      EtcdCluster cluster, LiveObjects live, RecoveryRecord record) {
-    return live.all()
-        .filter(object -> !Ownership.isOwned(cluster, object))
-        .filter(object -> !(hasLived(record) && Ownership.isOrphan(cluster, object)))
-        .findFirst();
+        .or(() -> former.obstacle(request, image.name()));
   }
 
   private void create(ClusterRequest request, OrdinalWindow window) {
@@ -220,14 +199,16 @@ public final class ClusterObjects {
     }
   }
 
-  private LiveObjects read(ClusterApi api, Optional<Service> service) {
+  private LiveObjects read(ClusterApi api, Optional<HasMetadata> service) {
     Optional<StatefulSet> statefulSet = api.statefulSet();
     var state = known(api, new SupportingObjects(api.cluster()).state(Map.of())).or(api::state);
-    return new LiveObjects(service.flatMap(api::find), state, statefulSet);
+    return new LiveObjects(service, state, statefulSet);
   }
 
-  private boolean isAsApplied(ClusterApi api, HasMetadata wanted) {
-    return applied.matches(wanted, known(api, wanted));
+  /** Reads the live object, unless a watch shows that it is as it was applied. */
+  private Optional<HasMetadata> find(ClusterApi api, HasMetadata wanted) {
+    Optional<HasMetadata> known = known(api, wanted);
+    return applied.matches(wanted, known) ? known : api.find(wanted);
   }
 
   /** The object of that kind and name, if it belongs to the cluster and a watch knows it. */

@@ -13,13 +13,11 @@ import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.ContainerPortBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.EnvVarSourceBuilder;
-import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.PodSecurityContext;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.Probe;
 import io.fabric8.kubernetes.api.model.ProbeBuilder;
-import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import java.util.ArrayList;
@@ -43,12 +41,14 @@ public record EtcdPod(ClusterRequest request, boolean inOrder, Serving serving) 
   static final int CLIENT_PORT = 2379;
   static final int PEER_PORT = 2380;
 
+  /** With TLS it serves probes and metrics in plain text, because probes have no certificate. */
+  private static final int METRICS_PORT = 2381;
+
   private static final long GRACE_SECONDS = 10;
 
   PodTemplateSpec template(boolean forceFlag) {
-    Map<String, String> members = Ownership.selector(request.cluster());
     PodTemplate.Spec asked = spec().pods();
-    PodSpecBuilder spec =
+    PodSpecBuilder pod =
         new PodSpecBuilder()
             .withAutomountServiceAccountToken(false)
             .withEnableServiceLinks(false)
@@ -57,60 +57,51 @@ public record EtcdPod(ClusterRequest request, boolean inOrder, Serving serving) 
                 inOrder
                     ? requireNonNullElse(asked.securityContext, new PodSecurityContext())
                     : PodDefaults.podSecurity(asked.securityContext))
-            .withAffinity(PodDefaults.with(asked.affinity, PodDefaults.affinity(members)))
-            .withTopologySpreadConstraints(
-                asked.topologySpreadConstraints == null
-                    ? List.of(PodDefaults.spread(members))
-                    : asked.topologySpreadConstraints)
-            .withNodeSelector(asked.nodeSelector)
-            .withTolerations(asked.tolerations)
-            .withPriorityClassName(asked.priorityClassName)
             .withImagePullSecrets(asked.imagePullSecrets)
             .withContainers(container(forceFlag));
     if (!spec().hasOwnClaims()) {
-      spec.addToVolumes(sharedOrEphemeralVolume());
+      pod.addToVolumes(sharedOrEphemeralVolume());
     }
     if (isSecure()) {
-      spec.addAllToVolumes(EtcdTls.volumes(request.cluster()));
+      pod.addAllToVolumes(EtcdTls.volumes(request.cluster()));
     }
-    ObjectMetaBuilder metadata = new ObjectMetaBuilder();
-    PodTemplate.Metadata given = spec().podTemplate == null ? null : spec().podTemplate.metadata;
-    metadata.withAnnotations(given == null ? null : given.annotations);
-    metadata.withLabels(given == null ? null : given.labels).addToLabels(members);
-    return new PodTemplateSpec(metadata.build(), spec.build());
+    return placing(new PodTemplateSpec(null, pod.build()));
   }
 
   /** A template that differs from this one only in how members serve. */
   PodTemplateSpec serving(PodTemplateSpec live) {
     EtcdContainer etcd = EtcdContainer.of(live.getSpec().getContainers());
     ContainerBuilder changed = etcd.container().edit().withArgs(args(etcd.isForced()));
-    var template = live.edit();
+    var pod = live.edit().editSpec();
     if (etcd.serving() == Serving.PLAIN_TEXT) {
+      pod.addAllToVolumes(EtcdTls.volumes(request.cluster()));
       changed.addAllToVolumeMounts(EtcdTls.mounts());
-      template.editSpec().addAllToVolumes(EtcdTls.volumes(request.cluster())).endSpec();
-      if (changed.hasReadinessProbe()) {
-        changed.withReadinessProbe(readiness());
-      }
+      changed.withReadinessProbe(changed.hasReadinessProbe() ? readiness() : null);
     }
-    return template.editSpec().setToContainers(etcd.index(), changed.build()).endSpec().build();
+    return pod.setToContainers(etcd.index(), changed.build()).endSpec().build();
   }
 
-  /**
-   * A template that differs from this one only in where Kubernetes lets the pod run, and with which
-   * resources.
-   */
+  /** A template that differs from this one only in its metadata, its place and its resources. */
   PodTemplateSpec placing(PodTemplateSpec live) {
-    PodTemplateSpec asked = template(false);
+    Map<String, String> members = Ownership.selector(request.cluster());
+    PodTemplate.Spec asked = spec().pods();
+    PodTemplate.Metadata given = spec().podTemplate == null ? null : spec().podTemplate.metadata;
     EtcdContainer etcd = EtcdContainer.of(live.getSpec().getContainers());
+    var resources = PodDefaults.resources(asked.resources);
     return live.edit()
-        .withMetadata(asked.getMetadata())
+        .withNewMetadata()
+        .withAnnotations(given == null ? null : given.annotations)
+        .withLabels(given == null ? null : given.labels)
+        .addToLabels(members)
+        .endMetadata()
         .editSpec()
-        .withAffinity(asked.getSpec().getAffinity())
-        .withTopologySpreadConstraints(asked.getSpec().getTopologySpreadConstraints())
-        .withNodeSelector(asked.getSpec().getNodeSelector())
-        .withTolerations(asked.getSpec().getTolerations())
-        .withPriorityClassName(asked.getSpec().getPriorityClassName())
-        .setToContainers(etcd.index(), etcd.container().edit().withResources(resources()).build())
+        .withAffinity(PodDefaults.with(asked.affinity, PodDefaults.affinity(members)))
+        .withTopologySpreadConstraints(
+            requireNonNullElse(asked.topologySpreadConstraints, PodDefaults.spread(members)))
+        .withNodeSelector(asked.nodeSelector)
+        .withTolerations(asked.tolerations)
+        .withPriorityClassName(asked.priorityClassName)
+        .setToContainers(etcd.index(), etcd.container().edit().withResources(resources).build())
         .endSpec()
         .build();
   }
@@ -121,11 +112,10 @@ public record EtcdPod(ClusterRequest request, boolean inOrder, Serving serving) 
         .withImage(request.image())
         .withCommand("/usr/local/bin/etcd")
         .withArgs(args(forceFlag))
-        .withEnv(
-            fieldOfPod("POD_NAME", "metadata.name"),
-            fieldOfPod("POD_NAMESPACE", "metadata.namespace"))
+        .addToEnv(fieldOfPod("POD_NAME", "metadata.name"))
+        .addToEnv(fieldOfPod("POD_NAMESPACE", "metadata.namespace"))
         .addNewEnvFrom()
-        .withNewConfigMapRef(SupportingObjects.stateName(request.cluster()), null)
+        .withNewConfigMapRef(InitialClusterData.configMapName(request.cluster().ref()), null)
         .endEnvFrom()
         .withPorts(
             new ContainerPortBuilder().withName("client").withContainerPort(CLIENT_PORT).build(),
@@ -136,18 +126,10 @@ public record EtcdPod(ClusterRequest request, boolean inOrder, Serving serving) 
         .withSubPathExpr("$(POD_NAME)")
         .endVolumeMount()
         .addAllToVolumeMounts(isSecure() ? EtcdTls.mounts() : List.of())
-        .withResources(resources())
         .withReadinessProbe(inOrder ? null : readiness())
         .withSecurityContext(inOrder ? null : PodDefaults.containerSecurity())
         .withTerminationMessagePolicy("FallbackToLogsOnError")
         .build();
-  }
-
-  private ResourceRequirements resources() {
-    PodTemplate.Resources asked = spec().pods().resources;
-    return asked == null
-        ? PodDefaults.resources()
-        : new ResourceRequirements(List.of(), asked.limits, asked.requests);
   }
 
   /** The force flag comes last, after the options in the manifest. */
@@ -164,7 +146,9 @@ public record EtcdPod(ClusterRequest request, boolean inOrder, Serving serving) 
     args.add("--initial-advertise-peer-urls=" + scheme + host + ":" + PEER_PORT);
     args.add("--advertise-client-urls=" + scheme + host + ":" + CLIENT_PORT);
     if (isSecure()) {
-      args.addAll(EtcdTls.args());
+      EtcdTls.clientArgs().forEach(args::add);
+      EtcdTls.peerArgs().forEach(args::add);
+      args.add("--listen-metrics-urls=http://0.0.0.0:" + METRICS_PORT);
     }
     args.addAll(requireNonNullElse(spec().etcdOptions, List.of()));
     if (forceFlag) {
@@ -183,7 +167,7 @@ public record EtcdPod(ClusterRequest request, boolean inOrder, Serving serving) 
     return new ProbeBuilder()
         .withNewHttpGet()
         .withPath("/readyz")
-        .withNewPort(isSecure() ? EtcdTls.METRICS_PORT : CLIENT_PORT)
+        .withNewPort(isSecure() ? METRICS_PORT : CLIENT_PORT)
         .endHttpGet()
         .withPeriodSeconds(1)
         .withTimeoutSeconds(1)

@@ -8,66 +8,46 @@ import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * How a member serves over TLS. The Secrets, and where they are mounted, are those of
- * etcd-operator.
- */
+/** How a member serves over TLS. The Secrets and their mounts are those of etcd-operator. */
 public final class EtcdTls {
 
-  /** Serves probes and metrics in plain text, because probes have no certificate. */
-  static final int METRICS_PORT = 2381;
-
   private static final String DIRECTORY = "/etc/etcd-certs/";
-  private static final String SERVER = "server";
-  private static final String PEER = "peer";
 
   private EtcdTls() {}
 
-  /** Both ports demand a certificate. */
-  static List<String> args() {
-    return Stream.of(
-            clientArgs(),
-            files("peer-", PEER),
-            Stream.of(
-                "--peer-client-cert-auth", "--listen-metrics-urls=http://0.0.0.0:" + METRICS_PORT))
-        .flatMap(part -> part)
-        .toList();
-  }
-
-  /** The port for clients demands one. */
+  /** The port for clients demands a certificate. */
   public static Stream<String> clientArgs() {
-    return Stream.concat(files("", SERVER), Stream.of("--client-cert-auth"));
+    return args("--", "server");
   }
 
-  private static Stream<String> files(String prefix, String use) {
+  /** The port for peers does so too. */
+  static Stream<String> peerArgs() {
+    return args("--peer-", "peer");
+  }
+
+  private static Stream<String> args(String prefix, String use) {
     return Stream.of(
-        "--%scert-file=%s%s/tls.crt".formatted(prefix, DIRECTORY, use),
-        "--%skey-file=%s%s/tls.key".formatted(prefix, DIRECTORY, use),
-        "--%strusted-ca-file=%s%s/ca.crt".formatted(prefix, DIRECTORY, use));
+        prefix + "cert-file=" + DIRECTORY + use + "/tls.crt",
+        prefix + "key-file=" + DIRECTORY + use + "/tls.key",
+        prefix + "trusted-ca-file=" + DIRECTORY + use + "/ca.crt",
+        prefix + "client-cert-auth");
   }
 
   public static List<Volume> volumes(EtcdCluster cluster) {
-    return Stream.of(SERVER, PEER)
-        .map(
-            use ->
-                new VolumeBuilder()
-                    .withName(use + "-secret")
-                    .withNewSecret()
-                    .withSecretName("%s-%s-tls".formatted(cluster.getMetadata().getName(), use))
-                    .endSecret()
-                    .build())
-        .toList();
+    return List.of(volume(cluster, "server"), volume(cluster, "peer"));
+  }
+
+  private static Volume volume(EtcdCluster cluster, String use) {
+    var secret = new VolumeBuilder().withName(use + "-secret").withNewSecret();
+    return secret.withSecretName("%s-%s-tls".formatted(cluster.name(), use)).endSecret().build();
   }
 
   public static List<VolumeMount> mounts() {
-    return Stream.of(SERVER, PEER)
-        .map(
-            use ->
-                new VolumeMountBuilder()
-                    .withName(use + "-secret")
-                    .withMountPath(DIRECTORY + use)
-                    .withReadOnly(true)
-                    .build())
-        .toList();
+    return List.of(mount("server"), mount("peer"));
+  }
+
+  private static VolumeMount mount(String use) {
+    var mount = new VolumeMountBuilder().withName(use + "-secret").withReadOnly(true);
+    return mount.withMountPath(DIRECTORY + use).build();
   }
 }

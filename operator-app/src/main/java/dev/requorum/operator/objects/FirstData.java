@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import com.google.common.collect.Maps;
 import dev.requorum.fabric8.internal.ClaimAnnotations;
+import dev.requorum.fabric8.internal.ClusterReader;
 import dev.requorum.fabric8.internal.JsonPatch;
 import dev.requorum.fabric8.internal.OneRun;
 import dev.requorum.fabric8.internal.RestorePod;
@@ -15,10 +16,8 @@ import dev.requorum.ports.Reason;
 import dev.requorum.ports.kubernetes.OrdinalWindow;
 import dev.requorum.ports.kubernetes.RestoreOrder;
 import dev.requorum.ports.kubernetes.Serving;
-import dev.requorum.ports.kubernetes.VolumeMarks;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.time.Duration;
 import java.time.Instant;
@@ -53,7 +52,7 @@ record FirstData(ClusterApi api, ClusterRequest request, OperatorImage image) {
     }
     boolean copies = spec.volumes != null;
     int ordinal = copies ? requireNonNullElse(spec.volumes.ordinal, 0) : 0;
-    String claimName = MemberClaims.nameOf(api.cluster().ref().memberName(ordinal));
+    String claimName = ClusterReader.claimName(api.cluster().ref().memberName(ordinal));
     Map<Integer, PersistentVolumeClaim> claims = api.claims();
     Optional<PersistentVolumeClaim> target = Optional.ofNullable(claims.get(ordinal));
     Optional<String> directory = target.flatMap(claim -> ClaimAnnotations.of(claim).directory());
@@ -132,22 +131,20 @@ record FirstData(ClusterApi api, ClusterRequest request, OperatorImage image) {
     StatefulSet members =
         EtcdStatefulSet.create(request, new OrdinalWindow(0, 0), Serving.PLAIN_TEXT);
     Pod restore = new RestorePod(request.goal().cluster(), members, order).build(image.name());
-    return new PodBuilder()
-        .withMetadata(Ownership.metadata(cluster, podName()))
-        .editMetadata()
-        .withLabels(restore.getMetadata().getLabels())
-        .withAnnotations(restore.getMetadata().getAnnotations())
-        .endMetadata()
-        .withSpec(image.fetchingFirstData().apply(cluster, restore.getSpec()))
-        .build();
+    restore.getMetadata().setName(podName());
+    restore.getMetadata().setOwnerReferences(List.of(Ownership.reference(cluster)));
+    restore.setSpec(image.fetchingFirstData().apply(cluster, restore.getSpec()));
+    return restore;
   }
 
   /** Names the restored directory on a claim, in place of what was written on a copy. */
   private void mark(PersistentVolumeClaim claim, Pod pod) {
-    Optional<String> directory = Optional.of(RestorePod.directory(pod));
     var marks =
-        new VolumeMarks(directory, Optional.empty(), List.of(), Optional.of(api.cluster().uid()));
-    Map<String, String> annotations = ClaimAnnotations.with(Map.of(), marks);
-    api.patch(claim, new JsonPatch().set("/metadata/annotations", annotations));
+        Map.of(
+            ClaimAnnotations.DIRECTORY,
+            RestorePod.directory(pod),
+            ClaimAnnotations.CLUSTER,
+            api.cluster().uid());
+    api.patch(claim, new JsonPatch().set("/metadata/annotations", marks));
   }
 }

@@ -5,6 +5,7 @@ import dev.requorum.core.internal.growth.UpgradePath;
 import dev.requorum.fabric8.internal.EtcdContainer;
 import dev.requorum.operator.api.EtcdClusterStatus;
 import dev.requorum.operator.spec.ClusterRequest;
+import dev.requorum.ports.Reason;
 import dev.requorum.ports.kubernetes.Serving;
 import java.util.List;
 import java.util.Objects;
@@ -22,8 +23,10 @@ record ForbiddenChanges(ClusterRequest request, Optional<EtcdContainer> etcd) {
   private static final int SMALLEST_TO_RESTART = 3;
 
   /** Names the first one, and what to do. */
-  Optional<String> first() {
-    return ofVersion().or(() -> etcd.map(EtcdContainer::serving).flatMap(this::ofTls));
+  Optional<Ensured> first() {
+    return ofVersion()
+        .or(() -> etcd.map(EtcdContainer::serving).flatMap(this::ofTls))
+        .map(why -> new Ensured.Refusal(Reason.INVALID_SPEC, why));
   }
 
   /** The version that the StatefulSet already has is never refused. */

@@ -2,6 +2,8 @@ package dev.requorum.operator.objects;
 
 import static java.util.Objects.requireNonNullElse;
 
+import com.google.common.base.Splitter;
+import com.google.common.collect.Comparators;
 import dev.requorum.core.internal.account.Words;
 import dev.requorum.fabric8.internal.ClaimAnnotations;
 import dev.requorum.fabric8.internal.TaskPod;
@@ -15,23 +17,23 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodSpec;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The data on claims that were there before the cluster. They may be copies of another cluster's,
- * which a backup restored. An etcd that runs on a copy takes part in the original. So before the
- * first member starts, a pod for each claim reads which cluster the data belongs to.
+ * The data on claims that were there before the cluster. A deleted cluster of the same name may
+ * have left them, or they may be copies of another cluster's, which a backup restored. An etcd that
+ * runs on a copy takes part in the original. So before the first member starts, a pod for each
+ * claim reads which cluster the data belongs to.
  *
  * <p>A claim that is annotated with the uid of this EtcdCluster is not looked at again.
  *
- * @param image the operator's own
- * @param directory the data directory that members would start in; empty for the top directory
+ * @param claims by the ordinals of their members
  */
-public record FormerData(
-    ClusterApi api, ClusterRequest request, String image, Optional<String> directory) {
+public record FormerData(ClusterApi api, Map<Integer, PersistentVolumeClaim> claims) {
 
   /** The command of the operator's image that the pods run. */
   public static final String COMMAND = "check-data";
@@ -39,21 +41,44 @@ public record FormerData(
   /** Its exit code if the data is a copy. */
   public static final int COPIED = 3;
 
-  /** Looks at all claims, and tells why no member may start yet; empty if they may. */
-  Optional<Ensured> obstacle() {
-    var claims = api.claimsWithData();
+  /** Directories are named after the time of a loss and counters: 20261125-034918-2-10. */
+  private static final Comparator<String> BY_AGE =
+      Comparator.comparing(
+          Splitter.on('-')::splitToList,
+          Comparators.lexicographical(
+              Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder())));
+
+  /** Claims beside a StatefulSet may be its own, unless a restore has marked them. */
+  static FormerData find(ClusterApi api, LiveObjects live) {
+    boolean hasSet = live.statefulSet().isPresent();
+    FormerData none = new FormerData(api, Map.of());
+    if (hasSet && live.state().isPresent()) {
+      return none;
+    }
+    FormerData found = new FormerData(api, api.claimsWithData());
+    return hasSet && found.directory().isEmpty() ? none : found;
+  }
+
+  /** The newest data directory that the claims name; empty for the top of the volumes. */
+  Optional<String> directory() {
+    return claims.values().stream()
+        .flatMap(claim -> ClaimAnnotations.of(claim).directory().stream())
+        .max(BY_AGE);
+  }
+
+  /** Looks at all claims with the operator's image. Empty if members may start. */
+  Optional<Ensured> obstacle(ClusterRequest request, String image) {
+    PodSpec members = new EtcdPod(request, false, Serving.PLAIN_TEXT).template(false).getSpec();
     List<Ensured> obstacles =
         claims.entrySet().stream()
             .filter(claim -> !Ownership.hasDataOf(api.cluster(), claim.getValue()))
-            .flatMap(claim -> obstacle(claim.getValue(), pod(claim.getKey())).stream())
+            .flatMap(one -> obstacle(one.getValue(), pod(one.getKey(), members, image)).stream())
             .toList();
     if (obstacles.isEmpty()) {
-      claims.keySet().forEach(ordinal -> api.deleteAtOnce(pod(ordinal)));
+      claims.keySet().forEach(ordinal -> api.deleteAtOnce(pod(ordinal, members, image)));
     }
-    return obstacles.stream()
-        .filter(Refusal.class::isInstance)
-        .findFirst()
-        .or(() -> obstacles.stream().findFirst());
+    // a refusal comes before a wait
+    return obstacles.stream().min(Comparator.comparing(Ensured.Waiting.class::isInstance));
   }
 
   private Optional<Ensured> obstacle(PersistentVolumeClaim claim, Pod wanted) {
@@ -61,7 +86,7 @@ public record FormerData(
     String name = claim.getMetadata().getName();
     Optional<Pod> live = api.find(wanted);
     if (live.isPresent() && !Ownership.isOwned(api.cluster(), live.get())) {
-      return Optional.of(new Refusal(Reason.NAME_TAKEN, Ownership.nameTaken(live.get())));
+      return Optional.of(Ownership.nameRefused(live.get()));
     }
     if (claim.isMarkedForDeletion()) {
       live.ifPresent(api::deleteAtOnce); // it would keep the claim
@@ -71,12 +96,11 @@ public record FormerData(
       api.create(wanted);
     }
     Optional<ContainerStateTerminated> end =
-        live.flatMap(
-            found ->
-                found.getStatus().getContainerStatuses().stream()
-                    .filter(status -> status.getState() != null)
-                    .flatMap(status -> Stream.ofNullable(status.getState().getTerminated()))
-                    .findFirst());
+        live.stream()
+            .flatMap(found -> found.getStatus().getContainerStatuses().stream())
+            .filter(status -> status.getState() != null)
+            .flatMap(status -> Stream.ofNullable(status.getState().getTerminated()))
+            .findFirst();
     String why = "Waiting until pod %s has read whose data is on claim %s".formatted(pod, name);
     return end.isPresent() ? meaning(end.get(), name, pod) : Optional.of(new Ensured.Waiting(why));
   }
@@ -94,13 +118,12 @@ public record FormerData(
     };
   }
 
-  private Pod pod(int ordinal) {
+  private Pod pod(int ordinal, PodSpec members, String image) {
     ClusterRef cluster = api.cluster().ref();
     String member = cluster.memberName(ordinal);
     Map<String, String> labels = TaskPod.labels(COMMAND, cluster.name());
-    String data = directory.orElse(ClaimAnnotations.TOP);
+    String data = directory().orElse(ClaimAnnotations.TOP);
     var command = List.of(COMMAND, EtcdPod.DATA_DIR, data, cluster.namespace(), cluster.name());
-    PodSpec members = new EtcdPod(request, false, Serving.PLAIN_TEXT).template(false).getSpec();
     PodSpec spec =
         new TaskPod(members)
             .onClaim(image, member, EtcdPod.DATA_DIR, command)

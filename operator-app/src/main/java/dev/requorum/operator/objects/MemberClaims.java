@@ -1,9 +1,12 @@
 package dev.requorum.operator.objects;
 
+import static dev.requorum.fabric8.internal.ClusterReader.claimName;
+
 import com.google.common.base.Strings;
 import dev.requorum.core.engine.Turn;
 import dev.requorum.core.quorum.Verdict;
 import dev.requorum.fabric8.internal.ApiFailure;
+import dev.requorum.fabric8.internal.StatefulSets;
 import dev.requorum.operator.objects.Ensured.Refusal;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.Reason;
@@ -47,8 +50,8 @@ record MemberClaims(ClusterApi api, Turn turn) {
         new StatefulSetRenewal(api).begin(live, next.get(), now);
       }
       return shrinking;
-    } catch (ApplyFailedException e) {
-      return e.meaning().refusal();
+    } catch (NotWrittenException e) {
+      return e.result.refusal();
     }
   }
 
@@ -89,7 +92,8 @@ record MemberClaims(ClusterApi api, Turn turn) {
    * would get less room than all others, whose volumes cannot shrink.
    */
   private Optional<Refusal> shrinking(StatefulSet live) {
-    if (ClaimTemplate.size(ClaimTemplate.in(live).orElseThrow()).compareTo(asked()) <= 0) {
+    if (ClaimTemplate.size(StatefulSets.claimTemplate(live).orElseThrow()).compareTo(asked())
+        <= 0) {
       return Optional.empty();
     }
     String why =
@@ -116,7 +120,7 @@ record MemberClaims(ClusterApi api, Turn turn) {
     seen.pods().value().orElseGet(List::of).stream()
         .filter(pod -> pod.node().isEmpty() && !pod.terminating())
         .filter(pod -> seen.volumes().isKnown() && seen.volume(pod.name()).isEmpty())
-        .filter(pod -> api.find(PersistentVolumeClaim.class, nameOf(pod.name())).isEmpty())
+        .filter(pod -> api.find(PersistentVolumeClaim.class, claimName(pod.name())).isEmpty())
         .flatMap(pod -> api.find(Pod.class, pod.name()).stream())
         .filter(pod -> pod.getSpec().getNodeName() == null)
         .forEach(api::deleteIfUnchanged);
@@ -140,10 +144,6 @@ record MemberClaims(ClusterApi api, Turn turn) {
 
   private Quantity asked() {
     return api.cluster().getSpec().storageSpec.volumeSizeRequest;
-  }
-
-  static String nameOf(String member) {
-    return EtcdPod.DATA_VOLUME + "-" + member;
   }
 
   /**

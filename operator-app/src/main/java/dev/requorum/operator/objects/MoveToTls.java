@@ -2,11 +2,11 @@ package dev.requorum.operator.objects;
 
 import dev.requorum.fabric8.internal.EtcdContainer;
 import dev.requorum.fabric8.internal.StatefulSets;
+import dev.requorum.operator.spec.Times;
 import dev.requorum.ports.kubernetes.Serving;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.Objects;
@@ -57,22 +57,14 @@ record MoveToTls(StatefulSet live, boolean wanted) {
       return Optional.of(
           "Clients still use http:// URLs, until all members have restarted to serve https:// too.");
     }
-    return Optional.of(
-        until()
-            .map(
-                "Clients can use http:// and https:// URLs until %s, and then https:// alone."
-                    ::formatted)
-            .orElse(
-                "Clients can use http:// and https:// URLs. Annotation %s of the StatefulSet must say until when, such as 2026-01-31T12:00:00Z."
-                    .formatted(UNTIL)));
+    String timed = "Clients can use http:// and https:// URLs until %s, and then https:// alone.";
+    String unreadable =
+        "Clients can use http:// and https:// URLs. Annotation %s of the StatefulSet must say until when, such as 2026-01-31T12:00:00Z.";
+    return Optional.of(until().map(timed::formatted).orElse(unreadable.formatted(UNTIL)));
   }
 
   private Optional<Instant> until() {
-    try {
-      return StatefulSets.annotation(live, UNTIL).map(Instant::parse);
-    } catch (DateTimeParseException e) {
-      return Optional.empty();
-    }
+    return StatefulSets.annotation(live, UNTIL).flatMap(Times::instant);
   }
 
   /** Whether all its pods are ready and have the current template. */

@@ -1,20 +1,16 @@
 package dev.requorum.operator.objects;
 
 import dev.requorum.fabric8.internal.ClaimAnnotations;
-import dev.requorum.fabric8.internal.JsonPatch;
 import dev.requorum.operator.api.EtcdCluster;
+import dev.requorum.ports.Reason;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Stream;
 
 /** Tells which cluster an object belongs to, by its owner reference and its labels. */
 public final class Ownership {
@@ -22,8 +18,6 @@ public final class Ownership {
   // the labels by which the objects of a cluster are selected
   public static final String APP = "app";
   public static final String CONTROLLER = "controller";
-
-  static final Set<String> LABELS = Set.of(APP, CONTROLLER);
 
   private Ownership() {}
 
@@ -51,7 +45,7 @@ public final class Ownership {
         .build();
   }
 
-  private static OwnerReference reference(EtcdCluster cluster) {
+  static OwnerReference reference(EtcdCluster cluster) {
     return dependence(cluster).edit().withController(true).withBlockOwnerDeletion(true).build();
   }
 
@@ -60,15 +54,11 @@ public final class Ownership {
     return controller(object).filter(owner -> owner.getUid().equals(cluster.uid())).isPresent();
   }
 
-  /**
-   * Whether the object has the labels of the cluster but no controller, because a human removed the
-   * owner reference. If the cluster never lived, the labels alone prove nothing.
-   */
+  /** Whether the object has the labels of the cluster but no controller. */
   static boolean isOrphan(EtcdCluster cluster, HasMetadata object) {
     return controller(object).isEmpty() && isLabelled(cluster, object);
   }
 
-  /** Whether the object has the labels of the cluster. */
   static boolean isLabelled(EtcdCluster cluster, HasMetadata object) {
     Map<String, String> labels = object.getMetadata().getLabels();
     return labels != null && labels.entrySet().containsAll(selector(cluster).entrySet());
@@ -79,16 +69,16 @@ public final class Ownership {
     return ClaimAnnotations.of(claim).cluster().equals(Optional.of(cluster.uid()));
   }
 
-  /** Restores lost owner references, and returns whether there were any. */
-  static boolean adopt(ClusterApi api, Stream<HasMetadata> objects) {
-    List<HasMetadata> orphans = objects.filter(object -> !isOwned(api.cluster(), object)).toList();
-    for (HasMetadata orphan : orphans) {
-      List<OwnerReference> owners = new ArrayList<>(orphan.getMetadata().getOwnerReferences());
-      owners.removeIf(owner -> owner.getUid().equals(api.cluster().uid()));
-      owners.add(reference(api.cluster()));
-      api.patch(orphan, new JsonPatch().set("/metadata/ownerReferences", owners));
+  /** Returns the object if the cluster owns it. Throws {@link NotWrittenException} otherwise. */
+  public static <T extends HasMetadata> T owned(EtcdCluster cluster, T object) {
+    if (!isOwned(cluster, object)) {
+      throw new NotWrittenException(nameRefused(object));
     }
-    return !orphans.isEmpty();
+    return object;
+  }
+
+  public static Ensured nameRefused(HasMetadata foreign) {
+    return new Ensured.Refusal(Reason.NAME_TAKEN, nameTaken(foreign));
   }
 
   /** That an object of another owner has a name that the cluster needs, and what to do. */

@@ -2,6 +2,8 @@ package dev.requorum.operator.objects;
 
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.common.collect.ImmutableMap;
+import dev.requorum.operator.api.PodTemplate;
 import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.AffinityBuilder;
 import io.fabric8.kubernetes.api.model.LabelSelector;
@@ -9,7 +11,6 @@ import io.fabric8.kubernetes.api.model.PodSecurityContext;
 import io.fabric8.kubernetes.api.model.PodSecurityContextBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
-import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
 import io.fabric8.kubernetes.api.model.SecurityContext;
 import io.fabric8.kubernetes.api.model.SecurityContextBuilder;
 import io.fabric8.kubernetes.api.model.TopologySpreadConstraint;
@@ -69,24 +70,25 @@ public final class PodDefaults {
   }
 
   /** Members are spread over the zones as far as possible. */
-  static TopologySpreadConstraint spread(Map<String, String> members) {
-    return new TopologySpreadConstraintBuilder()
-        .withMaxSkew(1)
-        .withTopologyKey("topology.kubernetes.io/zone")
-        .withWhenUnsatisfiable("ScheduleAnyway")
-        .withLabelSelector(new LabelSelector(List.of(), members))
-        .build();
+  static List<TopologySpreadConstraint> spread(Map<String, String> members) {
+    return List.of(
+        new TopologySpreadConstraintBuilder()
+            .withMaxSkew(1)
+            .withTopologyKey("topology.kubernetes.io/zone")
+            .withWhenUnsatisfiable("ScheduleAnyway")
+            .withLabelSelector(new LabelSelector(List.of(), members))
+            .build());
   }
 
   /**
    * Requests enough for an idle member, so that it is not the first pod to be evicted. There are no
    * limits, because a throttled or killed etcd costs elections.
    */
-  static ResourceRequirements resources() {
-    return new ResourceRequirementsBuilder()
-        .addToRequests("cpu", new Quantity("50m"))
-        .addToRequests("memory", new Quantity("128Mi"))
-        .build();
+  static ResourceRequirements resources(PodTemplate.@Nullable Resources given) {
+    var idle = ImmutableMap.of("cpu", new Quantity("50m"), "memory", new Quantity("128Mi"));
+    return given == null
+        ? new ResourceRequirements(List.of(), Map.of(), idle)
+        : new ResourceRequirements(List.of(), given.limits, given.requests);
   }
 
   /** Returns the default, with each field replaced that is given. */

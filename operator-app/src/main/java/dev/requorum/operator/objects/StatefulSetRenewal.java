@@ -40,8 +40,8 @@ record StatefulSetRenewal(ClusterApi api) {
   /**
    * Deletes the StatefulSet, so that the next one takes its place.
    *
-   * @param next the same object with other fields
-   * @throws ApplyFailedException if the API server refuses, or another client changed one of them.
+   * @param next the same object with another spec
+   * @throws NotWrittenException if the API server refuses, or another client changed one of them.
    *     The StatefulSet is still there then
    */
   void begin(StatefulSet live, StatefulSet next, Instant now) {
@@ -49,9 +49,19 @@ record StatefulSetRenewal(ClusterApi api) {
     if (state.isEmpty()) {
       return;
     }
-    StatefulSet fresh = fresh(next);
-    fresh.getMetadata().getAnnotations().put(MARK, now.toString());
-    check(fresh);
+    StatefulSet fresh = next.edit().withStatus(null).build();
+    fresh.setMetadata(
+        new ObjectMetaBuilder()
+            .withNamespace(live.getMetadata().getNamespace())
+            .withName(live.getMetadata().getName())
+            .withLabels(live.getMetadata().getLabels())
+            .withAnnotations(live.getMetadata().getAnnotations())
+            .addToAnnotations(MARK, now.toString())
+            .withOwnerReferences(live.getMetadata().getOwnerReferences())
+            .build());
+    // asks whether the API server would do both, under another name and without effect
+    var other = fresh.edit().editMetadata().withName(api.cluster().name() + "-next").endMetadata();
+    NotWrittenException.write(fresh, api.resource(other.build()).dryRun()::create);
     delete(live, true);
     StatefulSet marked = annotate(live, annotations -> annotations.put(MARK, now.toString()));
     annotate(state.get(), annotations -> annotations.put(NEXT, Serialization.asJson(fresh)));
@@ -80,13 +90,6 @@ record StatefulSetRenewal(ClusterApi api) {
     return since != null && now.isBefore(Instant.parse(since).plus(DELETION_LIMIT));
   }
 
-  /** Asks the API server to create it under another name, without effect. */
-  private void check(StatefulSet fresh) {
-    StatefulSet other = Serialization.clone(fresh);
-    other.getMetadata().setName(fresh.getMetadata().getName() + "-next");
-    ApplyFailedException.write(fresh, () -> api.resource(other).dryRun().create());
-  }
-
   /** Deletes exactly what was read, and neither its pods nor their claims. */
   private void delete(StatefulSet live, boolean dryRun) {
     ObjectMeta metadata = live.getMetadata();
@@ -99,22 +102,7 @@ record StatefulSetRenewal(ClusterApi api) {
     String path =
         "/apis/apps/v1/namespaces/%s/statefulsets/%s"
             .formatted(metadata.getNamespace(), metadata.getName());
-    ApplyFailedException.write(live, () -> api.server().client().raw(path, "DELETE", options));
-  }
-
-  private static StatefulSet fresh(StatefulSet seen) {
-    StatefulSet fresh = Serialization.clone(seen);
-    ObjectMeta metadata = seen.getMetadata();
-    fresh.setStatus(null);
-    fresh.setMetadata(
-        new ObjectMetaBuilder()
-            .withNamespace(metadata.getNamespace())
-            .withName(metadata.getName())
-            .withLabels(metadata.getLabels())
-            .withAnnotations(metadata.getAnnotations())
-            .withOwnerReferences(metadata.getOwnerReferences())
-            .build());
-    return fresh;
+    NotWrittenException.write(live, () -> api.server().client().raw(path, "DELETE", options));
   }
 
   private <T extends HasMetadata> T annotate(T object, Consumer<Map<String, String>> change) {

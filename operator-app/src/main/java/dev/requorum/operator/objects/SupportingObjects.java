@@ -6,6 +6,7 @@ import static dev.requorum.operator.objects.EtcdPod.PEER_PORT;
 import dev.requorum.core.engine.Turn;
 import dev.requorum.core.internal.quorum.DisruptionBudget;
 import dev.requorum.fabric8.Fabric8Restoration;
+import dev.requorum.fabric8.InitialClusterData;
 import dev.requorum.operator.api.EtcdCluster;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
@@ -41,13 +42,9 @@ record SupportingObjects(EtcdCluster cluster) {
   /** {@code <name>-state}. Once it exists, only the recovery engine changes its data. */
   ConfigMap state(Map<String, String> data) {
     return new ConfigMapBuilder()
-        .withMetadata(Ownership.metadata(cluster, stateName(cluster)))
+        .withMetadata(Ownership.metadata(cluster, InitialClusterData.configMapName(cluster.ref())))
         .withData(data)
         .build();
-  }
-
-  static String stateName(EtcdCluster cluster) {
-    return cluster.name() + "-state";
   }
 
   /**

@@ -7,7 +7,6 @@ import com.google.common.hash.Hashing;
 import dev.requorum.fabric8.internal.EtcdContainer;
 import dev.requorum.fabric8.internal.StatefulSets;
 import dev.requorum.operator.api.EtcdClusterSpec;
-import dev.requorum.operator.api.OwnedOptions;
 import dev.requorum.operator.api.PodTemplate;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
@@ -62,12 +61,17 @@ final class TemplateHash {
     spec.version = etcd.getImage().substring(tag + 1);
     spec.imageRegistry =
         asked.imageRegistry == null ? null : etcd.getImage().substring(0, Math.max(tag, 0));
-    spec.etcdOptions = etcd.getArgs().stream().filter(arg -> !OwnedOptions.isOwned(arg)).toList();
+    spec.etcdOptions =
+        etcd.getArgs().stream().filter(arg -> !EtcdClusterSpec.isOwned(arg)).toList();
     spec.podTemplate = new PodTemplate();
     spec.podTemplate.metadata = new PodTemplate.Metadata();
     spec.podTemplate.metadata.annotations = template.getMetadata().getAnnotations();
     spec.podTemplate.metadata.labels = new HashMap<>(template.getMetadata().getLabels());
-    spec.podTemplate.metadata.labels.keySet().removeAll(Ownership.LABELS);
+    spec.podTemplate
+        .metadata
+        .labels
+        .keySet()
+        .removeAll(List.of(Ownership.APP, Ownership.CONTROLLER));
     spec.podTemplate.spec = new PodTemplate.Spec();
     spec.podTemplate.spec.affinity = template.getSpec().getAffinity();
     spec.podTemplate.spec.nodeSelector = template.getSpec().getNodeSelector();

@@ -1,6 +1,7 @@
 package dev.requorum.operator.spec;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,13 +23,17 @@ final class Objections {
 
   /** Reads a duration with days. One that is invalid or out of range counts as not given. */
   Optional<Duration> duration(
-      String field, String given, String least, String most, String example) {
+      String field, String text, String least, String most, String example) {
+    Optional<Duration> asked = Times.withDays(text).filter(Times.range(least, most));
+    String why = "%s must be from %s to %s, such as %s, not \"%s\"";
+    require(asked.isPresent(), why.formatted(field, least, most, example, text));
+    return asked;
+  }
 
-    Optional<Duration> asked = Times.withDays(given).filter(Times.range(least, most));
-    require(
-        asked.isPresent(),
-        "%s must be from %s to %s, such as %s, not \"%s\""
-            .formatted(field, least, most, example, given));
+  Optional<Instant> time(String field, String text, String example) {
+    Optional<Instant> asked = Times.instant(text);
+    String why = "%s must be a time such as %s, not \"%s\"";
+    require(asked.isPresent(), why.formatted(field, example, text));
     return asked;
   }
 

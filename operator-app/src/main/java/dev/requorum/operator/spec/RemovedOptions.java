@@ -9,7 +9,7 @@ import java.util.Optional;
  * Options that newer minor versions of etcd no longer have. etcd does not start with them.
  *
  * <p>They are those of etcd's guides upgrade_3_6 and upgrade_3_7 and of its source, without the
- * {@linkplain dev.requorum.operator.api.OwnedOptions options that the operator sets itself}.
+ * options that the operator sets itself.
  */
 final class RemovedOptions {
 

@@ -8,11 +8,8 @@ import dev.requorum.operator.api.BootstrapSpec;
 import dev.requorum.operator.api.DestinationSpec;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.api.EtcdClusterSpec;
-import dev.requorum.operator.api.OwnedOptions;
 import dev.requorum.operator.api.StorageSpec;
 import io.fabric8.kubernetes.api.model.Quantity;
-import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
@@ -45,7 +42,7 @@ record SpecRules(Objections objections) {
         version.atLeast(3, 5, 11), // the first one with /readyz
         "spec.version must be 3.5.11 or newer, not " + version);
     List<String> options = requireNonNullElse(spec.etcdOptions, List.of());
-    String owned = String.join(", ", options.stream().filter(OwnedOptions::isOwned).toList());
+    String owned = String.join(", ", options.stream().filter(EtcdClusterSpec::isOwned).toList());
     objections.require(
         owned.isEmpty(),
         "spec.etcdOptions must not set %s: the operator sets it itself".formatted(owned));
@@ -97,13 +94,7 @@ record SpecRules(Objections objections) {
       destination("spec.bootstrap.snapshot.destination", given.snapshot.destination);
     }
     if (given.backup != null && given.backup.before != null) {
-      try {
-        Instant.parse(given.backup.before);
-      } catch (DateTimeParseException e) {
-        objections.add(
-            "spec.bootstrap.backup.before must be a time such as 2026-12-23T09:00:00Z, not \"%s\""
-                .formatted(given.backup.before));
-      }
+      objections.time("spec.bootstrap.backup.before", given.backup.before, "2026-12-23T09:00:00Z");
     }
     if (given.etcd != null) {
       List<String> urls = requireNonNullElse(given.etcd.endpoints, List.of());

@@ -161,6 +161,14 @@ class ClusterObjectsTest extends ObjectsFixture {
 
   private Ensured meaning(int code) {
     var answer = new KubernetesClientException("why", code, null);
-    return new ApplyFailedException(cluster, answer).meaning();
+    try {
+      return NotWrittenException.write(
+          cluster,
+          () -> {
+            throw answer;
+          });
+    } catch (NotWrittenException e) {
+      return e.result;
+    }
   }
 }
