@@ -16,8 +16,6 @@ import java.util.List;
             + " as {issuerKind: Issuer, issuerName: etcd-ca}")
 public class TlsSpec implements SparseJson {
 
-  public static final String CERT_MANAGER = "cert-manager";
-
   @JsonPropertyDescription(
       "Who signs the certificates. auto, the default: a CA of the cluster's own, which the operator"
           + " makes. cert-manager: the issuer in providerCfg.certManagerCfg.")

@@ -4,7 +4,7 @@ import dev.requorum.fabric8.internal.ApiFailure;
 import dev.requorum.jetcd.TlsIdentity;
 import dev.requorum.operator.objects.Ensured;
 import dev.requorum.operator.objects.Ensured.Refusal;
-import dev.requorum.operator.spec.IssuerAsked;
+import dev.requorum.operator.spec.TlsAsked.Issuer;
 import dev.requorum.ports.Reason;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -38,11 +38,11 @@ final class CertManagerIssuer {
   CertManagerIssuer(Round round) {
     this.round = round;
     this.secrets = new ClusterSecrets(round, USES);
-    this.objects = new CertManagerObjects(round.client(), round.cluster());
+    this.objects = new CertManagerObjects(round);
   }
 
   /** Asks cert-manager for what is missing, and hands out what it issued. */
-  Round.Result issue(IssuerAsked named) {
+  Round.Result issue(Issuer named) {
     if (secrets.isEmpty() && !round.accepted()) {
       return Round.Result.NO_CERTIFICATES;
     }
@@ -53,11 +53,10 @@ final class CertManagerIssuer {
       if (live.isEmpty()) {
         return keep(notIssued(missing(named)));
       }
-      IssuerAsked issuer = live.get().get("spec", "selfSigned") == null ? named : ownIssuer(named);
+      Issuer issuer = live.get().get("spec", "selfSigned") == null ? named : ownIssuer(named);
       for (Use use : USES) {
         secrets.issued(use).ifPresent(found -> issued.put(use, found));
-        GenericKubernetesResource certificate =
-            objects.write(use, CertificateSpec.of(use, issuer, round));
+        GenericKubernetesResource certificate = objects.write(use, issuer);
         if (!issued.containsKey(use) || !CertManagerObjects.isSettled(certificate)) {
           pending.add(certificate);
           due.add(round.now().plus(SOON));
@@ -78,9 +77,9 @@ final class CertManagerIssuer {
   }
 
   /** Members cannot trust certificates that sign themselves, so such an issuer signs only a CA. */
-  private IssuerAsked ownIssuer(IssuerAsked selfSigned) {
+  private Issuer ownIssuer(Issuer selfSigned) {
     secrets.issued(Use.CA); // checks and sets its owner
-    objects.write(Use.CA, CertificateSpec.of(Use.CA, selfSigned, round));
+    objects.write(Use.CA, selfSigned);
     return objects.ownIssuer();
   }
 
@@ -92,7 +91,7 @@ final class CertManagerIssuer {
    */
   Round.Result handOut(Map<Use, TlsIdentity> issued) {
     Set<X509Certificate> certificates =
-        Pem.certificates(issued.values().stream().map(TlsIdentity::certificate));
+        X509.parse(issued.values().stream().map(TlsIdentity::certificate));
     CaReplacement state = replacement(issued).advance(round, secrets, certificates::contains);
     secrets.noteStep(state.since());
     issued.forEach(
@@ -101,7 +100,7 @@ final class CertManagerIssuer {
           secrets.handOut(use, allowed, state.trusted());
         });
     secrets.certificates().values().stream()
-        .map(one -> Profile.renewal(one).plus(SOON))
+        .map(one -> X509.renewal(one).plus(SOON))
         .filter(round.now()::isBefore)
         .forEach(due::add);
     String progress = "";
@@ -114,14 +113,13 @@ final class CertManagerIssuer {
   }
 
   private CaReplacement replacement(Map<Use, TlsIdentity> issued) {
-    Set<X509Certificate> newest =
-        Pem.certificates(issued.values().stream().map(TlsIdentity::trusted));
+    Set<X509Certificate> newest = X509.parse(issued.values().stream().map(TlsIdentity::trusted));
     Set<X509Certificate> stored = secrets.trusted(List.of(Use.PEER, Use.CLIENT));
     Set<X509Certificate> trusted = stored.isEmpty() ? newest : stored;
     // cert-manager issues one certificate after the other, so they can come from different CAs
     boolean sameCa =
         issued.values().stream()
-            .allMatch(one -> Set.copyOf(Pem.certificates(one.trusted())).equals(trusted));
+            .allMatch(one -> Set.copyOf(X509.parse(one.trusted())).equals(trusted));
     boolean renewed =
         issued.entrySet().stream().allMatch(one -> isRenewal(one.getKey(), one.getValue()));
     return new CaReplacement(trusted, newest, sameCa || renewed, secrets.lastStep());
@@ -130,19 +128,19 @@ final class CertManagerIssuer {
   /** Whether the certificate in use is this one, or has the same signer. */
   private boolean isRenewal(Use use, TlsIdentity issued) {
     X509Certificate inUse = secrets.certificates().get(use);
-    List<X509Certificate> chain = Pem.certificates(issued.certificate() + "\n" + issued.trusted());
+    List<X509Certificate> chain = X509.parse(issued.certificate() + "\n" + issued.trusted());
     return inUse != null
         && (chain.contains(inUse)
             || chain.stream()
                 .map(Set::of)
-                .anyMatch(ca -> Authority.signed(ca, inUse) && Authority.signed(ca, chain.get(0))));
+                .anyMatch(ca -> X509.signed(ca, inUse) && X509.signed(ca, chain.get(0))));
   }
 
   /** A cluster that has its certificates keeps them while cert-manager issues none. */
   private Round.Result keep(Ensured otherwise) {
     due.add(round.now().plus(SOON));
     Ensured ensured = Use.MOUNTED.stream().allMatch(secrets::has) ? new Ensured.Done() : otherwise;
-    return result(new Secured(ensured, secrets.storedTrustId(), secrets.validity("")));
+    return result(secrets.report(ensured, secrets.storedTrustId(), ""));
   }
 
   private Round.Result result(Secured secured) {
@@ -150,7 +148,7 @@ final class CertManagerIssuer {
         secured, secrets.identity(Use.OPERATOR).or(() -> secrets.identity(Use.CLIENT)), due);
   }
 
-  private String missing(IssuerAsked issuer) {
+  private String missing(Issuer issuer) {
     return round.client().hasApiGroup(CertManagerObjects.GROUP, true)
         ? "spec.tls.providerCfg.certManagerCfg names %s %s, which does not exist. Create it, or name another one"
             .formatted(issuer.kind(), issuer.name())

@@ -1,20 +1,22 @@
 package dev.requorum.operator.certificates;
 
+import com.google.common.net.InetAddresses;
 import dev.requorum.fabric8.internal.JsonPatch;
-import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.objects.Ownership;
-import dev.requorum.operator.spec.IssuerAsked;
+import dev.requorum.operator.spec.TlsAsked.Issuer;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
-import io.fabric8.kubernetes.api.model.GenericKubernetesResourceBuilder;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.NonNamespaceOperation;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.bouncycastle.asn1.DERUTF8String;
+import org.bouncycastle.asn1.x500.style.IETFUtils;
 
 /**
  * The Certificates and issuers of one cluster. A write fails with 409 if another client was faster.
@@ -22,58 +24,91 @@ import java.util.stream.Stream;
  * <p>RBAC: {@code certificates} get, create, patch; {@code issuers} get, create; {@code
  * clusterissuers} get.
  */
-record CertManagerObjects(KubernetesClient client, EtcdCluster cluster) {
+record CertManagerObjects(Round round) {
 
   static final String GROUP = "cert-manager.io";
-  private static final String CERTIFICATE = "Certificate";
 
   Optional<GenericKubernetesResource> find(String kind, String name) {
     return Optional.ofNullable(all(kind).withName(name).get());
   }
 
   /** Creates the issuer that signs with the CA of the cluster, if it is missing. */
-  IssuerAsked ownIssuer() {
-    IssuerAsked own = new IssuerAsked(IssuerAsked.NAMESPACED, cluster.name() + "-ca");
-    findOrCreate(
-        own.kind(), own.name(), Map.of("ca", Map.of("secretName", Use.CA.issuedSecret(cluster))));
+  Issuer ownIssuer() {
+    Issuer own = new Issuer("Issuer", round.cluster().name() + "-ca");
+    String secret = Use.CA.issuedSecret(round.cluster());
+    findOrCreate(own.kind(), own.name(), Map.of("ca", Map.of("secretName", secret)));
     return own;
   }
 
   /** Creates a Certificate, or replaces what it asks for. */
-  GenericKubernetesResource write(Use use, Map<String, Object> spec) {
-    GenericKubernetesResource live = findOrCreate(CERTIFICATE, use.secret(cluster), spec);
+  GenericKubernetesResource write(Use use, Issuer issuer) {
+    Map<String, Object> spec = spec(use, issuer);
+    GenericKubernetesResource live = findOrCreate("Certificate", use.secret(round.cluster()), spec);
     String patch = new JsonPatch().set("/spec", spec).lockedTo(live);
     return spec.equals(live.get("spec"))
         ? live
-        : all(CERTIFICATE).resource(live).patch(JsonPatch.CONTEXT, patch);
+        : all(live.getKind()).resource(live).patch(JsonPatch.CONTEXT, patch);
   }
 
-  private GenericKubernetesResource findOrCreate(
-      String kind, String name, Map<String, Object> spec) {
-    GenericKubernetesResource wanted =
-        new GenericKubernetesResourceBuilder()
-            .withApiVersion(GROUP + "/v1")
-            .withKind(kind)
-            .withMetadata(Ownership.metadata(cluster, name))
-            .addToAdditionalProperties("spec", spec)
-            .build();
+  /** The {@link Profile} as the {@code spec} of a Certificate. */
+  private Map<String, Object> spec(Use use, Issuer issuer) {
+    Profile profile = Profile.of(use, round);
+    Map<String, Object> spec = new TreeMap<>();
+    // with the escapes of RFC 2253: without them, an existing cluster would get another user name
+    spec.put("commonName", IETFUtils.valueToString(new DERUTF8String(profile.commonName())));
+    spec.put("duration", inGo(profile.validity()));
+    spec.put("renewBefore", inGo(profile.validity().dividedBy(3)));
+    spec.put("secretName", use.issuedSecret(round.cluster()));
+    spec.put("issuerRef", Map.of("group", GROUP, "kind", issuer.kind(), "name", issuer.name()));
+    // a CA keeps its key, so that what it signed stays valid. The operator reads only PKCS#8
+    String rotation = use == Use.CA ? "Never" : "Always";
+    spec.put(
+        "privateKey",
+        Map.of("algorithm", "ECDSA", "size", 256, "encoding", "PKCS8", "rotationPolicy", rotation));
+    if (!profile.organizations().isEmpty()) {
+      spec.put("subject", Map.of("organizations", profile.organizations()));
+    }
+    if (use == Use.CA) {
+      spec.put("isCA", true);
+      spec.put("usages", List.of("cert sign", "crl sign"));
+    } else if (profile.dnsNames().isEmpty()) {
+      spec.put("usages", List.of("digital signature", "client auth"));
+    } else {
+      spec.put("usages", List.of("digital signature", "server auth", "client auth"));
+      spec.put("dnsNames", profile.dnsNames());
+    }
+    if (!profile.ipAddresses().isEmpty()) {
+      var addresses = profile.ipAddresses().stream().map(InetAddresses::forString);
+      spec.put("ipAddresses", addresses.map(InetAddresses::toAddrString).distinct().toList());
+    }
+    return spec;
+  }
+
+  /** As cert-manager writes it. */
+  private static String inGo(Duration time) {
+    return "%dh%dm%ds".formatted(time.toHours(), time.toMinutesPart(), time.toSecondsPart());
+  }
+
+  private GenericKubernetesResource findOrCreate(String kind, String name, Map<String, ?> spec) {
+    GenericKubernetesResource wanted = new GenericKubernetesResource();
+    wanted.setApiVersion(GROUP + "/v1");
+    wanted.setKind(kind);
+    wanted.setMetadata(Ownership.metadata(round.cluster(), name));
+    wanted.setAdditionalProperty("spec", spec);
     return find(kind, name)
-        .map(live -> NameTakenException.unlessOwned(cluster, live))
+        .map(live -> Ownership.owned(round.cluster(), live))
         .orElseGet(() -> all(kind).resource(wanted).create());
   }
 
   private NonNamespaceOperation<GenericKubernetesResource, ?, Resource<GenericKubernetesResource>>
       all(String kind) {
-    return client
-        .genericKubernetesResources(
-            new ResourceDefinitionContext.Builder()
-                .withGroup(GROUP)
-                .withVersion("v1")
-                .withKind(kind)
-                .withPlural(kind.toLowerCase(Locale.ROOT) + "s")
-                .withNamespaced(!kind.equals(IssuerAsked.CLUSTER))
-                .build())
-        .inNamespace(cluster.namespace());
+    var type = new ResourceDefinitionContext.Builder().withGroup(GROUP).withVersion("v1");
+    type.withKind(kind).withPlural(kind.toLowerCase(Locale.ROOT) + "s");
+    type.withNamespaced(!kind.equals("ClusterIssuer"));
+    return round
+        .client()
+        .genericKubernetesResources(type.build())
+        .inNamespace(round.cluster().namespace());
   }
 
   /** Whether the certificate says what this version of the object asks for, and no other is due. */

@@ -13,6 +13,7 @@ import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.objects.ClusterApi;
 import dev.requorum.operator.objects.Ensured;
 import dev.requorum.operator.objects.Ensured.Refusal;
+import dev.requorum.operator.objects.NotWrittenException;
 import dev.requorum.operator.spec.TlsAsked;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.PortFailure;
@@ -99,17 +100,16 @@ public final class ClusterCertificates implements TlsIdentities {
     if (asked.isEmpty()) {
       return Secured.only(new Ensured.Done());
     }
-    Members members = new LiveMembers(new ClusterApi(api, cluster), workload, presented);
+    var members = new LiveMembers(new ClusterApi(api, cluster), workload, presented);
     String domain = domains.apply(cluster);
     Instant now = clock.instant();
     try {
       return issue(
           new Round(api.client(), cluster, asked.get(), domain, accepted, now, overlap, members));
-    } catch (NameTakenException e) {
-      return Secured.only(new Refusal(Reason.NAME_TAKEN, String.valueOf(e.getMessage())));
+    } catch (NotWrittenException e) {
+      return Secured.only(e.result);
     } catch (KubernetesClientException e) {
-      return new Secured(
-          answer(cluster.ref(), e), Optional.empty(), Optional.of(Validity.unknown()));
+      return Secured.unread(answer(cluster.ref(), e));
     }
   }
 
@@ -121,10 +121,9 @@ public final class ClusterCertificates implements TlsIdentities {
             ? new CertManagerIssuer(round).issue(round.asked().issuer().get())
             : new OwnIssuer(round).issue(before);
     Instant next = result.due().stream().reduce(round.now().plus(LOOK_AGAIN), Comparators::min);
-    Optional<Instant> end = result.secured().validity().flatMap(Validity::end);
     // the adapter keeps its TLS contexts as long as it gets the same object
     Optional<TlsIdentity> operator = result.operator().equals(before) ? before : result.operator();
-    operator.ifPresent(identity -> clusters.put(cluster, new Known(identity, next, end)));
+    operator.ifPresent(own -> clusters.put(cluster, new Known(own, next, result.secured().end())));
     return result.secured();
   }
 

@@ -1,6 +1,7 @@
 package dev.requorum.operator.certificates;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Comparator.comparing;
 
 import com.google.common.hash.Hashing;
 import dev.requorum.fabric8.internal.JsonPatch;
@@ -8,16 +9,15 @@ import dev.requorum.jetcd.TlsIdentity;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.objects.Ensured;
 import dev.requorum.operator.objects.Ensured.Refusal;
+import dev.requorum.operator.objects.NotWrittenException;
 import dev.requorum.operator.objects.Ownership;
 import dev.requorum.operator.spec.TlsAsked;
 import dev.requorum.ports.Reason;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
-import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Base64;
-import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -46,20 +46,19 @@ final class ClusterSecrets {
   /** More CAs whose clients are accepted; empty if the manifest names a Secret that has none. */
   private final Optional<String> bundle;
 
-  /** Reads the Secrets. Throws {@link NameTakenException} if one has another owner. */
+  /** Reads the Secrets. Throws {@link NotWrittenException} if one has another owner. */
   ClusterSecrets(Round round, List<Use> uses) {
     this.round = round;
     this.cluster = round.cluster();
     for (Use use : uses) {
-      find(use.secret(cluster))
-          .ifPresent(found -> live.put(use, NameTakenException.unlessOwned(cluster, found)));
+      find(use.secret(cluster)).ifPresent(found -> live.put(use, Ownership.owned(cluster, found)));
     }
     this.bundle = round.asked().caBundleSecret().map(this::bundle).orElse(Optional.of(""));
   }
 
   private Optional<String> bundle(String name) {
     return find(name)
-        .map(found -> Pem.of(Pem.certificates(text(found, TRUSTED))))
+        .map(found -> X509.pem(X509.parse(text(found, TRUSTED))))
         .filter(cas -> !cas.isEmpty());
   }
 
@@ -90,7 +89,7 @@ final class ClusterSecrets {
   }
 
   Set<X509Certificate> trusted(List<Use> by) {
-    return Pem.certificates(by.stream().flatMap(use -> trusted(use).stream()));
+    return X509.parse(by.stream().flatMap(use -> trusted(use).stream()));
   }
 
   private Optional<String> trusted(Use by) {
@@ -115,7 +114,7 @@ final class ClusterSecrets {
   /**
    * Reads what cert-manager issued, and makes Kubernetes delete it together with the cluster.
    *
-   * @throws NameTakenException if it is another Secret, which cert-manager would overwrite
+   * @throws NotWrittenException if it is another Secret, which cert-manager would overwrite
    */
   Optional<TlsIdentity> issued(Use use) {
     Secret secret = find(use.issuedSecret(cluster)).orElse(null);
@@ -124,7 +123,7 @@ final class ClusterSecrets {
     }
     Map<String, String> annotations = secret.getMetadata().getAnnotations();
     if (!use.secret(cluster).equals(annotations.get("cert-manager.io/certificate-name"))) {
-      throw new NameTakenException(secret);
+      throw new NotWrittenException(Ownership.nameRefused(secret));
     }
     if (secret.getMetadata().getOwnerReferences().isEmpty()) {
       new JsonPatch()
@@ -136,7 +135,7 @@ final class ClusterSecrets {
 
   /** Writes a certificate with its key and these CAs, unless the Secret has them. */
   void handOut(Use use, TlsIdentity pair, Set<X509Certificate> cas) {
-    String trusted = use == Use.SERVER ? withBundle(cas) : Pem.of(cas);
+    String trusted = use == Use.SERVER ? withBundle(cas) : X509.pem(cas);
     TlsIdentity wanted = new TlsIdentity(pair.certificate(), pair.key(), trusted);
     if (!identity(use).equals(Optional.of(wanted))) {
       write(use, Map.of(TLS, pair), trusted);
@@ -149,40 +148,45 @@ final class ClusterSecrets {
     pairs.forEach((name, pair) -> data.put(name + ".crt", pair.certificate()));
     pairs.forEach((name, pair) -> data.put(name + ".key", pair.key()));
     data.replaceAll((key, text) -> Base64.getEncoder().encodeToString(text.getBytes(UTF_8)));
-    Secret wanted =
-        new SecretBuilder()
-            .withMetadata(Ownership.metadata(cluster, use.secret(cluster)))
-            .withType("kubernetes.io/tls")
-            .withData(data)
-            .build();
     Secret before = live.get(use);
-    live.put(use, before == null ? round.client().resource(wanted).create() : patch(before, data));
+    if (before == null) {
+      var wanted = new SecretBuilder().withType("kubernetes.io/tls").withData(data);
+      wanted.withMetadata(Ownership.metadata(cluster, use.secret(cluster)));
+      live.put(use, round.client().resource(wanted.build()).create());
+    } else {
+      var annotations = before.getMetadata().edit().addToAnnotations(notes).getAnnotations();
+      JsonPatch patch =
+          new JsonPatch().set("/data", data).set("/metadata/annotations", annotations);
+      live.put(use, patch.applyTo(round.client(), before));
+    }
   }
 
   /** Reports that all Secrets have these CAs. {@code progress} says how far a CA is replaced. */
   Secured handedOut(Set<X509Certificate> cas, String progress) {
     Ensured result = bundle.isPresent() ? new Ensured.Done() : missingBundle(round.asked());
-    return new Secured(result, Optional.of(trustId(cas)), validity(progress));
+    return report(result, Optional.of(trustId(cas)), progress);
   }
 
   private Ensured missingBundle(TlsAsked asked) {
-    String section = asked.issuer().isPresent() ? "certManagerCfg" : "autoCfg";
-    return new Refusal(
-        Reason.INVALID_SPEC,
-        "spec.tls.providerCfg.%s.caBundleSecret must name a Secret with CA certificates in ca.crt, and %s/%s has none"
-            .formatted(section, cluster.namespace(), asked.caBundleSecret().orElseThrow()));
+    String secret = cluster.namespace() + "/" + asked.caBundleSecret().orElseThrow();
+    String why = "%s must name a Secret with CA certificates in ca.crt, and %s has none";
+    return new Refusal(Reason.INVALID_SPEC, why.formatted(asked.path("caBundleSecret"), secret));
   }
 
-  /** The validity of the certificate that ends first. */
-  Optional<Validity> validity(String progress) {
-    return certificates().entrySet().stream()
-        .min(Comparator.comparing(one -> one.getValue().getNotAfter()))
-        .map(e -> Validity.of(e.getKey().secret(cluster), e.getValue(), round.now(), progress));
+  /** Adds the validity of the certificate that ends first. */
+  Secured report(Ensured result, Optional<String> trust, String progress) {
+    var first = certificates().entrySet().stream().min(comparing(e -> e.getValue().getNotAfter()));
+    return new Secured(
+        result,
+        trust,
+        first.map(
+            e -> Secured.validity(e.getKey().secret(cluster), e.getValue(), round.now(), progress)),
+        first.map(e -> e.getValue().getNotAfter().toInstant()));
   }
 
   /** Identifies what members trust at their two ports. They restart when it changes. */
   String trustId(Set<X509Certificate> cas) {
-    return digest(withBundle(cas) + Pem.of(cas));
+    return digest(withBundle(cas) + X509.pem(cas));
   }
 
   Optional<String> storedTrustId() {
@@ -190,26 +194,17 @@ final class ClusterSecrets {
   }
 
   private static String digest(String cas) {
-    return Hashing.sha256().hashString(cas, StandardCharsets.US_ASCII).toString().substring(0, 16);
+    return Hashing.sha256().hashString(cas, UTF_8).toString().substring(0, 16);
   }
 
   /** While the bundle is missing, members accept the same clients as before. */
   private String withBundle(Set<X509Certificate> cas) {
-    return bundle.map(Pem.of(cas)::concat).or(() -> trusted(Use.SERVER)).orElse(Pem.of(cas));
+    return bundle.map(X509.pem(cas)::concat).or(() -> trusted(Use.SERVER)).orElse(X509.pem(cas));
   }
 
   private Optional<Secret> find(String name) {
     return Optional.ofNullable(
         round.client().secrets().inNamespace(cluster.namespace()).withName(name).get());
-  }
-
-  private Secret patch(Secret secret, Map<String, String> data) {
-    Map<String, String> annotations = new TreeMap<>(secret.getMetadata().getAnnotations());
-    annotations.putAll(notes);
-    return new JsonPatch()
-        .set("/data", data)
-        .set("/metadata/annotations", annotations)
-        .applyTo(round.client(), secret);
   }
 
   static TlsIdentity read(Secret secret, String pair) {

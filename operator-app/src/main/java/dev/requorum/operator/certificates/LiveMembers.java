@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 
 /** Asks Kubernetes and the ports of the members. */
 record LiveMembers(ClusterApi api, Workload workload, PresentedCertificates presented)
-    implements Members {
+    implements Round.Members {
 
   @Override
   public boolean servePlainText() {

@@ -24,13 +24,13 @@ final class OwnIssuer {
   private final ClusterSecrets secrets;
   private final List<X509Certificate> inUse;
   private final List<Instant> due = new ArrayList<>();
-  private Optional<Authority> signer;
+  private Optional<KeyedCertificate> signer;
 
   OwnIssuer(Round round) {
     this.round = round;
     this.secrets = new ClusterSecrets(round, List.of(Use.CA, Use.SERVER, Use.PEER, Use.CLIENT));
     this.inUse = List.copyOf(secrets.certificates().values());
-    this.signer = secrets.keyed(Use.CA, ClusterSecrets.TLS).map(Authority::new);
+    this.signer = secrets.keyed(Use.CA, ClusterSecrets.TLS);
   }
 
   /**
@@ -41,27 +41,27 @@ final class OwnIssuer {
   Round.Result issue(Optional<TlsIdentity> operator) {
     Set<X509Certificate> stored = secrets.trusted(List.of(Use.CA));
     boolean unused =
-        !inUse.stream().allMatch(one -> Authority.signed(stored, one))
+        !inUse.stream().allMatch(one -> X509.signed(stored, one))
             && round.members().servePlainText();
     boolean first = !secrets.has(Use.CA) && (secrets.isEmpty() || unused);
     if (first && !round.accepted()) {
       return Round.Result.NO_CERTIFICATES;
     }
     if (first) {
-      signer = Optional.of(Authority.create(round.cluster().name(), round.now()));
+      signer = Optional.of(KeyedCertificate.newCa(round.cluster().name(), round.now()));
     }
     Set<X509Certificate> trusted =
         first || secrets.has(Use.CA) ? stored : secrets.trusted(Use.MOUNTED);
-    Optional<Authority> next = nextCa(trusted);
+    Optional<KeyedCertificate> next = nextCa(trusted);
     if (signer.isEmpty() && next.isEmpty()) {
-      Secured asTheyAre = new Secured(new Ensured.Done(), Optional.empty(), secrets.validity(""));
+      Secured asTheyAre = secrets.report(new Ensured.Done(), Optional.empty(), "");
       return new Round.Result(asTheyAre, operator(operator, trusted), List.of());
     }
     CaReplacement state = advance(trusted, next);
     for (Use use : Use.MOUNTED) {
       // members that use a certificate of an unknown CA would not accept a new one
       X509Certificate has = secrets.certificates().get(use);
-      if (unused || has == null || Authority.signed(state.trusted(), has)) {
+      if (unused || has == null || X509.signed(state.trusted(), has)) {
         renewed(use, secrets.identity(use))
             .ifPresent(one -> secrets.handOut(use, one, state.trusted()));
       }
@@ -71,45 +71,43 @@ final class OwnIssuer {
   }
 
   /** The CA that waits to be trusted. One replacement ends before another begins. */
-  private Optional<Authority> nextCa(Set<X509Certificate> trusted) {
-    Optional<Authority> stored = secrets.keyed(Use.CA, NEXT).map(Authority::new);
+  private Optional<KeyedCertificate> nextCa(Set<X509Certificate> trusted) {
+    Optional<KeyedCertificate> stored = secrets.keyed(Use.CA, NEXT);
     boolean underWay = stored.isPresent() || (signer.isPresent() && trusted.size() > 1);
     return !underWay && round.accepted() && isCaDue()
-        ? Optional.of(Authority.create(round.cluster().name(), round.now()))
+        ? Optional.of(KeyedCertificate.newCa(round.cluster().name(), round.now()))
         : stored;
   }
 
   private boolean isCaDue() {
-    Instant created = signer.map(ca -> Authority.created(ca.certificate())).orElse(Instant.MIN);
+    Instant created =
+        signer.map(ca -> KeyedCertificate.created(ca.certificate())).orElse(Instant.MIN);
     Instant asked = round.asked().newCaSince().orElse(Instant.MIN);
     List<X509Certificate> aging = signer.map(ca -> List.of(ca.certificate())).orElse(inUse);
     return (created.isBefore(asked) && !round.now().isBefore(asked))
-        || aging.stream().anyMatch(one -> !round.now().isBefore(Profile.renewal(one)));
+        || aging.stream().anyMatch(one -> !round.now().isBefore(X509.renewal(one)));
   }
 
   /** Stores each step in the Secret of the CA, before any other Secret shows it. */
-  private CaReplacement advance(Set<X509Certificate> trusted, Optional<Authority> next) {
+  private CaReplacement advance(Set<X509Certificate> trusted, Optional<KeyedCertificate> next) {
     Set<X509Certificate> newest = Set.of(next.or(() -> signer).orElseThrow().certificate());
     Instant since =
         (next.isPresent() ? newest : inUse)
-            .stream().map(Authority::created).max(Instant::compareTo).orElse(Instant.EPOCH);
+            .stream().map(KeyedCertificate::created).max(Instant::compareTo).orElse(Instant.EPOCH);
     CaReplacement before = new CaReplacement(trusted, newest, next.isEmpty(), since);
     CaReplacement state =
-        round.accepted()
-            ? before.advance(round, secrets, one -> Authority.signed(newest, one))
-            : before;
+        round.accepted() ? before.advance(round, secrets, one -> X509.signed(newest, one)) : before;
     if (!state.equals(before)) {
       Map<String, TlsIdentity> cas = new TreeMap<>();
       if (!state.newestInUse()) {
-        cas.put(NEXT, next.orElseThrow().own().pem());
+        cas.put(NEXT, next.orElseThrow().pem());
       } else if (next.isPresent()) {
         signer = next;
       }
-      cas.put(
-          ClusterSecrets.TLS, signer.map(ca -> ca.own().pem()).orElse(new TlsIdentity("", "", "")));
-      secrets.write(Use.CA, cas, Pem.of(state.trusted()));
+      cas.put(ClusterSecrets.TLS, signer.map(ca -> ca.pem()).orElse(new TlsIdentity("", "", "")));
+      secrets.write(Use.CA, cas, X509.pem(state.trusted()));
     }
-    signer.ifPresent(ca -> due.add(Profile.renewal(ca.certificate())));
+    signer.ifPresent(ca -> due.add(X509.renewal(ca.certificate())));
     if (state.isUnderWay()) {
       due.add(state.nextStep(round));
     }
@@ -125,7 +123,7 @@ final class OwnIssuer {
     }
     Profile profile = Profile.of(use, round);
     if (readable.isPresent()
-        && Authority.signed(Set.of(signer.get().certificate()), readable.get())
+        && X509.signed(Set.of(signer.get().certificate()), readable.get())
         && profile.isMetBy(readable.get(), round.now())) {
       due.add(profile.due(readable.get()));
       return has;
@@ -141,7 +139,7 @@ final class OwnIssuer {
    */
   private Optional<TlsIdentity> operator(Optional<TlsIdentity> has, Set<X509Certificate> trusted) {
     return (signer.isPresent() ? renewed(Use.OPERATOR, has) : secrets.identity(Use.SERVER))
-        .map(one -> new TlsIdentity(one.certificate(), one.key(), Pem.of(trusted)));
+        .map(one -> new TlsIdentity(one.certificate(), one.key(), X509.pem(trusted)));
   }
 
   private String progress(CaReplacement state) {

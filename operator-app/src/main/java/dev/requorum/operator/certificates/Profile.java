@@ -94,14 +94,8 @@ record Profile(
 
   /** When a third of its time is left, or of a shorter one that is asked for by now. */
   Instant due(X509Certificate certificate) {
-    Instant start = certificate.getNotBefore().toInstant();
-    return Comparators.min(renewal(certificate), start.plus(validity.multipliedBy(2).dividedBy(3)));
-  }
-
-  /** When a third of its time is left. */
-  static Instant renewal(X509Certificate certificate) {
-    Instant start = certificate.getNotBefore().toInstant();
-    Duration life = Duration.between(start, certificate.getNotAfter().toInstant());
-    return start.plus(life.multipliedBy(2).dividedBy(3));
+    Instant asked =
+        certificate.getNotBefore().toInstant().plus(validity.multipliedBy(2).dividedBy(3));
+    return Comparators.min(X509.renewal(certificate), asked);
   }
 }

@@ -5,10 +5,12 @@ import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.objects.Ensured;
 import dev.requorum.operator.spec.TlsAsked;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * What an issuer knows during one look at the certificates of a cluster.
@@ -26,6 +28,19 @@ record Round(
     Instant now,
     Duration overlap,
     Members members) {
+
+  /** Tells what the members do with their certificates. */
+  interface Members {
+
+    /** Whether no member uses a certificate yet. */
+    boolean servePlainText();
+
+    /** Whether all members started with the CAs that have this {@link ClusterSecrets#trustId}. */
+    boolean trust(String id);
+
+    /** Whether all members present such a certificate, at both ports. */
+    boolean present(Predicate<X509Certificate> wanted);
+  }
 
   /**
    * What an issuer returns.

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each test starts from the Secrets that an earlier release stored. */
 @DisplayName("The replacement of a CA")
-class CaReplacementTest extends CertificatesFixture implements Members {
+class CaReplacementTest extends CertificatesFixture implements Round.Members {
 
   record Released(String trust, Map<Use, Map<String, String>> secrets) {}
 
@@ -69,10 +69,10 @@ class CaReplacementTest extends CertificatesFixture implements Members {
 
     membersAt = step;
     assertThat(look(!certManager).trust()).contains(AFTER_STEP[step + 1].trust());
-    Set<X509Certificate> newCa = Set.copyOf(Pem.certificates(released(3, Use.CA).certificate()));
+    Set<X509Certificate> newCa = Set.copyOf(X509.parse(released(3, Use.CA).certificate()));
     for (Use use : Use.MOUNTED) {
       assertThat(stored(use).trusted()).isEqualTo(released(step + 1, use).trusted());
-      assertThat(Authority.signed(newCa, certificate(use))).isTrue();
+      assertThat(X509.signed(newCa, certificate(use))).isTrue();
     }
     if (!certManager) {
       assertThat(secret("demo-ca-tls").getData())
@@ -129,7 +129,7 @@ class CaReplacementTest extends CertificatesFixture implements Members {
   void renewal() {
     restore(2, true);
     membersAt = 0;
-    Authority ca = new Authority(KeyedCertificate.parse(released(3, Use.CA)).orElseThrow());
+    KeyedCertificate ca = KeyedCertificate.parse(released(3, Use.CA)).orElseThrow();
     TlsIdentity pair = ca.issue(Profile.ofCa("renewed"), now).pem();
     issued.put(
         Use.PEER, new TlsIdentity(pair.certificate(), pair.key(), issued.get(Use.PEER).trusted()));
@@ -198,6 +198,6 @@ class CaReplacementTest extends CertificatesFixture implements Members {
 
   @Override
   public boolean present(Predicate<X509Certificate> wanted) {
-    return wanted.test(Pem.certificates(released(membersAt, Use.PEER).certificate()).get(0));
+    return wanted.test(X509.parse(released(membersAt, Use.PEER).certificate()).get(0));
   }
 }

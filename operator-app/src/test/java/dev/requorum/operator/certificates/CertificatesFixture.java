@@ -65,7 +65,7 @@ abstract class CertificatesFixture {
 
   /** Creates a Secret with a certificate that signs itself, as etcd-operator does. */
   TlsIdentity selfSigned(String name, boolean owned) {
-    TlsIdentity pem = Authority.create(name, now).own().pem();
+    TlsIdentity pem = KeyedCertificate.newCa(name, now).pem();
     Secret secret = new SecretBuilder().withMetadata(Ownership.metadata(cluster, name)).build();
     if (!owned) {
       secret.getMetadata().setOwnerReferences(List.of());
@@ -100,11 +100,11 @@ abstract class CertificatesFixture {
         .containsAll(names(Use.PEER))
         .contains("etcd.example.com", "localhost", "192.0.2.1");
     assertThat(certificate(Use.CLIENT).getSubjectAlternativeNames()).isNull();
-    List<X509Certificate> cas = Pem.certificates(stored(Use.PEER).trusted());
+    List<X509Certificate> cas = X509.parse(stored(Use.PEER).trusted());
     assertThat(cas).hasSize(1);
     for (Use use : Use.MOUNTED) {
       certificate(use).verify(cas.get(0).getPublicKey());
-      assertThat(stored(use).trusted()).isEqualTo(Pem.of(cas));
+      assertThat(stored(use).trusted()).isEqualTo(X509.pem(cas));
       assertThat(certificate(use).getSubjectX500Principal()).hasToString("CN=etcd, O=ours");
       assertThat(certificate(use).getExtendedKeyUsage()).hasSize(use == Use.CLIENT ? 1 : 2);
     }

@@ -92,10 +92,10 @@ class ClusterCertificatesTest extends CertificatesFixture {
     assertThat(certificates.find(cluster.ref())).contains(theirs);
     assertThat(secret("demo-ca-tls")).isNull();
 
-    now = Profile.renewal(certificate(Use.SERVER));
+    now = X509.renewal(certificate(Use.SERVER));
     assertThat(condition()).contains("valid until 20", "step 1 of 3");
     assertThat(stored(Use.SERVER).certificate()).isEqualTo(theirs.certificate());
-    assertThat(Pem.certificates(stored(Use.SERVER).trusted()))
+    assertThat(X509.parse(stored(Use.SERVER).trusted()))
         .hasSize(2)
         .contains(certificate(Use.SERVER));
 

@@ -36,8 +36,8 @@ import org.junit.jupiter.api.Test;
 class EtcdOverTlsTest {
 
   private static final ClusterRef DEMO = new ClusterRef("test", "demo");
-  private static final Authority CA = Authority.create("demo", Instant.now());
-  private static final Authority OTHER_CA = Authority.create("other", Instant.now());
+  private static final KeyedCertificate CA = KeyedCertificate.newCa("demo", Instant.now());
+  private static final KeyedCertificate OTHER_CA = KeyedCertificate.newCa("other", Instant.now());
 
   private static Daemon etcd;
   private static Path directory;
@@ -104,7 +104,7 @@ class EtcdOverTlsTest {
     assertThat(ask(CA, DEMO, clientUrl).status().why()).isEmpty();
   }
 
-  private static MemberAnswer ask(Authority signer, ClusterRef cluster, URI client) {
+  private static MemberAnswer ask(KeyedCertificate signer, ClusterRef cluster, URI client) {
     var member = new MemberEndpoint("demo-0", client, Optional.of(peerUrl), Optional.of(cluster));
     ProbeLimits limits = new ProbeLimits(Duration.ofSeconds(2), Duration.ofSeconds(2));
     Optional<TlsIdentity> identity = Optional.of(issue(signer, Use.OPERATOR, Instant.now()));
@@ -113,12 +113,12 @@ class EtcdOverTlsTest {
     }
   }
 
-  private static TlsIdentity issue(Authority signer, Use use, Instant at) {
+  private static TlsIdentity issue(KeyedCertificate signer, Use use, Instant at) {
     EtcdCluster cluster = SampleClusters.cluster("tls: {}");
     TlsAsked asked = TlsAsked.by(cluster).orElseThrow();
     Round round = new Round(null, cluster, asked, "cluster.local", true, at, Duration.ZERO, null);
     TlsIdentity pem = signer.issue(Profile.of(use, round), at).pem();
-    return new TlsIdentity(pem.certificate(), pem.key(), CA.own().pem().certificate());
+    return new TlsIdentity(pem.certificate(), pem.key(), CA.pem().certificate());
   }
 
   private static void write(Use use, Instant at) throws IOException {
