@@ -11,6 +11,7 @@ import dev.requorum.operator.objects.Ensured;
 import dev.requorum.operator.objects.Ensured.Refusal;
 import dev.requorum.operator.objects.NotWrittenException;
 import dev.requorum.operator.objects.Ownership;
+import dev.requorum.operator.spec.Times;
 import dev.requorum.operator.spec.TlsAsked;
 import dev.requorum.ports.Reason;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -101,12 +102,14 @@ final class ClusterSecrets {
     notes.put(CA_STEP_AT, at.toString());
   }
 
-  /** When the last step was taken, or else when the last Secret was created. */
+  /** When the last step was taken. A Secret that does not say so counts with its creation. */
   Instant lastStep() {
     return live.values().stream()
         .map(Secret::getMetadata)
-        .map(one -> one.getAnnotations().getOrDefault(CA_STEP_AT, one.getCreationTimestamp()))
-        .map(Instant::parse)
+        .map(
+            one ->
+                Times.instant(one.getAnnotations().get(CA_STEP_AT))
+                    .orElse(Instant.parse(one.getCreationTimestamp())))
         .max(Instant::compareTo)
         .orElse(round.now());
   }

@@ -125,6 +125,18 @@ class CaReplacementTest extends CertificatesFixture implements Round.Members {
   }
 
   @Test
+  @DisplayName("goes on if the time of the last step in a Secret cannot be read")
+  void unreadableTime() {
+    restore(1, true);
+    var noted = Map.of("operator.etcd.io/ca-step-at", "yesterday");
+    client.resource(secret("demo-peer-tls")).accept(one -> one.getMetadata().setAnnotations(noted));
+
+    assertStays(1, true);
+    now = now.plus(HOUR);
+    assertThat(look(true).trust()).contains(AFTER_STEP[2].trust());
+  }
+
+  @Test
   @DisplayName("hands out what cert-manager renews while a member holds up the last step")
   void renewal() {
     restore(2, true);
