@@ -15,6 +15,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetPersistentVolumeClaimRetentionPolicy;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetUpdateStrategy;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -130,7 +131,7 @@ public final class EtcdStatefulSet {
     PodTemplateSpec next =
         new EtcdPod(request, isOrdered(live), EtcdContainer.of(live).serving()).placing(template);
     JsonPatch patch = new JsonPatch();
-    if (!next.equals(template)) {
+    if (!Serialization.clone(next).equals(template)) { // as it is read: with empty lists for null
       Map<String, String> annotations = new TreeMap<>(live.getMetadata().getAnnotations());
       annotations.putIfAbsent(StatefulSets.SAME_BUT_SERVING, live.getStatus().getUpdateRevision());
       patch.set("/spec/template", next).set("/metadata/annotations", annotations);

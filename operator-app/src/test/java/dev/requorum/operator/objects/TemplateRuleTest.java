@@ -81,10 +81,8 @@ class TemplateRuleTest extends ObjectsFixture {
     List<String> before = etcd().getArgs();
 
     ensure(request(cluster), NEW, true);
-    long generation = statefulSet().getMetadata().getGeneration();
-    ensure(request(cluster), NEW, true);
 
-    assertThat(statefulSet().getMetadata().getGeneration()).isEqualTo(generation);
+    assertThat(EtcdStatefulSet.placing(request(cluster), statefulSet()).isEmpty()).isTrue();
     assertThat(pod().getNodeSelector()).containsEntry("a", "b");
     assertThat(etcd().getResources().getLimits()).containsKey("cpu");
     assertThat(etcd().getArgs()).isEqualTo(before);
