@@ -1,6 +1,7 @@
 package dev.requorum.operator.api;
 
 import static dev.requorum.operator.spec.SampleClusters.manifest;
+import static java.time.Instant.EPOCH;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,8 +11,6 @@ import dev.requorum.operator.world.OperatorWorld;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceColumnDefinition;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -184,15 +183,12 @@ class CustomResourceDefinitionTest {
         .extracting("name")
         .containsExactly("Size", "Ready", "Available", "Status", "Version", "Age");
     var cluster = world.admin().resource(world.create(namespace, manifest("")));
-    String status =
-        """
-            {"status": {"recovery": {"phase": "Completed"}, "conditions": [
-              {"type": "Available", "status": "Unknown", "reason": "QuorumUndetermined",
-               "message": "", "lastTransitionTime": "2026-01-01T00:00:00Z"},
-              {"type": "Progressing", "status": "False", "reason": "MemberUnreachable",
-               "message": "", "lastTransitionTime": "2026-01-01T00:00:00Z"}]}}
-            """;
-    cluster.subresource("status").patch(PatchContext.of(PatchType.JSON_MERGE), status);
+    String condition =
+        "{type: %s, status: '%s', reason: %s, message: '', lastTransitionTime: '%s'}";
+    String available = condition.formatted("Available", "Unknown", "QuorumUndetermined", EPOCH);
+    String progressing = condition.formatted("Progressing", "False", "MemberUnreachable", EPOCH);
+    String status = "recovery: {phase: Completed}, conditions: [%s, %s]";
+    OperatorWorld.patchStatus(cluster, status.formatted(available, progressing));
 
     var http = world.admin().getHttpClient();
     String path = "apis/operator.etcd.io/v1alpha1/namespaces/%s/etcdclusters".formatted(namespace);

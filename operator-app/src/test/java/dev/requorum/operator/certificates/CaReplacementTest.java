@@ -43,13 +43,14 @@ class CaReplacementTest extends CertificatesFixture implements Round.Members {
   @BeforeEach
   void createCluster() {
     namespace = "released";
-    world.admin().secrets().inNamespace(namespace).delete();
+    admin.secrets().inNamespace(namespace).delete();
     cluster = world.find(namespace, "demo");
     if (cluster == null) {
       apply("v1", "Namespace", namespace, "");
-      create(
-          "tls: {providerCfg: {autoCfg: {organizations: [ours], altNames: {dnsNames: [etcd.example.com], ipAddresses: [192.0.2.1]}}}}");
+      cluster = world.create(namespace, "demo", "");
     }
+    ask(
+        "tls: {providerCfg: {autoCfg: {organizations: [ours], altNames: {dnsNames: [etcd.example.com], ipAddresses: [192.0.2.1]}}}}");
     cluster.getMetadata().setAnnotations(Map.of(EtcdCluster.ROTATE_CA, "2026-01-31T13:00:00Z"));
   }
 
@@ -129,7 +130,7 @@ class CaReplacementTest extends CertificatesFixture implements Round.Members {
   void unreadableTime() {
     restore(1, true);
     var noted = Map.of("operator.etcd.io/ca-step-at", "yesterday");
-    client.resource(secret("demo-peer-tls")).accept(one -> one.getMetadata().setAnnotations(noted));
+    edit(secret("demo-peer-tls"), one -> one.getMetadata().setAnnotations(noted));
 
     assertStays(1, true);
     now = now.plus(HOUR);
@@ -168,7 +169,7 @@ class CaReplacementTest extends CertificatesFixture implements Round.Members {
 
   private Secured look(boolean accepted) {
     TlsAsked asked = TlsAsked.by(cluster).orElseThrow();
-    Round round = new Round(client, cluster, asked, "cluster.local", accepted, now, HOUR, this);
+    Round round = new Round(operator, cluster, asked, "cluster.local", accepted, now, HOUR, this);
     return issued.isEmpty()
         ? new OwnIssuer(round).issue(Optional.empty()).secured()
         : new CertManagerIssuer(round).handOut(issued).secured();
@@ -178,7 +179,7 @@ class CaReplacementTest extends CertificatesFixture implements Round.Members {
     AFTER_STEP[step]
         .secrets()
         .keySet()
-        .forEach(use -> client.resource(secretAfter(step, use)).create());
+        .forEach(use -> operator.resource(secretAfter(step, use)).create());
     membersAt = step;
     now = START.plus(HOUR.multipliedBy(step));
     if (certManager) {

@@ -40,13 +40,13 @@ class CertManagerIssuerTest extends CertificatesFixture {
 
   /** The first test sees Kubernetes without cert-manager, and starts it. */
   private void createWith(String fields) throws IOException {
-    create(TLS.formatted(fields));
+    ask(TLS.formatted(fields));
     if (certManager != null) {
       return;
     }
     assertThat(refusal(Reason.CERTIFICATE_NOT_ISSUED)).contains("which is not installed");
     Path directory = Files.createTempDirectory("cert-manager");
-    Config admin = world.admin().getConfiguration();
+    Config config = admin.getConfiguration();
     String kubeconfig =
         """
         clusters: [{name: test, cluster: {server: "%s", certificate-authority: "%s"}}]
@@ -54,7 +54,7 @@ class CertManagerIssuerTest extends CertificatesFixture {
         contexts: [{name: test, context: {cluster: test, user: admin}}]
         current-context: test
         """
-            .formatted(admin.getMasterUrl(), admin.getCaCertFile(), admin.getOauthToken());
+            .formatted(config.getMasterUrl(), config.getCaCertFile(), config.getOauthToken());
     Path file = Files.writeString(directory.resolve("kubeconfig"), kubeconfig);
     certManager =
         new Daemon(
@@ -97,12 +97,12 @@ class CertManagerIssuerTest extends CertificatesFixture {
     assertThat(refusal(Reason.NAME_TAKEN)).contains(namespace + "/demo-peer-issued");
     assertThat(secret("demo-peer-issued")).isEqualTo(foreign);
 
-    world.admin().resource(foreign).delete();
+    admin.resource(foreign).delete();
     await(() -> ensure().result() instanceof Ensured.Done);
     assertThat(stored(Use.SERVER).trusted()).isEqualTo(ca.certificate());
 
     Secured before = ensure();
-    world.admin().resource(issuer).delete();
+    admin.resource(issuer).delete();
     assertThat(ensure()).isEqualTo(before);
   }
 

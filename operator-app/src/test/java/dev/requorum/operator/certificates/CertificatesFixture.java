@@ -3,10 +3,8 @@ package dev.requorum.operator.certificates;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.jetcd.TlsIdentity;
-import dev.requorum.operator.api.EtcdCluster;
+import dev.requorum.operator.objects.ObjectsFixture;
 import dev.requorum.operator.objects.Ownership;
-import dev.requorum.operator.spec.SampleClusters;
-import dev.requorum.operator.world.OperatorWorld;
 import dev.requorum.ports.Reason;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -19,28 +17,19 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AutoClose;
 
-/** The cluster {@code demo} and its Secrets, in a namespace of its own on a real API server. */
-abstract class CertificatesFixture {
+/** The cluster {@code demo} with its Secrets. */
+abstract class CertificatesFixture extends ObjectsFixture {
 
   static final Duration HOUR = Duration.ofHours(1);
   static final String OPTIONS =
       "commonName: etcd, organizations: [ours], validityDuration: 30d, altNames: {dnsNames: [etcd.example.com], ipAddresses: [192.0.2.1]}";
 
-  final OperatorWorld world = OperatorWorld.shared();
-  @AutoClose final KubernetesClient client = world.operator();
-  String namespace = world.newNamespace();
   Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
-  ClusterCertificates certificates = certificatesOf(client);
-  EtcdCluster cluster;
+  ClusterCertificates certificates = certificatesOf(operator);
 
   ClusterCertificates certificatesOf(KubernetesClient user) {
     return new ClusterCertificates(user, () -> now, HOUR, any -> "k8s.example");
-  }
-
-  void create(String fields) {
-    cluster = world.create(namespace, SampleClusters.manifest(fields));
   }
 
   Secured ensure() {
@@ -48,16 +37,13 @@ abstract class CertificatesFixture {
   }
 
   String refusal(Reason reason) {
-    var refusal = ensure().result().refusal().orElseThrow();
-    assertThat(refusal.reason()).isEqualTo(reason);
-    return refusal.why();
+    return refusal(reason, ensure().result());
   }
 
   /** Creates an object from the YAML after its name. */
   HasMetadata apply(String apiVersion, String kind, String name, String rest) {
     String yaml = "apiVersion: %s\nkind: %s\nmetadata: {name: %s}\n%s";
-    return world
-        .admin()
+    return admin
         .resource(yaml.formatted(apiVersion, kind, name, rest))
         .inNamespace(namespace)
         .create();
@@ -72,11 +58,11 @@ abstract class CertificatesFixture {
     }
     secret.setStringData(
         Map.of("tls.crt", pem.certificate(), "tls.key", pem.key(), "ca.crt", pem.certificate()));
-    return ClusterSecrets.read(client.resource(secret).create(), "tls");
+    return ClusterSecrets.read(operator.resource(secret).create(), "tls");
   }
 
   Secret secret(String name) {
-    return client.secrets().inNamespace(namespace).withName(name).get();
+    return operator.secrets().inNamespace(namespace).withName(name).get();
   }
 
   TlsIdentity stored(Use use) {
@@ -108,9 +94,9 @@ abstract class CertificatesFixture {
       assertThat(certificate(use).getSubjectX500Principal()).hasToString("CN=etcd, O=ours");
       assertThat(certificate(use).getExtendedKeyUsage()).hasSize(use == Use.CLIENT ? 1 : 2);
     }
-    TlsIdentity operator = certificates.find(cluster.ref()).orElseThrow();
-    assertThat(KeyedCertificate.parse(operator).orElseThrow()).hasToString("CN=requorum, O=ours");
+    TlsIdentity identity = certificates.find(cluster.ref()).orElseThrow();
+    assertThat(KeyedCertificate.parse(identity).orElseThrow()).hasToString("CN=requorum, O=ours");
     ensure();
-    assertThat(certificates.find(cluster.ref())).containsSame(operator);
+    assertThat(certificates.find(cluster.ref())).containsSame(identity);
   }
 }

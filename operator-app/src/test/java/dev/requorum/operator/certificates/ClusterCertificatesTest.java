@@ -5,13 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.requorum.jetcd.TlsIdentity;
-import dev.requorum.operator.api.TlsSpec;
-import dev.requorum.operator.objects.Ensured;
-import dev.requorum.operator.objects.ObjectsFixture;
 import dev.requorum.operator.objects.Ownership;
-import dev.requorum.operator.spec.SampleClusters;
 import dev.requorum.ports.Reason;
-import dev.requorum.ports.record.RecoveryRecord;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceQuota;
 import io.fabric8.kubernetes.api.model.ResourceQuotaStatus;
@@ -31,15 +26,14 @@ class ClusterCertificatesTest extends CertificatesFixture {
   @Test
   @DisplayName("are made once, and again without a restart if the manifest asks for others")
   void made() throws Exception {
-    create("tls: {}");
+    ask("tls: {}");
     Secured secured = ensure();
     Secret server = secret("demo-server-tls");
-    assertThat(secured.result()).isEqualTo(new Ensured.Done());
+    assertThat(secured.result()).isEqualTo(DONE);
     assertThat(ensure()).isEqualTo(secured);
     assertThat(secret("demo-server-tls")).isEqualTo(server);
 
-    cluster.setSpec(
-        SampleClusters.cluster("tls: {providerCfg: {autoCfg: {" + OPTIONS + "}}}").getSpec());
+    ask("tls: {providerCfg: {autoCfg: {" + OPTIONS + "}}}");
 
     assertThat(ensure().trust()).isPresent().isEqualTo(secured.trust());
     assertThat(certificates.end(cluster.ref())).contains(now.plus(Duration.ofDays(30)));
@@ -49,7 +43,7 @@ class ClusterCertificatesTest extends CertificatesFixture {
   @Test
   @DisplayName("are renewed when a third of their time is left, also while the manifest is refused")
   void renewed() {
-    create("tls: {}");
+    ask("tls: {}");
     Secured secured = ensure();
     X509Certificate server = certificate(Use.SERVER);
     assertThat(certificates.areDue(cluster.ref())).isFalse();
@@ -70,10 +64,9 @@ class ClusterCertificatesTest extends CertificatesFixture {
   @Test
   @DisplayName("are not made in plain text, for a refused manifest, or beside a foreign Secret")
   void notMade() {
-    create("");
-    assertThat(ensure()).isEqualTo(Secured.only(new Ensured.Done()));
-    cluster.getSpec().tls = new TlsSpec();
-    assertThat(certificates.ensure(cluster, false)).isEqualTo(Secured.only(new Ensured.Done()));
+    assertThat(ensure()).isEqualTo(Secured.only(DONE));
+    ask("tls: {}");
+    assertThat(certificates.ensure(cluster, false)).isEqualTo(Secured.only(DONE));
     TlsIdentity foreign = selfSigned("demo-peer-tls", false);
     assertThat(refusal(Reason.NAME_TAKEN)).contains(namespace + "/demo-peer-tls belongs to");
 
@@ -84,10 +77,10 @@ class ClusterCertificatesTest extends CertificatesFixture {
   @Test
   @DisplayName("stay as etcd-operator made them, and get a CA when they are due")
   void adopted() {
-    create("tls: {}");
+    ask("tls: {}");
     TlsIdentity theirs = selfSigned("demo-server-tls", true);
 
-    assertThat(ensure().result()).isEqualTo(new Ensured.Done());
+    assertThat(ensure().result()).isEqualTo(DONE);
     assertThat(ensure().trust()).isEmpty();
     assertThat(certificates.find(cluster.ref())).contains(theirs);
     assertThat(secret("demo-ca-tls")).isNull();
@@ -112,11 +105,9 @@ class ClusterCertificatesTest extends CertificatesFixture {
   @Test
   @DisplayName("replace those of others while the members serve in plain text and use none")
   void unused() throws Exception {
-    create("");
-    ObjectsFixture.objects(client)
-        .ensure(SampleClusters.request(cluster), RecoveryRecord.empty(), () -> false);
+    ensure(NEW);
     selfSigned("demo-server-tls", true);
-    cluster.getSpec().tls = new TlsSpec();
+    ask("tls: {}");
 
     assertThat(ensure().trust()).isPresent();
     certificate(Use.SERVER).verify(certificate(Use.CA).getPublicKey());
@@ -125,27 +116,27 @@ class ClusterCertificatesTest extends CertificatesFixture {
   @Test
   @DisplayName("let the members trust more CAs for their clients, and need a Secret that has some")
   void bundle() {
-    create("tls: {providerCfg: {autoCfg: {caBundleSecret: corporate}}}");
+    ask("tls: {providerCfg: {autoCfg: {caBundleSecret: corporate}}}");
     assertThat(refusal(Reason.INVALID_SPEC)).contains("caBundleSecret must name a", "corporate");
     String corporate = selfSigned("corporate", false).trusted();
 
-    assertThat(ensure().result()).isEqualTo(new Ensured.Done());
+    assertThat(ensure().result()).isEqualTo(DONE);
     assertThat(stored(Use.SERVER).trusted()).isEqualTo(stored(Use.PEER).trusted() + corporate);
   }
 
   @Test
   @DisplayName("name the right that is missing, but not if a quota refuses them")
   void forbidden() {
-    create("tls: {}");
+    ask("tls: {}");
     var quota = (ResourceQuota) apply("v1", "ResourceQuota", "team", "");
     Map<String, Quantity> none = Map.of("count/secrets", new Quantity("0"));
     quota.setStatus(new ResourceQuotaStatus(none, none));
-    world.admin().resource(quota).updateStatus();
+    admin.resource(quota).updateStatus();
     Secret any = new SecretBuilder().withMetadata(Ownership.metadata(cluster, "any")).build();
     eventually(
         "the quota is in force",
         Duration.ofMinutes(1),
-        () -> catchThrowable(client.resource(any).dryRun()::create),
+        () -> catchThrowable(operator.resource(any).dryRun()::create),
         Objects::nonNull);
     assertThat(refusal(Reason.ACT_REFUSED)).contains("quota").doesNotContain("right");
 

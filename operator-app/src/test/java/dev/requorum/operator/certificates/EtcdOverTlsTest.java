@@ -12,7 +12,6 @@ import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.spec.SampleClusters;
 import dev.requorum.operator.spec.TlsAsked;
 import dev.requorum.ports.ClusterRef;
-import dev.requorum.ports.Fact;
 import dev.requorum.ports.etcd.MemberAnswer;
 import dev.requorum.ports.etcd.MemberEndpoint;
 import dev.requorum.ports.etcd.ProbeLimits;
@@ -26,7 +25,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -39,7 +38,7 @@ class EtcdOverTlsTest {
   private static final KeyedCertificate CA = KeyedCertificate.newCa("demo", Instant.now());
   private static final KeyedCertificate OTHER_CA = KeyedCertificate.newCa("other", Instant.now());
 
-  private static Daemon etcd;
+  @AutoClose private static Daemon etcd;
   private static Path directory;
   private static URI clientUrl;
   private static URI peerUrl;
@@ -67,13 +66,8 @@ class EtcdOverTlsTest {
     eventually(
         "etcd answers",
         Duration.ofMinutes(1),
-        () -> ask(CA, DEMO, clientUrl).status(),
-        Fact::isKnown);
-  }
-
-  @AfterAll
-  static void stop() {
-    etcd.close();
+        etcd::lastWords,
+        log -> ask(CA, DEMO, clientUrl).status().isKnown());
   }
 
   @Test

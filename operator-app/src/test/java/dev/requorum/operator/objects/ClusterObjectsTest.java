@@ -11,7 +11,7 @@ import dev.requorum.ports.Reason;
 import dev.requorum.ports.record.SampleRecords;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -149,26 +149,27 @@ class ClusterObjectsTest extends ObjectsFixture {
         .contains("not a label");
   }
 
-  @Test
+  @ParameterizedTest
+  @CsvSource({
+    "400, ACT_REFUSED",
+    "403, ACT_REFUSED",
+    "422, ACT_REFUSED",
+    "409, Overtaken",
+    "429,",
+    "500,",
+    "503,"
+  })
   @DisplayName("do not count as refused if the API server is busy or fails, or after a conflict")
-  void answers() {
-    Stream.of(400, 403, 422).forEach(code -> refusal(Reason.ACT_REFUSED, meaning(code)));
-    assertThat(meaning(409)).isInstanceOf(Ensured.Overtaken.class);
-    for (int code : List.of(429, 500, 503)) {
-      assertThatThrownBy(() -> meaning(code)).isInstanceOf(PortFailure.class);
-    }
-  }
-
-  private Ensured meaning(int code) {
-    var answer = new KubernetesClientException("why", code, null);
-    try {
-      return NotWrittenException.write(
-          cluster,
-          () -> {
-            throw answer;
-          });
-    } catch (NotWrittenException e) {
-      return e.result;
+  void answers(int code, String result) {
+    Supplier<Object> request =
+        () -> {
+          throw new KubernetesClientException("why", code, null);
+        };
+    var thrown = assertThatThrownBy(() -> NotWrittenException.write(cluster, request));
+    if (result == null) {
+      thrown.isInstanceOf(PortFailure.class);
+    } else {
+      thrown.extracting("result").asString().contains(result);
     }
   }
 }

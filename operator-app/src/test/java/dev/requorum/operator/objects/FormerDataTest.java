@@ -1,19 +1,17 @@
 package dev.requorum.operator.objects;
 
+import static dev.requorum.fabric8.internal.ClaimAnnotations.CLUSTER;
+import static dev.requorum.fabric8.internal.ClaimAnnotations.DIRECTORY;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.requorum.fabric8.internal.ClaimAnnotations;
 import dev.requorum.fabric8.internal.StatefulSets;
 import dev.requorum.operator.objects.Ensured.Refusal;
 import dev.requorum.operator.world.OperatorWorld;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.kubernetes.OrdinalWindow;
-import dev.requorum.ports.kubernetes.VolumeMarks;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.Serialization;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -26,7 +24,7 @@ class FormerDataTest extends ObjectsFixture {
   @Test
   @DisplayName("starts no member before a pod for each claim has read whose data is on it")
   void own() {
-    leaveClaim("etcd-data-demo-0", Map.of(ClaimAnnotations.CLUSTER, "another"));
+    leaveClaim("etcd-data-demo-0", Map.of(CLUSTER, "another"));
     leaveClaim("etcd-data-demo-4", Map.of());
     leaveClaim("etcd-data-other-7", Map.of());
 
@@ -55,10 +53,10 @@ class FormerDataTest extends ObjectsFixture {
     leaveClaim("etcd-data-demo-0", Map.of());
     leaveClaim("etcd-data-demo-1", Map.of());
 
-    var left = (Refusal) end("demo-1", FormerData.COPIED, "a warning\nprod/demo\n");
+    Ensured left = end("demo-1", FormerData.COPIED, "a warning\nprod/demo\n");
 
-    assertThat(left.reason()).isEqualTo(Reason.COPIED_VOLUMES);
-    assertThat(left.why()).contains("copies of those of cluster prod/demo,");
+    assertThat(refusal(Reason.COPIED_VOLUMES, left))
+        .contains("copies of those of cluster prod/demo,");
     assertThat(existing()).isEmpty();
   }
 
@@ -85,7 +83,7 @@ class FormerDataTest extends ObjectsFixture {
     leaveRestored("etcd-data-demo-1", "20261125-034918-2-10");
     leaveRestored("etcd-data-demo-2", "20261125-034918-2-9");
     leaveRestored("etcd-data-demo-3", "20261125-034917-10-3");
-    leaveClaim("etcd-data-demo-4", Map.of(ClaimAnnotations.CLUSTER, cluster.uid()));
+    leaveClaim("etcd-data-demo-4", Map.of(CLUSTER, cluster.uid()));
     leaveRestored("other-demo-5", "20300101-000000-0-1");
 
     ensure(NEW);
@@ -100,7 +98,7 @@ class FormerDataTest extends ObjectsFixture {
   @DisplayName("is told apart from a new cluster with claims of its own that lost <name>-state")
   void stateLostBeforeBootstrap() {
     ensure(NEW);
-    leaveClaim("etcd-data-demo-9", Map.of(ClaimAnnotations.CLUSTER, cluster.uid()));
+    leaveClaim("etcd-data-demo-9", Map.of(CLUSTER, cluster.uid()));
     admin.resource(state()).delete();
 
     ensure(NEW);
@@ -116,9 +114,7 @@ class FormerDataTest extends ObjectsFixture {
   }
 
   private void leaveRestored(String claim, String directory) {
-    Optional<String> uid = Optional.of(cluster.uid());
-    var marks = new VolumeMarks(Optional.of(directory), Optional.empty(), List.of(), uid);
-    leaveClaim(claim, ClaimAnnotations.with(Map.of(), marks));
+    leaveClaim(claim, Map.of(DIRECTORY, directory, CLUSTER, cluster.uid()));
   }
 
   private Stream<String> podNames() {

@@ -35,7 +35,6 @@ class MoveToTlsTest {
 
   @BeforeEach
   void inPlainText() {
-
     live = EtcdStatefulSet.create(request(cluster), new OrdinalWindow(0, 3), Serving.PLAIN_TEXT);
     live.getMetadata().setGeneration(1L);
     live.getMetadata().setResourceVersion("7");
@@ -91,26 +90,18 @@ class MoveToTlsTest {
   }
 
   @Test
-  @DisplayName(
-      "does not mark the former template as usable if more than the way of serving changed")
-  void anotherChangeMeanwhile() {
+  @DisplayName("keeps all else of a template, which stays usable until the manifest changes more")
+  void onlyServing() {
+    live.getSpec().getTemplate().getSpec().setTerminationGracePeriodSeconds(77L);
     change(NOW);
+    var pod = live.getSpec().getTemplate().getSpec();
+    assertThat(pod.getTerminationGracePeriodSeconds()).isEqualTo(77);
+    assertThat(pod.getVolumes()).extracting("name").containsExactly("server-secret", "peer-secret");
+
     cluster.getSpec().version = "v3.6.17";
     change(NOW);
     assertThat(annotations()).doesNotContainKey(StatefulSets.SAME_BUT_SERVING);
     assertThat(EtcdContainer.of(live).serving()).isEqualTo(Serving.BOTH);
-  }
-
-  @Test
-  @DisplayName("keeps all else of a template that another version of the operator made")
-  void ofAnotherVersion() {
-    live.getSpec().getTemplate().getSpec().setTerminationGracePeriodSeconds(77L);
-    change(NOW);
-    assertThat(live.getSpec().getTemplate().getSpec().getTerminationGracePeriodSeconds())
-        .isEqualTo(77);
-    assertThat(live.getSpec().getTemplate().getSpec().getVolumes())
-        .extracting("name")
-        .containsExactly("server-secret", "peer-secret");
   }
 
   @Test

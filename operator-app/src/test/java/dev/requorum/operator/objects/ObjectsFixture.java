@@ -36,15 +36,15 @@ public abstract class ObjectsFixture {
   static final OperatorImage IMAGE = new OperatorImage("requorum/operator:test", (any, pod) -> pod);
   static final String STORAGE = "storageSpec: {volumeSizeRequest: 1Gi}";
 
-  static final RecoveryRecord NEW = RecoveryRecord.empty();
-  static final Ensured DONE = new Ensured.Done();
+  protected static final RecoveryRecord NEW = RecoveryRecord.empty();
+  protected static final Ensured DONE = new Ensured.Done();
 
-  final OperatorWorld world = OperatorWorld.shared();
-  final KubernetesClient admin = world.admin();
-  @AutoClose final KubernetesClient operator = world.operator();
-  final String namespace = world.newNamespace();
+  protected final OperatorWorld world = OperatorWorld.shared();
+  protected final KubernetesClient admin = world.admin();
+  @AutoClose protected final KubernetesClient operator = world.operator();
+  protected String namespace = world.newNamespace();
   ClusterObjects objects = objects(operator);
-  EtcdCluster cluster = world.create(namespace, SampleClusters.manifest(STORAGE));
+  protected EtcdCluster cluster = world.create(namespace, SampleClusters.manifest(STORAGE));
 
   /** As an operator has them that has just started and has no watches. */
   public static ClusterObjects objects(KubernetesClient client) {
@@ -53,12 +53,12 @@ public abstract class ObjectsFixture {
   }
 
   /** Changes the manifest. It has {@link #STORAGE} unless the fields differ. */
-  void ask(String fields) {
+  protected void ask(String fields) {
     String storage = fields.contains("storageSpec") ? "" : STORAGE + ", ";
     cluster.setSpec(SampleClusters.cluster(storage + fields).getSpec());
   }
 
-  Ensured ensure(RecoveryRecord record) {
+  protected Ensured ensure(RecoveryRecord record) {
     return ensure(request(cluster), record, false);
   }
 
@@ -74,13 +74,13 @@ public abstract class ObjectsFixture {
   }
 
   /** The message of a result that must be a refusal for this reason. */
-  public static String refusal(Reason reason, Ensured result) {
+  protected static String refusal(Reason reason, Ensured result) {
     assertThat(result.refusal().map(Ensured.Refusal::reason)).as("%s", result).contains(reason);
     return result.refusal().orElseThrow().why();
   }
 
   /** Edits the newest version, and tries again if a controller was quicker. */
-  <T extends HasMetadata> void edit(T object, Consumer<T> change) {
+  protected <T extends HasMetadata> void edit(T object, Consumer<T> change) {
     eventually(
         () ->
             assertThatCode(() -> admin.resource(admin.resource(object).get()).accept(change))

@@ -63,7 +63,6 @@ class SpecReaderTest {
           size: 0 | spec.size must be from 1 to 9, not 0
           size: null | spec.size must be from 1 to 9, not null
           etcdOptions: [--name=x, --debug, --data-dir=y] | spec.etcdOptions must not set --name=x, --data-dir=y
-          version: v3.7.1, etcdOptions: [--experimental-max-learners=2] | spec.etcdOptions must not set --experimental-max-learners: etcd 3.7 does not have it
           storageSpec: {accessModes: ReadOnlyMany} | spec.storageSpec.accessModes must be ReadWriteOnce or ReadWriteMany
           storageSpec: {accessModes: ReadWriteMany, volumeSizeRequest: 1Gi} | spec.storageSpec.pvcName is required
           storageSpec: {} | spec.storageSpec.volumeSizeRequest must be at least 1Mi
@@ -171,23 +170,41 @@ class SpecReaderTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"365d, PT8760H", "100d12h, PT2412H", "8760h0m0s, PT8760H", "90m, PT1H30M"})
-  @DisplayName("takes the validity of certificates as etcd-operator and Go write it")
-  void validity(String given, Duration validity) {
-    var cluster = cluster("tls: {providerCfg: {autoCfg: {validityDuration: %s}}}".formatted(given));
+  @CsvSource({
+    "3.6.16, --enable-v2, 3.5.36, Remove it",
+    "3.6.16, -enable-v2=false, 3.5.36, Remove it",
+    "3.6.16, --experimental-enable-v2v3=/v2, 3.5.36, Remove it",
+    "3.6.16, --v2-deprecation=not-yet, 3.5.36, Remove it",
+    "3.7.1, --enable-v2=true, 3.5.36, Remove it",
+    "3.7.1, --experimental-corrupt-check-time=1h, 3.6.16, Its name is --corrupt-check-time now",
+    "3.7.1, --experimental-initial-corrupt-check=true, 3.6.16, Use --feature-gates=InitialCorruptCheck=true",
+    "3.7.1, --experimental-enable-lease-checkpoint-persist, 3.6.16, --feature-gates=LeaseCheckpointPersist=true",
+    "3.8.0, --max-snapshots=5, 3.7.1, Remove it",
+    "3.8.0, --v2-deprecation=write-only-skip-check, 3.6.16, Remove it",
+  })
+  @DisplayName("refuses an option that etcd no longer has, and only that, with what replaces it")
+  void removedOption(String version, String option, String hasIt, String instead) {
+    String fields = "version: %s, etcdOptions: [--corrupt-check-time=1h, '%s']";
+    String name = option.replaceAll("^-*|=.*", "");
 
-    assertThat(READER.refusal(cluster)).isEmpty();
-    assertThat(TlsAsked.by(cluster).orElseThrow().validity()).isEqualTo(validity);
+    assertThat(READER.refusal(cluster(fields.formatted(hasIt, option)))).isEmpty();
+    assertThat(READER.refusal(cluster(fields.formatted(version, option))).orElseThrow())
+        .startsWith(
+            "spec.etcdOptions must not set --%s: etcd %.3s does not".formatted(name, version))
+        .contains(instead)
+        .hasSizeLessThan(250);
   }
 
-  @Test
-  @DisplayName("has a CA replaced once, though one that is made in the same second seems older")
-  void newCa() {
-    EtcdCluster cluster = cluster("tls: {}");
+  @ParameterizedTest
+  @CsvSource({"365d, PT8760H", "100d12h, PT2412H", "8760h0m0s, PT8760H", "90m, PT1H30M"})
+  @DisplayName("takes the validity as Go writes it, and the time for a new CA in whole seconds")
+  void tls(String given, Duration validity) {
+    var cluster = cluster("tls: {providerCfg: {autoCfg: {validityDuration: %s}}}".formatted(given));
     cluster.getMetadata().setAnnotations(Map.of(EtcdCluster.ROTATE_CA, "2026-01-31T12:00:00.7Z"));
+    TlsAsked asked = TlsAsked.by(request(cluster).cluster()).orElseThrow();
 
-    assertThat(TlsAsked.by(cluster).orElseThrow().newCaSince())
-        .contains(Instant.parse("2026-01-31T12:00:00Z"));
+    assertThat(asked.validity()).isEqualTo(validity);
+    assertThat(asked.newCaSince()).contains(Instant.parse("2026-01-31T12:00:00Z"));
   }
 
   private static EtcdCluster cluster(String fields) {
