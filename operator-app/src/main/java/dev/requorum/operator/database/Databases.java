@@ -1,6 +1,5 @@
 package dev.requorum.operator.database;
 
-import com.google.common.base.Verify;
 import com.google.common.cache.CacheBuilder;
 import com.google.common.cache.CacheLoader;
 import com.google.common.cache.LoadingCache;
@@ -8,19 +7,14 @@ import dev.requorum.core.engine.Turn;
 import dev.requorum.core.quorum.Voter;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.api.UpkeepSpec;
-import dev.requorum.operator.status.Finding;
 import dev.requorum.operator.status.StatusReport;
 import dev.requorum.ports.Outcome;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.etcd.MemberEndpoint;
-import dev.requorum.ports.etcd.MemberStatus;
 import dev.requorum.ports.etcd.Membership;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -85,12 +79,7 @@ public final class Databases {
     } else if (mayAct) {
       database.running = database.step(cluster, turn).map(step -> begin(step, cluster, report));
     }
-    database.space.ifPresent(report::set);
-    String daily = "space-" + LocalDate.ofInstant(now, ZoneOffset.UTC);
-    database
-        .space
-        .filter(space -> space.reason() == Reason.DATABASE_FILLING)
-        .ifPresent(space -> report.warn(daily, space.reason(), space.message()));
+    database.space.report(report, now);
   }
 
   private static Running begin(Step step, EtcdCluster cluster, StatusReport report) {
@@ -114,37 +103,24 @@ public final class Databases {
 
   /** Only the round of its cluster uses it. */
   private final class Database {
-    private final GrowthRate growth = new GrowthRate();
+    private final Space space = new Space();
     private final Map<String, Instant> ended = new HashMap<>();
-    private Optional<Finding> space = Optional.empty();
     private Optional<Running> running = Optional.empty();
     private Optional<String> trouble = Optional.empty();
     private Instant notBefore = Instant.MIN;
 
     /** Returns whether there is something new to report. */
     boolean note(EtcdCluster cluster, Turn turn) {
-      Instant now = turn.observation().at();
-      Optional<Finding> before = space;
-      if (now.isAfter(notBefore)) {
+      if (turn.observation().at().isAfter(notBefore)) {
         trouble = Optional.empty();
       }
-      Optional<MemberStatus> fullest =
-          turn.assessment().voters().stream()
-              .flatMap(voter -> voter.status().stream())
-              .max(Comparator.comparing(MemberStatus::dbSize));
-      if (fullest.isPresent()) {
-        growth.note(now, fullest.get().dbSizeInUse());
-        space = fullest.map(one -> Space.of(one, Quota.of(cluster), growth.perDay(), now, trouble));
-      }
-      return !space.equals(before);
+      return space.note(turn, Quota.of(cluster), trouble);
     }
 
     Optional<Step> step(EtcdCluster cluster, Turn turn) {
       UpkeepSpec asked = Objects.requireNonNullElseGet(cluster.getSpec().upkeep, UpkeepSpec::new);
       Defragmentation rules = new Defragmentation(turn, asked, Quota.of(cluster), ended);
-      if (trouble.isPresent()
-          || turn.decision().reason() != Reason.AS_DESIRED
-          || !rules.isAllowed()) {
+      if (trouble.isPresent() || !rules.isAllowed()) {
         return Optional.empty();
       }
       List<MemberEndpoint> all =
@@ -197,6 +173,6 @@ public final class Databases {
   }
 
   private static MemberEndpoint endpoint(Turn turn, Voter voter) {
-    return Verify.verifyNotNull(turn.observation().etcd().answers().get(voter.name())).endpoint();
+    return turn.observation().etcd().answer(voter.name()).orElseThrow().endpoint();
   }
 }

@@ -4,6 +4,7 @@ import dev.requorum.core.engine.Turn;
 import dev.requorum.core.internal.growth.Rollout;
 import dev.requorum.core.quorum.Voter;
 import dev.requorum.operator.api.UpkeepSpec;
+import dev.requorum.ports.Reason;
 import dev.requorum.ports.etcd.Alarm;
 import dev.requorum.ports.etcd.MemberStatus;
 import java.time.Duration;
@@ -31,9 +32,10 @@ record Defragmentation(Turn turn, UpkeepSpec asked, Quota quota, Map<String, Ins
 
   private static final Duration BETWEEN_TRIES = Duration.ofMinutes(5);
 
-  /** Whether the owner allows it now, and the cluster can do without one member. */
+  /** Whether the owner allows it now, the engine is idle, and the cluster can spare a member. */
   boolean isAllowed() {
     return !Boolean.FALSE.equals(asked.enabled)
+        && turn.decision().reason() == Reason.AS_DESIRED
         && Rollout.obstacle(turn.observation(), turn.assessment()).isEmpty()
         && turn.assessment().alarms().stream().allMatch(alarm -> alarm.kind() == Alarm.Kind.NOSPACE)
         && (isFull() || (voters().size() >= 3 && isInWindow()));
