@@ -9,6 +9,7 @@ import dev.requorum.fabric8.Fabric8Announcer;
 import dev.requorum.fabric8.Fabric8RecoveryRecords;
 import dev.requorum.fabric8.Fabric8Restoration;
 import dev.requorum.fabric8.Fabric8Workload;
+import dev.requorum.fabric8.internal.ApiServer;
 import dev.requorum.jetcd.EtcdChannels;
 import dev.requorum.jetcd.JetcdDefragmenter;
 import dev.requorum.jetcd.JetcdMemberProbe;
@@ -87,7 +88,7 @@ public final class Wiring implements AutoCloseable {
     List<TurnListener> all = new ArrayList<>(List.of(new TransitionLog(), metrics, rebuildsFirst));
     all.addAll(listeners);
     engine = new RecoveryEngine(ports, new InOrder(all));
-    volumes = new VolumeUpkeep(ports.restoration(), client, image);
+    volumes = new VolumeUpkeep(ports.restoration(), new ApiServer(client), image);
     databases = new Databases(ports.membership(), new JetcdDefragmenter(channels)::start);
     status = new StatusWriter(client, ports.announcer(), clock);
   }

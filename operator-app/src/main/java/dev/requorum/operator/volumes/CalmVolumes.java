@@ -26,6 +26,20 @@ import java.util.stream.Stream;
  */
 record CalmVolumes(Turn turn, List<VolumeView> volumes, Optional<String> inUse) {
 
+  /**
+   * A directory that a rebuild left on a member's claim until a human acknowledges the loss.
+   *
+   * @param name empty for the top directory of the volume
+   */
+  record FormerDirectory(VolumeView volume, Optional<String> name) {
+    @Override
+    public String toString() {
+      return name.map("directory "::concat).orElse("the former data")
+          + " on claim "
+          + volume.claim();
+    }
+  }
+
   CalmVolumes {
     volumes =
         volumes.stream()

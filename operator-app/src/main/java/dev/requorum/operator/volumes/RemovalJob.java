@@ -10,6 +10,7 @@ import dev.requorum.fabric8.internal.TaskPod;
 import dev.requorum.operator.objects.ClusterApi;
 import dev.requorum.operator.objects.EtcdPod;
 import dev.requorum.operator.objects.Ownership;
+import dev.requorum.operator.volumes.CalmVolumes.FormerDirectory;
 import dev.requorum.ports.PortFailure;
 import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;

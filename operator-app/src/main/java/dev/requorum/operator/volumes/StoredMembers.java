@@ -1,22 +1,19 @@
 package dev.requorum.operator.volumes;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.EOFException;
+import com.google.common.io.ByteSource;
+import com.google.common.io.MoreFiles;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -24,9 +21,8 @@ import java.util.stream.Stream;
  * href="https://github.com/etcd-io/bbolt">bbolt</a>: a tree of pages in which the bucket {@code
  * members} has each member as JSON.
  */
-final class StoredMembers {
+record StoredMembers(ByteSource file, int pageSize) {
 
-  private static final String BUCKET = "members";
   private static final int HEADER = 16;
   private static final int ELEMENT = 16;
   private static final int BRANCH = 1;
@@ -34,34 +30,27 @@ final class StoredMembers {
   private static final int MAGIC = 0xED0CDAED;
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  private final FileChannel file;
-  private final int pageSize;
-
-  private StoredMembers(FileChannel file) throws IOException {
-    this.file = file;
-    this.pageSize = read(HEADER, META_BYTES).getInt(8);
-  }
-
   /**
    * The peer URLs of all members.
    *
    * @throws IOException if the file cannot be read or is no such database
    */
   static List<URI> peerUrls(Path database) throws IOException {
-    try (FileChannel file = FileChannel.open(database, StandardOpenOption.READ)) {
-      return new StoredMembers(file).peerUrls();
+    try {
+      ByteSource file = MoreFiles.asByteSource(database);
+      return new StoredMembers(file, read(file, HEADER, META_BYTES).getInt(8)).peerUrls();
     } catch (IndexOutOfBoundsException | IllegalArgumentException e) {
       throw new IOException("it is not a database of etcd: " + e.getMessage(), e);
     }
   }
 
   private List<URI> peerUrls() throws IOException {
-    ByteBuffer bucket = entries(page(root())).get(BUCKET);
+    ByteBuffer bucket = entries(page(root())).get("members");
     List<URI> urls = new ArrayList<>();
     if (bucket != null) {
       for (ByteBuffer member : entries(content(bucket)).values()) {
-        JsonNode listed = JSON.readTree(text(member, 0, member.limit()));
-        listed.path("peerURLs").forEach(url -> urls.add(URI.create(url.asText())));
+        var listed = JSON.readTree(text(member, 0, member.limit())).path("peerURLs");
+        listed.forEach(url -> urls.add(URI.create(url.asText())));
       }
     }
     return urls;
@@ -69,11 +58,11 @@ final class StoredMembers {
 
   /** The root page by the last transaction. A write that was cut off is not among them. */
   private long root() throws IOException {
-    Optional<ByteBuffer> last =
-        Stream.of(read(HEADER, META_BYTES), read(pageSize + HEADER, META_BYTES))
-            .filter(meta -> meta.getInt(0) == MAGIC && meta.getLong(56) == checksum(meta))
-            .max(Comparator.comparing(meta -> meta.getLong(48)));
-    return last.orElseThrow(() -> new IOException("it is not a database of etcd")).getLong(16);
+    return Stream.of(read(file, HEADER, META_BYTES), read(file, pageSize + HEADER, META_BYTES))
+        .filter(meta -> meta.getInt(0) == MAGIC && meta.getLong(56) == checksum(meta))
+        .max(Comparator.comparing(meta -> meta.getLong(48)))
+        .orElseThrow(() -> new IOException("it is not a database of etcd"))
+        .getLong(16);
   }
 
   /** FNV-1a. */
@@ -93,8 +82,8 @@ final class StoredMembers {
 
   private ByteBuffer page(long number) throws IOException {
     long start = Math.multiplyExact(number, pageSize);
-    int more = read(start, HEADER).getInt(12);
-    return read(start, Math.multiplyExact(pageSize, more + 1));
+    int more = read(file, start, HEADER).getInt(12);
+    return read(file, start, Math.multiplyExact(pageSize, more + 1));
   }
 
   /** All keys and values from this page on. */
@@ -123,13 +112,11 @@ final class StoredMembers {
     return bytes.slice(start, length).order(ByteOrder.LITTLE_ENDIAN);
   }
 
-  private ByteBuffer read(long start, int length) throws IOException {
-    ByteBuffer bytes = ByteBuffer.allocate(length).order(ByteOrder.LITTLE_ENDIAN);
-    while (bytes.hasRemaining()) {
-      if (file.read(bytes, start + bytes.position()) < 0) {
-        throw new EOFException("it ends too early");
-      }
+  private static ByteBuffer read(ByteSource file, long start, int length) throws IOException {
+    byte[] bytes = file.slice(start, length).read();
+    if (bytes.length < length) {
+      throw new IOException("it ends too early");
     }
-    return bytes.flip();
+    return part(ByteBuffer.wrap(bytes), 0, length);
   }
 }

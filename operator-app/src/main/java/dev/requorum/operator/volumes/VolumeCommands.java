@@ -1,12 +1,15 @@
 package dev.requorum.operator.volumes;
 
+import static com.google.common.base.Verify.verify;
+import static dev.requorum.fabric8.internal.ClaimAnnotations.TOP;
 import static dev.requorum.fabric8.internal.ClaimAnnotations.isDirectory;
+import static dev.requorum.fabric8.internal.ClaimAnnotations.isLeaf;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
+import com.google.common.base.VerifyException;
 import com.google.common.io.MoreFiles;
 import dev.requorum.core.internal.quorum.CopiedData;
 import dev.requorum.fabric8.Fabric8Restoration;
-import dev.requorum.fabric8.internal.ClaimAnnotations;
 import dev.requorum.operator.objects.FormerData;
 import dev.requorum.ports.ClusterRef;
 import java.io.IOException;
@@ -37,6 +40,8 @@ public record VolumeCommands(PrintStream out, PrintStream err) {
   /** What etcd writes in its data directory. */
   private static final String MEMBER = "member";
 
+  private static final String NAMES = "must be names of directories, such as 20261125-034918-0-1";
+
   private static final Map<String, String> USAGE =
       Map.of(
           COPY,
@@ -66,11 +71,17 @@ public record VolumeCommands(PrintStream out, PrintStream err) {
       return REFUSED;
     }
     Path mount = Path.of(words.get(1)).toAbsolutePath().normalize();
-    return switch (name) {
-      case COPY -> copy(mount, words.get(2), words.get(3));
-      case REMOVE -> remove(mount, words.get(2), words.get(3));
-      default -> check(mount.resolve(words.get(2)), new ClusterRef(words.get(3), words.get(4)));
-    };
+    try {
+      return switch (name) {
+        case COPY -> copy(mount, words.get(2), words.get(3));
+        case REMOVE -> remove(mount, words.get(2), words.get(3));
+        default -> check(mount.resolve(words.get(2)), new ClusterRef(words.get(3), words.get(4)));
+      };
+    } catch (VerifyException refusal) {
+      String undone = name.equals(COPY) ? "copied" : "removed";
+      err.printf("%s: %s. Nothing was %s%n", name, refusal.getMessage(), undone);
+      return REFUSED;
+    }
   }
 
   /**
@@ -78,17 +89,11 @@ public record VolumeCommands(PrintStream out, PrintStream err) {
    * reads the original, and never writes to an existing directory. No etcd may run on the original.
    */
   private int copy(Path mount, String original, String copy) {
-    if (!isDirectory(original) || !ClaimAnnotations.isLeaf(copy)) {
-      return refuseCopy("FROM and INTO must be names of directories, such as 20261125-034918-0-1");
-    }
+    verify(isDirectory(original) && isLeaf(copy), "FROM and INTO %s", NAMES);
     Path from = mount.resolve(original).normalize().resolve(MEMBER);
     Path into = mount.resolve(copy);
-    if (!Files.isDirectory(from, NOFOLLOW_LINKS)) {
-      return refuseCopy(from + " does not exist");
-    }
-    if (Files.exists(into, NOFOLLOW_LINKS)) {
-      return refuseCopy(into + " exists already");
-    }
+    verify(Files.isDirectory(from, NOFOLLOW_LINKS), "%s does not exist", from);
+    verify(!Files.exists(into, NOFOLLOW_LINKS), "%s exists already", into);
     try {
       Files.copy(from, into, StandardCopyOption.COPY_ATTRIBUTES, NOFOLLOW_LINKS);
       copyTree(from, into.resolve(MEMBER));
@@ -100,11 +105,6 @@ public record VolumeCommands(PrintStream out, PrintStream err) {
       err.printf("%s: %s could not be copied into %s: %s%n", COPY, from, into, e);
       return FAILED;
     }
-  }
-
-  private int refuseCopy(String why) {
-    err.printf("%s: %s. Nothing was copied%n", COPY, why);
-    return REFUSED;
   }
 
   /** With the permissions and, if allowed, the owner. */
@@ -133,28 +133,18 @@ public record VolumeCommands(PrintStream out, PrintStream err) {
    * follows no links. Of the top directory it removes only what is etcd's.
    */
   private int remove(Path mount, String former, String current) {
-    if (!isDirectory(former) || !isDirectory(current)) {
-      return refuseRemoval(
-          "DIRECTORY and IN_USE must be names of directories, such as 20261125-034918-0-1, or .");
-    }
-    Path target = mount.resolve(former.equals(ClaimAnnotations.TOP) ? MEMBER : former).normalize();
-    Path inUse = mount.resolve(current.equals(ClaimAnnotations.TOP) ? MEMBER : current).normalize();
-    if (!mount.equals(target.getParent()) || !mount.equals(inUse.getParent())) {
-      return refuseRemoval(target + " is not directly in " + mount);
-    }
-    if (target.startsWith(inUse) || inUse.startsWith(target)) {
-      return refuseRemoval(target + " is in use");
-    }
-    if (!Files.isDirectory(mount)) {
-      return refuseRemoval(mount + " is not a directory");
-    }
+    verify(isDirectory(former) && isDirectory(current), "DIRECTORY and IN_USE %s, or .", NAMES);
+    Path target = mount.resolve(former.equals(TOP) ? MEMBER : former).normalize();
+    Path inUse = mount.resolve(current.equals(TOP) ? MEMBER : current).normalize();
+    boolean inMount = mount.equals(target.getParent()) && mount.equals(inUse.getParent());
+    verify(inMount, "%s is not directly in %s", target, mount);
+    verify(!target.startsWith(inUse) && !inUse.startsWith(target), "%s is in use", target);
+    verify(Files.isDirectory(mount), "%s is not a directory", mount);
     if (!Files.exists(target, NOFOLLOW_LINKS)) {
       out.printf("%s does not exist%n", target);
       return DONE;
     }
-    if (!Files.isDirectory(target, NOFOLLOW_LINKS)) {
-      return refuseRemoval(target + " is not a directory");
-    }
+    verify(Files.isDirectory(target, NOFOLLOW_LINKS), "%s is not a directory", target);
     try {
       MoreFiles.deleteRecursively(target);
       out.printf("removed %s%n", target);
@@ -163,11 +153,6 @@ public record VolumeCommands(PrintStream out, PrintStream err) {
       err.printf("%s: %s could not be removed: %s%n", REMOVE, target, e);
       return FAILED;
     }
-  }
-
-  private int refuseRemoval(String why) {
-    err.printf("%s: %s. Nothing was removed%n", REMOVE, why);
-    return REFUSED;
   }
 
   /** Only reads. If the data is a copy, it prints {@code <namespace>/<name>} of the original. */

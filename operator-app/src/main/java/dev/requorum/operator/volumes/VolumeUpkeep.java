@@ -8,6 +8,7 @@ import dev.requorum.fabric8.internal.ApiServer;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.objects.ClusterApi;
 import dev.requorum.operator.status.StatusReport;
+import dev.requorum.operator.volumes.CalmVolumes.FormerDirectory;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.kubernetes.PodView;
 import dev.requorum.ports.kubernetes.Restoration;
@@ -15,7 +16,6 @@ import dev.requorum.ports.kubernetes.VolumeMark;
 import dev.requorum.ports.kubernetes.WorkloadView;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobCondition;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
 import java.util.Optional;
 
@@ -28,18 +28,10 @@ import java.util.Optional;
  * <p>It never removes the directory in use, nor anything while an incident is open, nor anything
  * from the claim of a member that an unacknowledged recovery passed over. After a Job has failed,
  * it removes nothing until a human deletes that Job.
+ *
+ * @param image the operator's
  */
-public final class VolumeUpkeep {
-
-  private final Restoration claims;
-  private final ApiServer api;
-  private final String image;
-
-  public VolumeUpkeep(Restoration claims, KubernetesClient client, String operatorImage) {
-    this.claims = claims;
-    this.api = new ApiServer(client);
-    this.image = operatorImage;
-  }
+public record VolumeUpkeep(Restoration claims, ApiServer api, String image) {
 
   /** Does what is due after a turn of the engine. */
   public void tend(EtcdCluster cluster, Turn turn, StatusReport report) {
@@ -57,14 +49,12 @@ public final class VolumeUpkeep {
         } else if (job.isPresent()) {
           follow(removal, calm.get(), job.get(), report);
         } else {
-          calm.get()
-              .givenUp()
-              .findFirst()
-              .ifPresent(one -> begin(removal, calm.get(), one, report));
+          var first = calm.get().givenUp().findFirst();
+          first.ifPresent(former -> begin(removal, calm.get(), former, report));
         }
       }
     } catch (PortFailure e) {
-      report.stuck(DIRECTORY_NOT_REMOVED, String.valueOf(e.getMessage()));
+      report.stuck(DIRECTORY_NOT_REMOVED, e.getMessage());
     }
   }
 
@@ -81,7 +71,7 @@ public final class VolumeUpkeep {
     String member = former.volume().member();
     Optional<PodView> pod = seen.pod(member);
     if (former.name().equals(calm.inUse())) {
-      claims.mark(removal.api().cluster().ref(), List.of(former.forgotten()));
+      forget(removal, former);
       report.working(REMOVING_DIRECTORY, former + " stays, because it is in use");
     } else if (!seen.pods().isKnown()
         || pod.filter(found -> found.terminating() || !found.ready()).isPresent()) {
@@ -110,7 +100,7 @@ public final class VolumeUpkeep {
       removal.delete(job);
       report.working(REMOVING_DIRECTORY, "deleting " + name + ", which is no longer needed");
     } else if (RemovalJob.condition(job, "Complete").isPresent()) {
-      if (claims.mark(removal.api().cluster().ref(), List.of(former.forgotten())).isDone()) {
+      if (forget(removal, former)) {
         removal.delete(job);
       }
       report.working(REMOVING_DIRECTORY, former + " was removed");
@@ -123,5 +113,11 @@ public final class VolumeUpkeep {
     } else {
       report.working(REMOVING_DIRECTORY, "removing " + former);
     }
+  }
+
+  /** Takes the directory off the annotations of its claim. Returns whether that was done. */
+  private boolean forget(RemovalJob removal, FormerDirectory former) {
+    VolumeMark without = former.volume().keeping(kept -> !kept.directory().equals(former.name()));
+    return claims.mark(removal.api().cluster().ref(), List.of(without)).isDone();
   }
 }

@@ -8,6 +8,7 @@ import dev.requorum.core.quorum.Verdict;
 import dev.requorum.fabric8.Fabric8Restoration;
 import dev.requorum.fabric8.Fabric8Workload;
 import dev.requorum.fabric8.controlplane.Await;
+import dev.requorum.fabric8.internal.ApiServer;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.objects.ObjectsFixture;
 import dev.requorum.operator.spec.SampleClusters;
@@ -176,7 +177,7 @@ class VolumeUpkeepTest {
   private String tend() {
     report = Turns.healthy().report();
     Turn turn = restored.turn(claim(), new Fabric8Workload(client).observe(cluster.ref()).pods());
-    new VolumeUpkeep(claims, client, "operator:test").tend(cluster, turn, report);
+    new VolumeUpkeep(claims, new ApiServer(client), "operator:test").tend(cluster, turn, report);
     Finding progressing = report.finding(Finding.Type.PROGRESSING).orElseThrow();
     return progressing.reason().word() + ": " + progressing.message();
   }
