@@ -9,10 +9,10 @@ import java.util.List;
 /** Runs a command of a pod that makes, fetches or lists backups. */
 public record BackupCommands(Workplace place, PrintStream out, PrintStream err) {
 
-  /** Takes a {@link BackupOrder} as JSON. Its termination message is a {@link BackupResult}. */
+  /** Takes a {@link MakeBackupCommand} as JSON. Its termination message is the result. */
   public static final String MAKE = "make-backup";
 
-  /** Takes a {@link FetchOrder} as JSON. Its termination message describes the backup. */
+  /** Takes a {@link FetchBackupCommand} as JSON. Its termination message describes the backup. */
   public static final String FETCH = "fetch-backup";
 
   /** Prints the backups of a cluster, the newest first. Takes a {@link Destination} as JSON. */
@@ -31,8 +31,8 @@ public record BackupCommands(Workplace place, PrintStream out, PrintStream err) 
     String json = words.get(1);
     try {
       switch (name) {
-        case MAKE -> new MakeBackupCommand(place, Json.read(json, BackupOrder.class)).run();
-        case FETCH -> new FetchBackupCommand(place, Json.read(json, FetchOrder.class)).run();
+        case MAKE -> Json.read(json, MakeBackupCommand.class).run(place);
+        case FETCH -> Json.read(json, FetchBackupCommand.class).run(place);
         default -> list(Json.read(json, Destination.class), words.get(2), words.get(3));
       }
       return 0;

@@ -20,8 +20,7 @@ record BackupName(String directory, Instant takenAt, long revision) {
   static final Comparator<BackupName> NEWEST_FIRST =
       Comparator.comparing(BackupName::takenAt).thenComparing(BackupName::revision).reversed();
 
-  private static final String SNAPSHOT = ".db.gz";
-  private static final String DESCRIPTION = ".json";
+  static final String DESCRIPTION = ".json";
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
 
@@ -42,12 +41,8 @@ record BackupName(String directory, Instant takenAt, long revision) {
     }
   }
 
-  static boolean isDescription(String path) {
-    return path.endsWith(DESCRIPTION) && of(path).isPresent();
-  }
-
   String snapshot() {
-    return directory + TIME.format(takenAt) + "-" + revision + SNAPSHOT;
+    return directory + TIME.format(takenAt) + "-" + revision + ".db.gz";
   }
 
   String description() {

@@ -2,10 +2,7 @@ package dev.requorum.backup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.google.common.util.concurrent.SimpleTimeLimiter;
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
-import com.google.common.util.concurrent.TimeLimiter;
-import com.google.common.util.concurrent.UncheckedExecutionException;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,11 +12,12 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.opendal.AsyncOperator;
 import org.apache.opendal.ListOptions;
@@ -45,10 +43,9 @@ final class Bucket implements AutoCloseable {
 
   private static final int RETRIES = 4;
 
-  private final TimeLimiter limiter =
-      SimpleTimeLimiter.create(
-          Executors.newSingleThreadExecutor(
-              new ThreadFactoryBuilder().setDaemon(true).setNameFormat("bucket").build()));
+  private final ExecutorService worker =
+      Executors.newSingleThreadExecutor(
+          new ThreadFactoryBuilder().setDaemon(true).setNameFormat("bucket").build());
   private final Destination destination;
   private final Duration limit;
   private final Operator files;
@@ -77,7 +74,7 @@ final class Bucket implements AutoCloseable {
       throw new BackupFailure(new BucketErrors(destination).inWords("open a file", e), e);
     }
     // Last, because its thread would keep the process alive after a failure.
-    this.proxy = privateCa.map(TlsProxy::start);
+    this.proxy = privateCa.map(TlsProxy::new);
   }
 
   /** The paths of all files below a directory, which ends with a slash; none if it is missing. */
@@ -197,11 +194,11 @@ final class Bucket implements AutoCloseable {
   private <T> T call(String attempt, Duration time, Callable<T> request) {
     try {
       if (!abandoned) {
-        return Objects.requireNonNull(limiter.callWithTimeout(request, time));
+        return worker.submit(request).get(time.toMillis(), TimeUnit.MILLISECONDS);
       }
     } catch (TimeoutException e) {
       abandoned = true;
-    } catch (ExecutionException | UncheckedExecutionException e) {
+    } catch (ExecutionException e) {
       if (e.getCause() instanceof OpenDALException failure) {
         throw new BackupFailure(new BucketErrors(destination).inWords(attempt, failure), failure);
       }

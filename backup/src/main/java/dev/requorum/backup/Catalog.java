@@ -26,7 +26,7 @@ record Catalog(Bucket bucket) {
 
   private List<BackupName> proven(String directory) {
     return bucket.list(directory).stream()
-        .filter(BackupName::isDescription)
+        .filter(path -> path.endsWith(BackupName.DESCRIPTION))
         .flatMap(path -> BackupName.of(path).stream())
         .sorted(BackupName.NEWEST_FIRST)
         .toList();

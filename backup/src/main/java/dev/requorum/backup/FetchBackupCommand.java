@@ -22,22 +22,32 @@ import java.util.zip.ZipException;
 /**
  * {@code fetch-backup}: downloads a snapshot, unpacks it, and compares it with its description. The
  * first container of a restore's pod runs it.
+ *
+ * @param file its path in the destination; empty for the newest proven backup of a cluster
+ * @param cluster whose backup it is; empty for a file
+ * @param before backups that were taken later do not count
+ * @param etcdVersion the version that restores it
  */
-record FetchBackupCommand(Workplace place, FetchOrder order) {
+public record FetchBackupCommand(
+    Destination destination,
+    Optional<String> file,
+    Optional<ClusterRef> cluster,
+    Optional<Instant> before,
+    String etcdVersion) {
 
   private static final Pattern MINOR = Pattern.compile("v?3\\.([0-9]+)\\..*");
   private static final int GZIP = 0x1f8b;
   private static final int DATABASE_UNIT = 512;
 
-  void run() throws IOException {
-    try (Bucket bucket = new Bucket(order.destination())) {
+  void run(Workplace place) throws IOException {
+    try (Bucket bucket = new Bucket(destination)) {
       Catalog catalog = new Catalog(bucket);
-      String file = order.file().orElseGet(() -> newest(catalog).snapshot());
-      Optional<BackupName> backup = BackupName.of(file);
+      String path = file.orElseGet(() -> newest(catalog).snapshot());
+      Optional<BackupName> backup = BackupName.of(path);
       if (backup.isPresent()) {
-        fetch(bucket, catalog.describe(backup.get()));
-      } else if (unpack(bucket, file).isEmpty()) {
-        throw new BackupFailure(file + " is damaged: gzip cannot unpack it");
+        fetch(bucket, catalog.describe(backup.get()), place);
+      } else if (unpack(bucket, path, place).isEmpty()) {
+        throw new BackupFailure(path + " is damaged: gzip cannot unpack it");
       } else if (Files.size(place.snapshot()) % DATABASE_UNIT == 0) {
         // A snapshot ends with its SHA-256, which etcdutl demands. A copied database has none.
         byte[] hash = MoreFiles.asByteSource(place.snapshot()).hash(Hashing.sha256()).asBytes();
@@ -47,23 +57,21 @@ record FetchBackupCommand(Workplace place, FetchOrder order) {
   }
 
   private BackupName newest(Catalog catalog) {
-    ClusterRef cluster = order.cluster().orElseThrow();
-    String none = "the %s has no backup of %s".formatted(order.destination().name(), cluster);
-    String when = order.before().map(time -> " from before " + time).orElse("");
-    return catalog.of(cluster).stream()
-        .filter(one -> !one.takenAt().isAfter(order.before().orElse(Instant.MAX)))
+    String none = "the %s has no backup of %s".formatted(destination.name(), cluster.orElseThrow());
+    String when = before.map(time -> " from before " + time).orElse("");
+    return catalog.of(cluster.orElseThrow()).stream()
+        .filter(one -> !one.takenAt().isAfter(before.orElse(Instant.MAX)))
         .findFirst()
         .orElseThrow(() -> new BackupFailure(none + when));
   }
 
-  private void fetch(Bucket bucket, BackupDescription backup) throws IOException {
-    if (minor(backup.etcdVersion()) > minor(order.etcdVersion())) {
+  private void fetch(Bucket bucket, BackupDescription backup, Workplace place) throws IOException {
+    if (minor(backup.etcdVersion()) > minor(etcdVersion)) {
       throw new BackupFailure(
           "backup %s is of etcd %s, and etcd %s cannot read it: set spec.version to %s or newer"
-              .formatted(
-                  backup.file(), backup.etcdVersion(), order.etcdVersion(), backup.etcdVersion()));
+              .formatted(backup.file(), backup.etcdVersion(), etcdVersion, backup.etcdVersion()));
     }
-    if (!unpack(bucket, backup.file()).equals(Optional.of(backup.sha256()))) {
+    if (!unpack(bucket, backup.file(), place).equals(Optional.of(backup.sha256()))) {
       throw new BackupFailure(
           "%s was damaged after it was stored. To restore an older backup, set a time before %s"
               .formatted(backup.file(), backup.takenAt()));
@@ -77,7 +85,7 @@ record FetchBackupCommand(Workplace place, FetchOrder order) {
   }
 
   /** Returns the SHA-256 of the file as it is stored; empty if it cannot be unpacked. */
-  private Optional<String> unpack(Bucket bucket, String path) {
+  private static Optional<String> unpack(Bucket bucket, String path, Workplace place) {
     try (var stored = new HashingInputStream(Hashing.sha256(), bucket.stream(path))) {
       BufferedInputStream content = new BufferedInputStream(stored);
       Files.copy(unpacked(content), place.snapshot(), StandardCopyOption.REPLACE_EXISTING);

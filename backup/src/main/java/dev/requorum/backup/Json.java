@@ -1,6 +1,5 @@
 package dev.requorum.backup;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
@@ -9,7 +8,7 @@ import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import java.io.IOException;
 
-/** Orders and descriptions as JSON. A field that this release does not know is skipped. */
+/** Commands and descriptions as JSON. A field that this release does not know is skipped. */
 public final class Json {
 
   private static final ObjectMapper MAPPER =
@@ -24,11 +23,7 @@ public final class Json {
   private Json() {}
 
   public static String write(Object value) {
-    try {
-      return MAPPER.writeValueAsString(value);
-    } catch (JsonProcessingException e) {
-      throw new IllegalArgumentException(e);
-    }
+    return MAPPER.valueToTree(value).toString();
   }
 
   /**

@@ -6,14 +6,18 @@ import com.google.common.io.CountingOutputStream;
 import dev.requorum.jetcd.EtcdChannels;
 import dev.requorum.jetcd.MemberContent;
 import dev.requorum.jetcd.TlsIdentity;
+import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.etcd.MemberEndpoint;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URI;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
@@ -23,57 +27,83 @@ import java.util.zip.GZIPOutputStream;
  * then writes its description. Then it deletes old backups of the same cluster, unless that has
  * lost its quorum meanwhile. The last container of a backup's pod runs it, beside an etcd that
  * serves the restored snapshot.
+ *
+ * @param uid of the EtcdCluster
+ * @param takenAt a time before the snapshot was taken
+ * @param etcdVersion the version that restored it
+ * @param retention how long backups are kept
+ * @param members the client URLs of the members that it is compared with, by their names
  */
-record MakeBackupCommand(Workplace place, BackupOrder order) {
+public record MakeBackupCommand(
+    ClusterRef cluster,
+    String uid,
+    Instant takenAt,
+    String etcdVersion,
+    Duration retention,
+    Map<String, URI> members,
+    Destination destination) {
 
-  void run() throws IOException {
+  /**
+   * What the command says when it has succeeded.
+   *
+   * @param notDeleted why old backups could not be deleted; empty text if they were
+   */
+  public record Result(BackupDescription backup, String notDeleted) {
+    public Result {
+      Objects.requireNonNull(backup, "backup");
+      Objects.requireNonNull(notDeleted, "notDeleted");
+    }
+  }
+
+  void run(Workplace place) throws IOException {
     Optional<TlsIdentity> identity = place.identity();
-    try (Bucket bucket = new Bucket(order.destination());
+    try (Bucket bucket = new Bucket(destination);
         EtcdChannels channels = new EtcdChannels(any -> identity)) {
-      String directory = Catalog.directory(order.cluster(), order.uid());
+      String directory = Catalog.directory(cluster, uid);
       bucket.list(directory); // soon says what is wrong; a large upload may take longer
-      List<MemberEndpoint> members = new ArrayList<>();
-      order.members().forEach((name, url) -> members.add(endpoint(name, url)));
-      String scheme = members.get(0).clientUrl().getScheme();
+      List<MemberEndpoint> living =
+          members.entrySet().stream().map(one -> endpoint(one.getKey(), one.getValue())).toList();
+      String scheme = living.get(0).clientUrl().getScheme();
       URI restored = URI.create(scheme + "://127.0.0.1:" + Workplace.PORT);
       MemberContent content = new MemberContent(channels);
-      Proof proof = new Proof(content, endpoint(order.cluster().memberName(0), restored));
-      BackupName name = new BackupName(directory, order.takenAt(), proof.revision());
-      long hash = proof.commonHash(members, name.revision());
-      BackupDescription description = bucket.upload(name.snapshot(), out -> pack(out, name, hash));
+      Proof proof = new Proof(content, endpoint(cluster.memberName(0), restored));
+      BackupName name = new BackupName(directory, takenAt, proof.revision());
+      long hash = proof.commonHash(living, name.revision());
+      var backup = bucket.upload(name.snapshot(), out -> pack(place.snapshot(), out, name, hash));
       Catalog catalog = new Catalog(bucket);
-      catalog.add(name, description);
+      catalog.add(name, backup);
       String notDeleted = "";
       try {
-        if (members.stream().anyMatch(content::hasLeader)) {
-          catalog.prune(directory, order.retention(), Instant.now());
+        if (living.stream().anyMatch(content::hasLeader)) {
+          catalog.prune(directory, retention, Instant.now());
         }
       } catch (BackupFailure e) {
         notDeleted = String.valueOf(e.getMessage()); // the new backup counts all the same
       }
-      place.say(Json.write(new BackupResult(description, notDeleted)));
+      place.say(Json.write(new Result(backup, notDeleted)));
     }
   }
 
   private MemberEndpoint endpoint(String name, URI url) {
-    return new MemberEndpoint(name, url, Optional.empty(), Optional.of(order.cluster()));
+    return new MemberEndpoint(name, url, Optional.empty(), Optional.of(cluster));
   }
 
-  private BackupDescription pack(OutputStream out, BackupName name, long hash) throws IOException {
+  private BackupDescription pack(Path snapshot, OutputStream out, BackupName name, long hash)
+      throws IOException {
     HashingOutputStream hashed = new HashingOutputStream(Hashing.sha256(), out);
     CountingOutputStream counted = new CountingOutputStream(hashed);
     GZIPOutputStream packed = new FastGzip(counted);
-    long databaseBytes = Files.copy(place.snapshot(), packed);
+    long databaseBytes = Files.copy(snapshot, packed);
     packed.finish();
     return new BackupDescription(
         BackupDescription.FORMAT,
-        order.cluster().namespace(),
-        order.cluster().name(),
-        order.uid(),
+        cluster.namespace(),
+        cluster.name(),
+        uid,
         name.snapshot(),
-        order.takenAt(),
+        takenAt,
         name.revision(),
-        order.etcdVersion(),
+        etcdVersion,
         databaseBytes,
         counted.getCount(),
         hashed.hash().toString(),

@@ -49,9 +49,16 @@ public final class TlsProxy implements AutoCloseable {
   private final Proxy onward = proxy(Strings.nullToEmpty(System.getenv("HTTPS_PROXY")));
   private final HttpServer server;
 
-  private TlsProxy(Path authority) throws GeneralSecurityException, IOException {
-    trusting = trusting(authority);
-    server = HttpServer.create(new InetSocketAddress(URL.getHost(), URL.getPort()), 0);
+  /** Starts it, given a file of the CAs to trust. */
+  TlsProxy(Path authority) {
+    try {
+      trusting = trusting(authority);
+      server = HttpServer.create(new InetSocketAddress(URL.getHost(), URL.getPort()), 0);
+    } catch (GeneralSecurityException | IOException e) {
+      String words =
+          "the CA of the bucket cannot be used (%s): check ca.crt in the Secret of s3.caSecret";
+      throw new BackupFailure(words.formatted(e.getMessage()), e);
+    }
     server.createContext("/", this::forward);
     server.setExecutor(Executors.newCachedThreadPool());
     server.start();
@@ -69,17 +76,6 @@ public final class TlsProxy implements AutoCloseable {
     }
     options.put("endpoint", endpoint.replaceFirst(TLS, PLAIN));
     return Optional.of(Path.of(authority));
-  }
-
-  static TlsProxy start(Path authority) {
-    try {
-      return new TlsProxy(authority);
-    } catch (GeneralSecurityException | IOException e) {
-      throw new BackupFailure(
-          "the CA of the bucket cannot be used (%s): check ca.crt in the Secret of s3.caSecret"
-              .formatted(e.getMessage()),
-          e);
-    }
   }
 
   private static Proxy proxy(String given) {

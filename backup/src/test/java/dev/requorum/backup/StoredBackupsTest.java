@@ -162,7 +162,7 @@ class StoredBackupsTest {
   @DisplayName("are not made if the directory cannot be listed, which is said before etcd is asked")
   void bucketFirst() throws IOException {
     Files.createSymbolicLink(directory.resolve("default"), Path.of("default"));
-    var order = new BackupOrder(DEMO, "uid", NOW, "", Duration.ofDays(1), Map.of(), claim);
+    var order = new MakeBackupCommand(DEMO, "uid", NOW, "", Duration.ofDays(1), Map.of(), claim);
 
     assertThat(run("make-backup", order)).startsWith("1: cannot list " + OWN);
   }
@@ -188,7 +188,8 @@ class StoredBackupsTest {
 
   private String fetch(String file, Instant before) throws IOException {
     var order =
-        new FetchOrder(claim, ofNullable(file), Optional.of(DEMO), ofNullable(before), "3.6.16");
+        new FetchBackupCommand(
+            claim, ofNullable(file), Optional.of(DEMO), ofNullable(before), "3.6.16");
     return run("fetch-backup", order);
   }
 

@@ -3,10 +3,10 @@ package dev.requorum.e2e.backup;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.requorum.backup.BackupCommands;
-import dev.requorum.backup.BackupOrder;
 import dev.requorum.backup.Destination;
-import dev.requorum.backup.FetchOrder;
+import dev.requorum.backup.FetchBackupCommand;
 import dev.requorum.backup.Json;
+import dev.requorum.backup.MakeBackupCommand;
 import dev.requorum.backup.Workplace;
 import dev.requorum.e2e.world.S3Server;
 import dev.requorum.fabric8.controlplane.Binaries;
@@ -107,12 +107,14 @@ final class LocalBackups {
   String make() {
     takenAt = takenAt.plusSeconds(1);
     Map<String, URI> members = Map.of("demo-0", URI.create(ETCD));
-    var order = new BackupOrder(DEMO, "uid", takenAt, "3.6.16", Duration.ofDays(30), members, to);
+    var order =
+        new MakeBackupCommand(DEMO, "uid", takenAt, "3.6.16", Duration.ofDays(30), members, to);
     return run(BackupCommands.MAKE, Json.write(order));
   }
 
   String fetch() {
-    var order = new FetchOrder(to, Optional.empty(), Optional.of(DEMO), Optional.empty(), "3.6.16");
+    var order =
+        new FetchBackupCommand(to, Optional.empty(), Optional.of(DEMO), Optional.empty(), "3.6.16");
     return run(BackupCommands.FETCH, Json.write(order));
   }
 

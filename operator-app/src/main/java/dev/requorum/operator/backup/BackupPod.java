@@ -1,8 +1,8 @@
 package dev.requorum.operator.backup;
 
 import dev.requorum.backup.BackupCommands;
-import dev.requorum.backup.BackupOrder;
 import dev.requorum.backup.Json;
+import dev.requorum.backup.MakeBackupCommand;
 import dev.requorum.backup.Workplace;
 import dev.requorum.fabric8.internal.ClusterReader;
 import dev.requorum.fabric8.internal.EtcdContainer;
@@ -117,7 +117,7 @@ record BackupPod(ClusterApi api, String image, TlsIdentities identities) {
     String version = EtcdContainer.of(live).imageTag().orElse("");
     var to = bucket.destination();
     var order =
-        new BackupOrder(
+        new MakeBackupCommand(
             cluster().ref(), cluster().uid(), now, version, asked.retention(), members.all(), to);
     ContainerBuilder store = bucket.container(pod, image, BackupCommands.MAKE, Json.write(order));
     if (tls) {

@@ -1,8 +1,8 @@
 package dev.requorum.operator.backup;
 
 import com.google.common.base.Strings;
-import dev.requorum.backup.BackupResult;
 import dev.requorum.backup.Json;
+import dev.requorum.backup.MakeBackupCommand;
 import dev.requorum.operator.api.BackupStatus;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.status.Finding;
@@ -58,7 +58,7 @@ record BackupRecord(BackupStatus status) {
   }
 
   void succeed(String podUid, String json) throws IOException {
-    BackupResult result = Json.read(json, BackupResult.class);
+    var result = Json.read(json, MakeBackupCommand.Result.class);
     status.latest = new BackupStatus.Stored();
     status.latest.file = result.backup().file();
     status.latest.takenAt = result.backup().takenAt().toString();

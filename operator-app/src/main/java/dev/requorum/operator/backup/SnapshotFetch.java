@@ -2,7 +2,7 @@ package dev.requorum.operator.backup;
 
 import com.google.common.base.Strings;
 import dev.requorum.backup.BackupCommands;
-import dev.requorum.backup.FetchOrder;
+import dev.requorum.backup.FetchBackupCommand;
 import dev.requorum.backup.Json;
 import dev.requorum.backup.Workplace;
 import dev.requorum.fabric8.internal.EtcdContainer;
@@ -58,7 +58,7 @@ record SnapshotFetch(String image, EtcdCluster cluster, PodSpec restore) {
       Optional<Instant> before) {
     var bucket = new BucketAccess(given == null ? cluster.getSpec().backup.destination : given);
     String version = EtcdContainer.of(restore.getContainers()).imageTag().orElse("");
-    FetchOrder order = new FetchOrder(bucket.destination(), file, original, before, version);
+    var order = new FetchBackupCommand(bucket.destination(), file, original, before, version);
     TaskPod pod = TaskPod.copyOf(restore);
     return startingWith(bucket.container(pod, image, BackupCommands.FETCH, Json.write(order)), pod);
   }
