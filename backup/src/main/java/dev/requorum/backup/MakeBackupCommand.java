@@ -7,6 +7,7 @@ import dev.requorum.jetcd.EtcdChannels;
 import dev.requorum.jetcd.MemberContent;
 import dev.requorum.jetcd.TlsIdentity;
 import dev.requorum.ports.ClusterRef;
+import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.etcd.MemberEndpoint;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -77,7 +78,7 @@ public record MakeBackupCommand(
         if (living.stream().anyMatch(content::hasLeader)) {
           catalog.prune(directory, retention, Instant.now());
         }
-      } catch (BackupFailure e) {
+      } catch (BackupFailure | PortFailure e) {
         notDeleted = String.valueOf(e.getMessage()); // the new backup counts all the same
       }
       place.say(Json.write(new Result(backup, notDeleted)));

@@ -9,8 +9,11 @@ import com.google.common.collect.Streams;
 import dev.requorum.backup.Destination;
 import dev.requorum.e2e.world.S3Server;
 import dev.requorum.fabric8.controlplane.Await;
+import dev.requorum.fabric8.controlplane.Daemon;
 import java.io.File;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,11 +26,12 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-@DisplayName("If the server of a bucket")
+@DisplayName("While a backup is stored or fetched, if")
 @Execution(ExecutionMode.CONCURRENT) // they mostly wait
 class BrokenBucketTest {
 
@@ -51,7 +55,8 @@ class BrokenBucketTest {
   }
 
   @Test
-  @DisplayName("dies during an upload, there is no backup, and the next one succeeds")
+  @DisplayName(
+      "the server of a bucket dies during an upload, there is no backup, and the next one succeeds")
   void diesInUpload() throws IOException {
     backups.prepare(LARGE);
 
@@ -65,7 +70,7 @@ class BrokenBucketTest {
   }
 
   @Test
-  @DisplayName("is away for a moment, the upload succeeds. If it dies in a download, that fails")
+  @DisplayName("the server is away for a moment, an upload succeeds. If it dies, a download fails")
   void isAway() throws IOException {
     Path snapshot = backups.prepare(LARGE);
     CompletableFuture<String> upload = killDuring(backups::make, bucket);
@@ -79,7 +84,7 @@ class BrokenBucketTest {
 
   /** The process of the tests has a mount namespace of its own. */
   @Test
-  @DisplayName("has no room, there is no backup. Nothing is left on a volume without room")
+  @DisplayName("a bucket has no room, there is no backup. Nothing is left on a full volume")
   void isFull() throws Exception {
     backups.prepare(20);
     run("mount", "-t", "tmpfs", "-o", "size=10m", "tmpfs", bucket.toString());
@@ -94,6 +99,28 @@ class BrokenBucketTest {
     } finally {
       run("umount", "--lazy", bucket.toString());
     }
+  }
+
+  /** The snapshot is a pipe, which the command opens once it has compared the member. */
+  @Test
+  @DisplayName("a member dies during the upload, the backup counts, and old ones stay")
+  @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void memberDies() throws Exception {
+    Path snapshot = backups.prepare(0);
+    URI url = URI.create("http://127.0.0.1:2479");
+    Daemon member = LocalBackups.emptyEtcd(url);
+    Await.until("a first backup", LIMIT, () -> backups.make(url).isEmpty(), member::lastWords);
+    Files.delete(snapshot);
+    run("mkfifo", snapshot.toString());
+
+    var upload = CompletableFuture.supplyAsync(() -> backups.make(url));
+    try (OutputStream pipe = Files.newOutputStream(snapshot)) {
+      member.close();
+      pipe.write(1);
+    }
+
+    assertThat(upload.join()).isEmpty();
+    assertThat(scratch.resolve("message")).content().contains("\"notDeleted\":\"ask demo-0");
   }
 
   private CompletableFuture<String> killDuring(Supplier<String> command, Path target) {

@@ -41,7 +41,7 @@ final class LocalBackups {
       new S3Server.Access("GK0123456789abcdef01234567", "0123456789abcdef".repeat(4));
 
   private static final ClusterRef DEMO = new ClusterRef("default", "demo");
-  private static final String ETCD = "http://127.0.0.1:" + Workplace.PORT;
+  private static final URI ETCD = URI.create("http://127.0.0.1:" + Workplace.PORT);
   private static Daemon etcd;
 
   private final Destination to;
@@ -92,21 +92,29 @@ final class LocalBackups {
   /** One etcd for all tests is the restored snapshot and the only member, so both are equal. */
   private static synchronized void startEtcd() throws IOException {
     if (etcd == null) {
-      Path directory = Files.createTempDirectory("lone-etcd");
-      List<String> arguments =
-          List.of(
-              "--data-dir=" + directory.resolve("data"),
-              "--listen-client-urls=" + ETCD,
-              "--advertise-client-urls=" + ETCD,
-              "--listen-peer-urls=http://127.0.0.1:2380",
-              "--unsafe-no-fsync");
-      etcd = new Daemon(Binaries.path("etcd"), directory, arguments);
+      etcd = emptyEtcd(ETCD);
     }
   }
 
+  static Daemon emptyEtcd(URI url) throws IOException {
+    Path directory = Files.createTempDirectory("lone-etcd");
+    List<String> arguments =
+        List.of(
+            "--data-dir=" + directory.resolve("data"),
+            "--listen-client-urls=" + url,
+            "--advertise-client-urls=" + url,
+            "--listen-peer-urls=http://127.0.0.1:0",
+            "--unsafe-no-fsync");
+    return new Daemon(Binaries.path("etcd"), directory, arguments);
+  }
+
   String make() {
+    return make(ETCD);
+  }
+
+  String make(URI member) {
     takenAt = takenAt.plusSeconds(1);
-    Map<String, URI> members = Map.of("demo-0", URI.create(ETCD));
+    var members = Map.of("demo-0", member);
     var order =
         new MakeBackupCommand(DEMO, "uid", takenAt, "3.6.16", Duration.ofDays(30), members, to);
     return run(BackupCommands.MAKE, Json.write(order));
