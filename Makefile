@@ -136,7 +136,7 @@ FORMAT_1 := $(addprefix Restore/,Detecting Fence Stop Restore Adopt ScalingOut C
 FORMAT_2 := $(addprefix Restore/,Detecting Fence Stop Restore Adopt ScalingOut Completed Restore/tls Adopt/tls) \
   $(addprefix $(FORCE),Fence Stop Restore Adopt Disarm ScalingOut Completed Disarm/tls)
 upgrades_from = release=$$(scripts/earlier-release $1) && REQUORUM_WORLD_LOGS=target/upgrades/logs \
-  $(in_the_world) dev.requorum.e2e.upgrade.Upgrades "$$release" $2
+  $(in_the_world) dev.requorum.e2e.hunt.Upgrade "$$release" $2
 
 upgrades: ready
 	@$(call upgrades_from,99eef6f,$(FORMAT_1))

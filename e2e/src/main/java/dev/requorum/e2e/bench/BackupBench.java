@@ -1,9 +1,12 @@
 package dev.requorum.e2e.bench;
 
+import com.google.common.collect.Iterables;
 import com.google.common.util.concurrent.Uninterruptibles;
 import dev.requorum.e2e.clients.Member;
 import dev.requorum.e2e.scenario.LocalSite;
+import dev.requorum.e2e.scenario.Program;
 import dev.requorum.e2e.scenario.TestCluster;
+import dev.requorum.e2e.scenario.TestMember;
 import dev.requorum.e2e.world.BackupBucket;
 import dev.requorum.e2e.world.World;
 import dev.requorum.e2e.world.WorldProcess;
@@ -25,8 +28,8 @@ import java.util.concurrent.TimeUnit;
  * by hand and by the operator in turn, while a client writes; then its defragmentation.
  */
 public final class BackupBench {
-  private static final int RUNS = Setup.number("RUNS", 3);
-  private static final int MEBIBYTES = Setup.number("BACKUP_MIB", 1024);
+  private static final int RUNS = Program.count("RUNS", 3);
+  private static final int MEBIBYTES = Program.count("BACKUP_MIB", 1024);
   private static final Duration CALM = Duration.ofSeconds(10);
 
   /** gzip packs as fast as it can, as the operator does. */
@@ -40,7 +43,8 @@ public final class BackupBench {
       rm snapshot.db.gz
       """;
 
-  private final LargeCluster large;
+  private final Bench bench;
+  private final TestCluster cluster;
   private final BackupBucket bucket;
   private final Figure byHand = new Figure("s");
   private final Figure ours = new Figure("s");
@@ -50,40 +54,36 @@ public final class BackupBench {
   private final Figure refused = new Figure("writes");
   private final Figure growth = new Figure("%");
 
-  private BackupBench(LargeCluster large, BackupBucket bucket) {
-    this.large = large;
-    this.bucket = bucket;
+  private BackupBench(Bench bench) {
+    this.bench = bench;
+    cluster = bench.cluster("large");
+    bucket = new BackupBucket(bench.site.world(), bench.namespace, false);
   }
 
   public static void main(String[] args) {
-    try (LocalSite site = LocalSite.in(World.start())) {
-      String namespace = site.createNamespace("bench");
-      site.operator(namespace);
-      BackupBucket bucket = new BackupBucket(site.world(), namespace, false);
-      RecoveryFigures times = new RecoveryFigures();
-      for (int i = 1; i <= RUNS; i++) {
-        times.loseAllDisks(new TestCluster(site, namespace, "lost-" + i), bucket);
-      }
-      times.writesBack.print("all disks lost: writes accepted again", "", 15);
-      times.allVoters.print("all disks lost: three voters again", "", 25);
-
-      LargeCluster large =
-          new LargeCluster(new TestCluster(site, namespace, "large"), site.world());
-      large.cluster().start(Setup.SPEC, "storageSpec: {volumeSizeRequest: 8Gi}");
-      new BackupBench(large, bucket).run();
-      large.measureDefragmentation();
-    }
-    System.exit(0);
+    Program.run(() -> new BackupBench(new Bench(LocalSite.in(World.start()))).run());
   }
 
   private void run() {
-    Member leader = new Member(large.address(large.leader()));
-    KubernetesText.write(leader, MEBIBYTES);
+    RecoveryFigures times = new RecoveryFigures();
+    for (int i = 1; i <= RUNS; i++) {
+      times.loseAllDisks(bench.cluster("lost-" + i), bucket);
+    }
+    times.writesBack.print("all disks lost: writes accepted again", "", 15);
+    times.allVoters.print("all disks lost: three voters again", "", 25);
+    cluster.start(Bench.SPEC, "storageSpec: {volumeSizeRequest: 8Gi}");
+    measureBackups();
+    measureDefragmentation();
+  }
+
+  private void measureBackups() {
+    TestMember leader = anyMember(true);
+    KubernetesText.write(new Member(leader), MEBIBYTES);
     try (SteadyWriter writer = new SteadyWriter(List.of(leader))) {
       for (int i = 1; i <= RUNS; i++) {
         writer.take();
         Uninterruptibles.sleepUninterruptibly(CALM);
-        slowBefore.add(writer.take().percentile99());
+        slowBefore.add(writer.take().millis().at(99));
         backUpByHand();
         backUpByOperator(writer);
         System.out.printf("up to backup %d: by hand %s, by the operator %s%n", i, byHand, ours);
@@ -100,13 +100,13 @@ public final class BackupBench {
   private void backUpByHand() {
     Map<String, String> environment =
         Map.of(
-            "ETCDCTL", Binaries.path("etcdctl-" + Setup.VERSION).toString(),
-            "MEMBER", large.address(large.leader() + 1),
+            "ETCDCTL", Binaries.path("etcdctl-" + Bench.VERSION).toString(),
+            "MEMBER", anyMember(false).local().address(),
             "BUCKET", bucket.url(),
             "KEYS", BackupBucket.ACCESS_KEY + ":" + BackupBucket.SECRET_KEY);
     Instant start = Instant.now();
     WorldProcess shell =
-        large.world().startProcess("by-hand", List.of("sh", "-euc", BY_HAND), environment);
+        bench.site.world().startProcess("by-hand", List.of("sh", "-euc", BY_HAND), environment);
     if (shell.awaitEnd(TestCluster.LIMIT) != 0) {
       throw new IllegalStateException("no backup by hand:\n" + shell.log());
     }
@@ -115,10 +115,9 @@ public final class BackupBench {
 
   /** Counts from the creation of the pod to the end of its container. */
   private void backUpByOperator(SteadyWriter writer) {
-    TestCluster cluster = large.cluster();
     String name = cluster.name() + "-backup";
-    PodResource pod = cluster.client().pods().inNamespace(cluster.namespace()).withName(name);
-    List<Long> before = large.databases();
+    PodResource pod = cluster.client().pods().withName(name);
+    List<Long> before = databases();
     pod.waitUntilCondition(Objects::isNull, TestCluster.LIMIT.toSeconds(), TimeUnit.SECONDS);
     CompletableFuture<?> stored = pod.informOnCondition(BackupBench::hasSucceeded);
     cluster.change(bucket.backup("2m"));
@@ -129,18 +128,58 @@ public final class BackupBench {
     cluster.await(
         "the backup is stored",
         () -> {
-          bytes.add(large.world().pod(cluster.namespace(), name).anonymousBytes());
+          bytes.add(bench.site.world().pod(cluster.namespace(), name).anonymousBytes());
           return stored.isDone();
         });
     stored.join();
     ours.addSecondsSince(start);
     SteadyWriter.Writes writes = writer.take();
-    slowMeanwhile.add(writes.percentile99());
+    slowMeanwhile.add(writes.millis().at(99));
     refused.add(writes.refused());
     memory.add(Collections.max(bytes) / 1e6);
-    List<Long> after = large.databases();
+    List<Long> after = databases();
     List.of(0, 1, 2).forEach(i -> growth.add(100.0 * after.get(i) / before.get(i) - 100));
     cluster.change("backup: null");
+  }
+
+  /** Deletes three quarters of the data, and lets the operator defragment while clients write. */
+  private void measureDefragmentation() {
+    long before = mebibytes();
+    cluster.change("upkeep: {enabled: false}");
+    TestMember member = cluster.member(0);
+    member.etcdctl("del", "/registry/pods/1", "/registry/pods/4", "--command-timeout=1m");
+    String revision = String.valueOf(member.status().revision());
+    member.etcdctl("compact", "--physical", "--command-timeout=5m", revision);
+    try (SteadyWriter writer = new SteadyWriter(cluster.members())) {
+      Instant start = Instant.now();
+      cluster.change("upkeep: null");
+      cluster.await("the upkeep begins", () -> !cluster.isHealthy());
+      cluster.await("all databases shrink", () -> cluster.isHealthy() && mebibytes() < before / 2);
+      SteadyWriter.Writes writes = writer.take();
+      long slow = writes.millis().samples.stream().filter(took -> took > 1000).count();
+      Figure.printRow(
+          "defragmentation from %d to %d MiB in %d s: failed writes"
+              .formatted(before, mebibytes(), Duration.between(start, Instant.now()).toSeconds()),
+          "%d of %d".formatted(writes.refused(), writes.millis().samples.size()),
+          "%d took over a second, the longest %.0f ms".formatted(slow, writes.millis().at(100)),
+          "0",
+          writes.refused() == 0);
+    }
+  }
+
+  private TestMember anyMember(boolean leads) {
+    return Iterables.find(cluster.members(), member -> member.status().leads() == leads);
+  }
+
+  /** The size of each member's database, in bytes. */
+  private List<Long> databases() {
+    return cluster.each(member -> member.etcdctl("endpoint", "status", "-w", "json")).stream()
+        .map(json -> Long.valueOf(json.replaceAll("(?s).*\"dbSize\":(\\d+).*", "$1")))
+        .toList();
+  }
+
+  private long mebibytes() {
+    return Collections.max(databases()) >> 20;
   }
 
   private static boolean hasSucceeded(List<Pod> pods) {

@@ -1,34 +1,83 @@
 package dev.requorum.e2e.bench;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import dev.requorum.e2e.scenario.LocalSite;
+import dev.requorum.e2e.scenario.OperatorHandle;
+import dev.requorum.e2e.scenario.Program;
 import dev.requorum.e2e.scenario.Site;
 import dev.requorum.e2e.scenario.TestCluster;
 import dev.requorum.e2e.world.World;
-import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
 
-/** {@code make bench}: recoveries by hand and by the operator in turn, and growth. */
+/**
+ * A namespace with an operator, in which benchmarks run. Its own part of {@code make bench} is
+ * recoveries by hand and by the operator in turn, and growth.
+ */
 public final class Bench {
-  private Bench() {}
+  static final String VERSION = Site.setting("ETCD_VERSION").orElse(TestCluster.VERSION);
+  static final String SPEC = "version: " + VERSION + ", recovery: {downGracePeriod: 60s}";
 
-  public static void main(String[] args) throws IOException {
-    int runs = Setup.number("RUNS", 5);
+  /** With three voters or more, etcd waits only for members that have just joined. */
+  private static final Duration SETTLED_AFTER = Duration.ofSeconds(10);
+
+  final Site site;
+  final String namespace;
+  final OperatorHandle operator;
+  private final Figure toThree = new Figure("s");
+  private final Figure toFive = new Figure("s");
+
+  Bench(Site site) {
+    this.site = site;
+    namespace = site.createNamespace("bench");
+    operator = site.operator(namespace);
+  }
+
+  public static void main(String[] args) {
+    int runs = Program.count("RUNS", 5);
+    Program.run(() -> new Bench(LocalSite.in(World.start())).compare(runs));
+  }
+
+  private void compare(int runs) {
     RecoveryFigures byHand = new RecoveryFigures();
     RecoveryFigures ours = new RecoveryFigures();
-    GrowthFigures growth = new GrowthFigures();
-    try (Site site = LocalSite.in(World.start())) {
-      String namespace = site.createNamespace("bench");
-      site.operator(namespace);
-      for (int i = 1; i <= runs; i++) {
-        try (RecoveryByHand recovery = new RecoveryByHand()) {
-          recovery.measure(byHand);
-        }
-        ours.loseMajority(new TestCluster(site, namespace, "run-" + i), () -> {});
-        growth.measure(new TestCluster(site, namespace, "growth-" + i));
+    for (int i = 1; i <= runs; i++) {
+      try (RecoveryByHand recovery = new RecoveryByHand()) {
+        recovery.measure(byHand);
       }
+      ours.loseMajority(cluster("run-" + i), () -> {});
+      measureGrowth(cluster("growth-" + i));
     }
     ours.writesBack.printRatio("writes accepted again", "etcd alone", byHand.writesBack, 1.8);
     ours.allVoters.printRatio("three voters again", "etcd alone", byHand.allVoters, 1.5);
-    growth.print();
-    System.exit(0);
+    printGrowth();
+  }
+
+  /** Use each name once: a cluster would take over the volumes of an earlier one. */
+  TestCluster cluster(String name) {
+    return new TestCluster(site, namespace, name);
+  }
+
+  void measureGrowth(TestCluster cluster) {
+    cluster.start(SPEC, "size: 1");
+    grow(cluster, 3, toThree);
+    Instant joined = Instant.parse(cluster.member(2).pod().get().getStatus().getStartTime());
+    Uninterruptibles.sleepUninterruptibly(
+        Duration.between(Instant.now(), joined.plus(SETTLED_AFTER)));
+    grow(cluster, 5, toFive);
+    cluster.delete();
+  }
+
+  private static void grow(TestCluster cluster, int size, Figure figure) {
+    Instant start = Instant.now();
+    cluster.change("size: " + size);
+    cluster.await(size + " voters", () -> cluster.member(0).voters().size() == size);
+    figure.addSecondsSince(start);
+    cluster.awaitHealthy();
+  }
+
+  void printGrowth() {
+    toThree.print("from 1 to 3 voters", "etcd-operator: 15 s", 9);
+    toFive.print("from 3 to 5 voters", "etcd-operator: 7 s", 9);
   }
 }

@@ -3,14 +3,13 @@ package dev.requorum.e2e.bench;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 
 /** The samples of one figure. Prints its row of the table that {@code scripts/bench} keeps. */
 final class Figure {
   private final String unit;
-  private final List<Double> samples = new ArrayList<>();
+  final List<Double> samples = new ArrayList<>();
 
   Figure(String unit) {
     this.unit = unit;
@@ -18,34 +17,31 @@ final class Figure {
 
   void add(double sample) {
     samples.add(sample);
-    Collections.sort(samples);
   }
 
   void addSecondsSince(Instant start) {
     add(Duration.between(start, Instant.now()).toMillis() / 1e3);
   }
 
-  private double median() {
-    return samples.get(samples.size() / 2);
-  }
-
-  private double largest() {
-    return samples.get(samples.size() - 1);
+  /** The median is at 50, and the largest sample at 100. */
+  double at(int percent) {
+    int index = Math.min(samples.size() * percent / 100, samples.size() - 1);
+    return samples.stream().sorted().toList().get(index);
   }
 
   /** The median must not be above the aim. */
   void print(String what, String beside, int aim) {
-    printRow(what, toString(), beside, aim + " " + unit, median() <= aim);
+    printRow(what, toString(), beside, aim + " " + unit, at(50) <= aim);
   }
 
   /** No sample must be above the aim. */
   void printWorst(String what, int aim) {
-    printRow(what, toString(), "", aim + " " + unit, largest() <= aim);
+    printRow(what, toString(), "", aim + " " + unit, at(100) <= aim);
   }
 
   /** The median must not be above a multiple of the median of another figure. */
   void printRatio(String what, String otherName, Figure other, double aim) {
-    double ratio = median() / other.median();
+    double ratio = at(50) / other.at(50);
     String text = String.format(Locale.ROOT, "ratio %.1f (%.2f)", aim, ratio);
     printRow(what, toString(), otherName + ": " + other, text, ratio <= aim);
   }
@@ -57,7 +53,6 @@ final class Figure {
 
   @Override
   public String toString() {
-    return String.format(
-        Locale.ROOT, "%.1f / %.1f / %.1f %s", samples.get(0), median(), largest(), unit);
+    return String.format(Locale.ROOT, "%.1f / %.1f / %.1f %s", at(0), at(50), at(100), unit);
   }
 }

@@ -1,7 +1,6 @@
 package dev.requorum.e2e.bench;
 
 import dev.requorum.e2e.clients.Member;
-import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Random;
 import java.util.stream.IntStream;
@@ -11,7 +10,6 @@ import java.util.stream.IntStream;
  * smaller.
  */
 final class KubernetesText {
-
   private static final String OBJECT =
       """
       {"apiVersion":"v1","kind":"Pod","metadata":{"name":"web-%1$s","namespace":"team-%2$d",\
@@ -36,14 +34,14 @@ final class KubernetesText {
     Random random = new Random(quarter);
     long written = 0;
     for (int i = 0; written < bytes; i++) {
-      byte[] value = value(random);
+      String value = value(random);
       if (member.put("/registry/pods/%d-%d".formatted(quarter, i), value)) {
-        written += value.length;
+        written += value.length();
       }
     }
   }
 
-  private static byte[] value(Random random) {
+  private static String value(Random random) {
     int length = random.nextInt(2_000, 100_000);
     StringBuilder text = new StringBuilder();
     while (text.length() < length) {
@@ -51,6 +49,6 @@ final class KubernetesText {
       details[1] = random.nextInt(500);
       text.append(OBJECT.formatted(details));
     }
-    return text.toString().getBytes(StandardCharsets.US_ASCII);
+    return text.toString();
   }
 }

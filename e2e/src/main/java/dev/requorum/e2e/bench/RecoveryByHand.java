@@ -1,7 +1,8 @@
 package dev.requorum.e2e.bench;
 
-import com.google.common.io.MoreFiles;
 import dev.requorum.e2e.scenario.TestCluster;
+import dev.requorum.e2e.world.Command;
+import dev.requorum.e2e.world.Unchecked;
 import dev.requorum.fabric8.controlplane.Await;
 import dev.requorum.fabric8.controlplane.Binaries;
 import dev.requorum.jetcd.EtcdChannels;
@@ -10,7 +11,6 @@ import dev.requorum.jetcd.JetcdMembership;
 import dev.requorum.ports.etcd.Member;
 import dev.requorum.ports.etcd.MemberEndpoint;
 import dev.requorum.ports.etcd.ProbeLimits;
-import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.net.URI;
 import java.nio.file.Files;
@@ -38,20 +38,16 @@ final class RecoveryByHand implements AutoCloseable {
   private final JetcdMemberProbe probe = new JetcdMemberProbe(channels);
   private final JetcdMembership membership = new JetcdMembership(channels);
   private final Map<Integer, Process> processes = new HashMap<>();
-  private final Path directory;
+  private final Path directory = Unchecked.call(() -> Files.createTempDirectory("by-hand"));
 
-  RecoveryByHand() throws IOException {
-    directory = Files.createTempDirectory("by-hand");
-  }
-
-  void measure(RecoveryFigures times) throws IOException {
+  void measure(RecoveryFigures times) {
     for (int member = 0; member < 3; member++) {
       start(member, 3);
     }
     await("three members", () -> members().filter(one -> !one.name().isEmpty()).count() == 3);
     for (int lost : List.of(1, 2)) {
       processes.get(lost).destroyForcibly().onExit().join();
-      MoreFiles.deleteRecursively(directory.resolve("bare-" + lost));
+      Command.run("rm", "-r", directory + "/bare-" + lost);
     }
 
     Instant start = Instant.now();
@@ -70,19 +66,19 @@ final class RecoveryByHand implements AutoCloseable {
     return membership.promote(SURVIVOR, learner.id()).isDone();
   }
 
-  private void restartSurvivor(String... flags) throws IOException {
+  private void restartSurvivor(String... flags) {
     processes.get(0).destroy();
     processes.get(0).onExit().join();
     start(0, 1, flags);
     await("the survivor leads itself", () -> members().count() == 1);
   }
 
-  private void start(int member, int size, String... flags) throws IOException {
+  private void start(int member, int size, String... flags) {
     List<String> peers =
         IntStream.range(0, size).mapToObj(i -> "bare-" + i + "=" + peerUrl(i)).toList();
     ProcessBuilder etcd =
         new ProcessBuilder(
-            Binaries.path("etcd-" + Setup.VERSION).toString(),
+            Binaries.path("etcd-" + Bench.VERSION).toString(),
             "--name=bare-" + member,
             "--data-dir=" + directory.resolve("bare-" + member),
             "--listen-client-urls=" + clientUrl(member),
@@ -91,7 +87,7 @@ final class RecoveryByHand implements AutoCloseable {
             "--initial-advertise-peer-urls=" + peerUrl(member),
             "--initial-cluster=" + String.join(",", peers));
     etcd.command().addAll(List.of(flags));
-    processes.put(member, etcd.redirectError(Redirect.DISCARD).start());
+    processes.put(member, Unchecked.call(etcd.redirectError(Redirect.DISCARD)::start));
   }
 
   private static URI clientUrl(int member) {
@@ -112,9 +108,9 @@ final class RecoveryByHand implements AutoCloseable {
   }
 
   @Override
-  public void close() throws IOException {
+  public void close() {
     channels.close();
     processes.values().forEach(process -> process.destroyForcibly().onExit().join());
-    MoreFiles.deleteRecursively(directory);
+    Command.run("rm", "-r", directory.toString());
   }
 }

@@ -1,35 +1,25 @@
 package dev.requorum.e2e.bench;
 
-import dev.requorum.e2e.scenario.HeldDown;
 import dev.requorum.e2e.scenario.TestCluster;
 import dev.requorum.e2e.world.BackupBucket;
-import java.util.List;
 
-/**
- * Times recoveries of clusters of three, from the end of the grace period. Deletes the clusters.
- */
+/** Times recoveries of clusters of three, and deletes the clusters. */
 final class RecoveryFigures {
-  private static final int SURVIVOR = 1;
-
   final Figure writesBack = new Figure("s");
   final Figure allVoters = new Figure("s");
 
   /** Creates the cluster, and takes two of its members away with their volumes. */
   void loseMajority(TestCluster cluster, Runnable duringRebuild) {
-    cluster.start(Setup.SPEC);
-    cluster.member(SURVIVOR).put("key", "value");
-    RecoveryTimer timer;
-    try (HeldDown held = HeldDown.of(cluster, List.of(0, 2))) {
-      timer = new RecoveryTimer(cluster.member(SURVIVOR));
-      held.awaitRebuilding();
-    }
+    cluster.start(Bench.SPEC);
+    cluster.member(1).put("key", "value");
+    RecoveryTimer timer = RecoveryTimer.loseAllBut(cluster.member(1));
     duringRebuild.run();
     finish(cluster, timer);
   }
 
   /** Creates the cluster, waits for a backup, and takes all of its volumes away. */
   void loseAllDisks(TestCluster cluster, BackupBucket bucket) {
-    cluster.start(Setup.SPEC, bucket.backup("2m"));
+    cluster.start(Bench.SPEC, bucket.backup("2m"));
     cluster.member(0).put("key", "value");
     cluster.await("a backup has the key", () -> cluster.status().backup.latest.revision >= 2);
     cluster.loseAllDisks();

@@ -1,11 +1,14 @@
 package dev.requorum.e2e.bench;
 
+import dev.requorum.e2e.scenario.HeldDown;
 import dev.requorum.e2e.scenario.TestCluster;
 import dev.requorum.e2e.scenario.TestMember;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /**
  * Times one recovery of a cluster of three as its clients see it, through the survivor. Times are
@@ -18,8 +21,18 @@ public final class RecoveryTimer {
   private final CompletableFuture<Instant> writesBack;
   private final CompletableFuture<Instant> allVoters;
 
+  /** Deletes the other two members with their volumes, until the rebuild has begun. */
+  public static RecoveryTimer loseAllBut(TestMember survivor) {
+    List<Integer> lost = Stream.of(0, 1, 2).filter(other -> other != survivor.ordinal()).toList();
+    try (HeldDown held = HeldDown.of(survivor.cluster(), lost)) {
+      RecoveryTimer timer = new RecoveryTimer(survivor);
+      held.awaitRebuilding();
+      return timer;
+    }
+  }
+
   /** Returns when the operator has noticed the loss. */
-  public RecoveryTimer(TestMember survivor) {
+  RecoveryTimer(TestMember survivor) {
     cluster = survivor.cluster();
     cluster.awaitPhase("Detecting", "Rebuilding");
     writesBack =

@@ -1,8 +1,8 @@
 package dev.requorum.e2e.bench;
 
-import com.google.common.util.concurrent.Uninterruptibles;
 import dev.requorum.e2e.clients.Member;
-import java.nio.charset.StandardCharsets;
+import dev.requorum.e2e.scenario.Repeater;
+import dev.requorum.e2e.scenario.TestMember;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -13,49 +13,39 @@ import java.util.List;
  * members if its own does not accept a write within a second.
  */
 final class SteadyWriter implements AutoCloseable {
-  private static final Duration PAUSE = Duration.ofMillis(5);
-  private static final byte[] VALUE = "x".repeat(200).getBytes(StandardCharsets.US_ASCII);
-
-  private List<Double> millis = new ArrayList<>();
+  private final List<Repeater> clients = new ArrayList<>();
+  private Figure millis = new Figure("ms");
   private int refused;
-  private volatile boolean closed;
 
-  record Writes(List<Double> millis, int refused) {
-    double percentile99() {
-      return millis.stream().sorted().toList().get(millis.size() * 99 / 100);
-    }
-  }
+  record Writes(Figure millis, int refused) {}
 
-  SteadyWriter(List<Member> members) {
+  SteadyWriter(List<TestMember> members) {
     for (int first = 0; first < members.size(); first++) {
-      List<Member> inOrder = new ArrayList<>(members);
+      List<TestMember> inOrder = new ArrayList<>(members);
       Collections.rotate(inOrder, -first);
-      new Thread(() -> write(inOrder)).start();
+      clients.add(new Repeater(Duration.ofMillis(5), () -> write(inOrder)));
     }
   }
 
-  private void write(List<Member> members) {
-    while (!closed) {
-      long start = System.nanoTime();
-      boolean accepted = members.stream().anyMatch(member -> member.put("steady", VALUE));
-      synchronized (this) {
-        millis.add((System.nanoTime() - start) / 1e6);
-        refused += accepted ? 0 : 1;
-      }
-      Uninterruptibles.sleepUninterruptibly(PAUSE);
+  private void write(List<TestMember> members) {
+    long start = System.nanoTime();
+    boolean accepted = members.stream().anyMatch(m -> new Member(m).put("steady", "x".repeat(200)));
+    synchronized (this) {
+      millis.add((System.nanoTime() - start) / 1e6);
+      refused += accepted ? 0 : 1;
     }
   }
 
   /** Returns the writes since the last call. */
   synchronized Writes take() {
     Writes writes = new Writes(millis, refused);
-    millis = new ArrayList<>();
+    millis = new Figure("ms");
     refused = 0;
     return writes;
   }
 
   @Override
   public void close() {
-    closed = true;
+    clients.forEach(Repeater::close);
   }
 }

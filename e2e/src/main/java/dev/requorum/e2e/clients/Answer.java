@@ -24,4 +24,10 @@ public record Answer(
   long revisionOfKey() {
     return written ? revision : found.map(Entry::revision).orElse(0L);
   }
+
+  @Override
+  public String toString() {
+    String what = written ? "acknowledged" : "found " + found.map(Entry::value).orElse("nothing");
+    return "%s at revision %d of cluster %s".formatted(what, revision, clusterId);
+  }
 }

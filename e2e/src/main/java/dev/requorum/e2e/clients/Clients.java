@@ -53,7 +53,7 @@ public final class Clients implements AutoCloseable {
       Optional<Answer> answer = Optional.empty();
       boolean reached = true;
       try {
-        answer = Member.of(members.get(ordinal)).orElseThrow(ConnectException::new).ask(request);
+        answer = new Member(members.get(ordinal)).ask(request);
       } catch (ConnectException neverSent) {
         reached = false;
       }
@@ -107,13 +107,14 @@ public final class Clients implements AutoCloseable {
         more + " more " + what, () -> operations.stream().filter(which).count() >= wanted);
   }
 
-  /** Returns when each client has ended its request. */
-  public void stop() {
-    clients.forEach(Repeater::close);
+  public boolean areAtWork() {
+    return !clients.isEmpty();
   }
 
+  /** Returns when each client has ended its request. */
   @Override
   public void close() {
-    stop();
+    clients.forEach(Repeater::close);
+    clients.clear();
   }
 }

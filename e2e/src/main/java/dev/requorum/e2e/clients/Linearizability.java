@@ -4,9 +4,9 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.requorum.e2e.clients.Answer.Entry;
 import dev.requorum.e2e.clients.History.Told;
 import dev.requorum.e2e.clients.History.Write;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.requorum.e2e.world.Command;
+import dev.requorum.e2e.world.Unchecked;
+import dev.requorum.e2e.world.WorldException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,7 +18,6 @@ import java.util.stream.Stream;
  * before. Porcupine judges that, in a program of its own (e2e/histories).
  */
 public record Linearizability(Path program) {
-  private static final ObjectMapper JSON = new ObjectMapper();
 
   /** An operation as the program reads it; its source explains the fields. */
   private record Step(
@@ -74,19 +73,14 @@ public record Linearizability(Path program) {
     if (eras < 2 || !IntStream.range(0, eras).allMatch(era -> hasReadsAndWrites(history, era))) {
       return List.of("nothing is proven without reads and writes before and after a loss");
     }
+    var all = IntStream.range(0, eras).mapToObj(era -> steps(history, era)).toList();
+    Unchecked.call(() -> Files.createDirectories(file.getParent()));
+    Unchecked.call(() -> Files.write(file, new ObjectMapper().writeValueAsBytes(all)));
     try {
-      Files.createDirectories(file.toAbsolutePath().getParent());
-      JSON.writeValue(
-          file.toFile(), IntStream.range(0, eras).mapToObj(era -> steps(history, era)).toList());
-      Process process =
-          new ProcessBuilder(program.toString(), file.toString()).redirectErrorStream(true).start();
-      String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      return process.waitFor() == 0 ? List.of() : said.lines().toList();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted while a history is checked", e);
+      Command.run("sh", "-c", "exec \"$0\" \"$1\" >&2", program.toString(), file.toString());
+      return List.of();
+    } catch (WorldException refused) {
+      return List.of(refused.getMessage());
     }
   }
 

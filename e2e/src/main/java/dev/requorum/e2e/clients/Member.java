@@ -23,11 +23,9 @@ import java.util.TreeMap;
 
 /**
  * One member, which is asked once through etcd's own HTTP gateway. The client libraries of etcd
- * repeat requests, so that one of them may have two effects.
- *
- * @param address without a port
+ * repeat requests, so that one of them may have two effects. Only for the local world.
  */
-public record Member(String address) {
+public record Member(TestMember member) {
 
   /** After that a client no longer waits. */
   static final Duration PATIENCE = Duration.ofSeconds(1);
@@ -42,15 +40,6 @@ public record Member(String address) {
 
   /** All that a member has in its own store. */
   public record Store(long revision, Map<String, Entry> entries) {}
-
-  /** Empty if no node runs its pod. */
-  public static Optional<Member> of(TestMember member) {
-    try {
-      return Optional.of(new Member(member.local().address()));
-    } catch (WorldException noPod) {
-      return Optional.empty();
-    }
-  }
 
   /** Empty if it does not answer in time. */
   public Optional<Status> status() {
@@ -71,9 +60,9 @@ public record Member(String address) {
   }
 
   /** Whether a write was accepted, and answered in time. */
-  public boolean put(String key, byte[] value) {
-    return tryPost("kv/put", Map.of("key", key.getBytes(UTF_8), "value", value), PATIENCE)
-        .isPresent();
+  public boolean put(String key, String value) {
+    var pair = Map.of("key", key.getBytes(UTF_8), "value", value.getBytes(UTF_8));
+    return tryPost("kv/put", pair, PATIENCE).isPresent();
   }
 
   /**
@@ -130,7 +119,8 @@ public record Member(String address) {
       throws ConnectException {
     try {
       HttpRequest request =
-          HttpRequest.newBuilder(URI.create("http://%s:2379/v3/%s".formatted(address, path)))
+          HttpRequest.newBuilder(
+                  URI.create("http://" + member.local().address() + ":2379/v3/" + path))
               .timeout(limit)
               .POST(HttpRequest.BodyPublishers.ofByteArray(JSON.writeValueAsBytes(question)))
               .build();
@@ -138,7 +128,7 @@ public record Member(String address) {
       return response.statusCode() == 200
           ? Optional.of(JSON.readTree(response.body()))
           : Optional.empty();
-    } catch (ConnectException | HttpConnectTimeoutException neverSent) {
+    } catch (ConnectException | HttpConnectTimeoutException | WorldException neverSent) {
       throw new ConnectException(neverSent.getMessage());
     } catch (IOException noAnswer) {
       return Optional.empty();

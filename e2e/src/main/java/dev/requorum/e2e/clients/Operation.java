@@ -31,18 +31,7 @@ public record Operation(
 
   @Override
   public String toString() {
-    String end =
-        answer
-            .map(
-                a ->
-                    "%s at revision %d of cluster %s"
-                        .formatted(
-                            a.written()
-                                ? "acknowledged"
-                                : "found " + a.found().map(Answer.Entry::value).orElse("nothing"),
-                            a.revision(),
-                            a.clusterId()))
-            .orElse(reached ? "no answer" : "never sent");
+    String end = answer.map(Answer::toString).orElse(reached ? "no answer" : "never sent");
     return "client %d: %s, asked of member %d: %s".formatted(client, request, member, end);
   }
 }

@@ -8,30 +8,23 @@ import io.fabric8.kubernetes.client.WatcherException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Prints the lines of the demo: time since its start, phase, what happens. */
 final class Console implements Watcher<EtcdCluster> {
-
   private static final String RESET = "\u001b[0m";
   private static final String DIM = "\u001b[2m";
 
   /** Steps in between, which say little to a newcomer. */
-  private static final Set<String> IN_BETWEEN =
-      Stream.of(
-              Reason.FENCING,
-              Reason.ADOPTING,
-              Reason.VERIFYING,
-              Reason.DISCARDING_VOLUME,
-              Reason.STARTING_LEARNER,
-              Reason.RESIZING,
-              Reason.LEARNER_CATCHING_UP,
-              Reason.SEALING)
-          .map(Reason::word)
-          .collect(Collectors.toUnmodifiableSet());
+  private static final Set<Reason> IN_BETWEEN =
+      Set.of(
+          Reason.FENCING,
+          Reason.ADOPTING,
+          Reason.VERIFYING,
+          Reason.DISCARDING_VOLUME,
+          Reason.STARTING_LEARNER,
+          Reason.RESIZING,
+          Reason.LEARNER_CATCHING_UP,
+          Reason.SEALING);
 
   private static final Duration SILENCE = Duration.ofSeconds(15);
 
@@ -40,10 +33,6 @@ final class Console implements Watcher<EtcdCluster> {
   private Instant lastLine = start;
   private String lastTransition = "";
   private String awaited = "the control plane";
-
-  Console() {
-    remind();
-  }
 
   /** Something that the demo does. */
   synchronized void step(String what) {
@@ -55,11 +44,11 @@ final class Console implements Watcher<EtcdCluster> {
     awaited = what;
   }
 
-  private synchronized void remind() {
+  /** Repeat this, so that a long wait does not look like a hang. */
+  synchronized void remind() {
     if (lastLine.plus(SILENCE).isBefore(Instant.now())) {
       step("Still waiting for " + awaited);
     }
-    CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, Runnable::run).execute(this::remind);
   }
 
   /** Prints each transition that the operator records. */
@@ -71,7 +60,7 @@ final class Console implements Watcher<EtcdCluster> {
     }
     String transition = recovery.phase + "/" + recovery.step + "/" + recovery.reason;
     if (!transition.equals(lastTransition)
-        && !IN_BETWEEN.contains(String.valueOf(recovery.reason))) {
+        && IN_BETWEEN.stream().map(Reason::word).noneMatch(word -> word.equals(recovery.reason))) {
       line(recovery.phase, String.valueOf(recovery.message));
     }
     lastTransition = transition;

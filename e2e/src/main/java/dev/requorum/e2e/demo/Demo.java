@@ -1,47 +1,39 @@
 package dev.requorum.e2e.demo;
 
-import com.google.common.base.Joiner;
 import com.google.common.base.Throwables;
 import dev.requorum.e2e.bench.RecoveryTimer;
 import dev.requorum.e2e.scenario.Baseline;
 import dev.requorum.e2e.scenario.Check;
 import dev.requorum.e2e.scenario.FailureBundle;
-import dev.requorum.e2e.scenario.HeldDown;
 import dev.requorum.e2e.scenario.OperatorHandle;
+import dev.requorum.e2e.scenario.Program;
+import dev.requorum.e2e.scenario.Repeater;
 import dev.requorum.e2e.scenario.Site;
 import dev.requorum.e2e.scenario.TestCluster;
 import dev.requorum.e2e.world.World;
 import dev.requorum.fabric8.status.DataLossStatus;
 import io.fabric8.kubernetes.client.Watch;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.IntStream;
 
 /**
  * {@code make demo}: a real etcd cluster of three loses its majority with its volumes, and the
- * operator brings it back (S24). Exits with 0 only if every check holds. What failed stays on a
- * real Kubernetes. {@code make help} names the settings.
+ * operator brings it back. Exits with 0 only if every check holds. What failed stays on a real
+ * Kubernetes. {@code make help} names the settings.
  */
 public final class Demo {
   private static final int SIZE = 3;
-
   private static final Path BUNDLE = Path.of("target/bundle/demo");
 
   private final Console console = new Console();
-  private final int survivor;
+  private final int survivor = Program.number("SURVIVOR", 0, SIZE - 1).orElse(1L).intValue();
 
-  private Demo(int survivor) {
-    this.survivor = survivor;
-  }
+  private Demo() {}
 
   public static void main(String[] args) {
-    String survivor = Site.setting("SURVIVOR").orElse("1");
-    if (!survivor.matches("[0-2]")) {
-      System.err.println("SURVIVOR must be 0, 1 or 2, not '" + survivor + "'");
-      System.exit(2);
-    }
-    System.exit(new Demo(Integer.parseInt(survivor)).run() ? 0 : 1);
+    System.exit(new Demo().run() ? 0 : 1);
   }
 
   private boolean run() {
@@ -49,7 +41,9 @@ public final class Demo {
         Site.isCluster()
             ? "Installing the operator on the cluster that KUBECONFIG names"
             : "Starting a Kubernetes control plane and three nodes, as ordinary processes");
-    try (Site site = Site.open(World::start)) {
+    Repeater reminders = new Repeater(Duration.ofSeconds(1), console::remind);
+    try (reminders;
+        Site site = Site.open(World::start)) {
       return runOn(site);
     } catch (AssertionError | RuntimeException failure) {
       Throwables.getCausalChain(failure)
@@ -84,7 +78,11 @@ public final class Demo {
     Baseline before = Baseline.of(cluster, survivor);
     console.step("Wrote 6 keys");
 
-    RecoveryTimer timer = loseMajority(cluster);
+    var lost = cluster.members().stream().filter(member -> member.ordinal() != survivor).toList();
+    console.step(
+        "Deleting %s and %s with their volumes, again and again".formatted(lost.toArray()));
+    console.waitFor("the operator to notice the loss, and the grace period to end");
+    RecoveryTimer timer = RecoveryTimer.loseAllBut(cluster.member(survivor));
     console.waitFor("the recovery to complete");
     cluster.awaitCompleted();
 
@@ -105,19 +103,6 @@ public final class Demo {
             .formatted(SIZE, version, tls ? ", over TLS" : ""));
     console.waitFor(SIZE + " healthy members");
     cluster.start("version: " + version, "recovery: {downGracePeriod: 60s}", tls ? "tls: {}" : "");
-  }
-
-  private RecoveryTimer loseMajority(TestCluster cluster) {
-    List<Integer> lost = IntStream.range(0, SIZE).boxed().filter(i -> i != survivor).toList();
-    String names = Joiner.on(" and ").join(cluster.members(lost));
-    console.step("Deleting %s with their volumes, again and again".formatted(names));
-    console.waitFor("the operator to notice the loss");
-    try (HeldDown held = HeldDown.of(cluster, lost)) {
-      RecoveryTimer timer = new RecoveryTimer(cluster.member(survivor));
-      console.waitFor("the grace period to end");
-      held.awaitRebuilding();
-      return timer;
-    }
   }
 
   private void summarize(RecoveryTimer timer, int checks, DataLossStatus loss) {

@@ -2,12 +2,16 @@ package dev.requorum.e2e.hunt;
 
 import dev.requorum.e2e.clients.Answer;
 import dev.requorum.e2e.clients.Member;
-import dev.requorum.e2e.scenario.LocalSite;
+import dev.requorum.e2e.scenario.OperatorHandle;
+import dev.requorum.e2e.scenario.Site;
 import dev.requorum.e2e.scenario.TestCluster;
 import dev.requorum.e2e.scenario.TestMember;
-import dev.requorum.e2e.surroundings.Surroundings;
+import dev.requorum.e2e.surroundings.ApiProxy;
+import dev.requorum.e2e.surroundings.SharedFiles;
+import dev.requorum.e2e.surroundings.WatchedOperator;
+import dev.requorum.e2e.world.Unchecked;
 import dev.requorum.fabric8.status.RecoveryStatus.KnownMember;
-import java.util.ArrayList;
+import java.nio.file.Files;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -15,28 +19,30 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * A cluster and its operator, in a namespace of their own, and what faults did to them.
- *
- * @param endedAt when a fault last ended the process of a pod, by {@link System#nanoTime}
- * @param emptied the ids of the members whose volumes a fault emptied
- */
-record Arena(
-    TestCluster cluster, Surroundings surroundings, Map<String, Long> endedAt, Set<String> emptied)
-    implements AutoCloseable {
+/** A cluster and its operator, in a namespace of their own, and what faults did to them. */
+final class Arena implements AutoCloseable {
+  final TestCluster cluster;
+  final ApiProxy proxy;
+  final SharedFiles files = new SharedFiles(Unchecked.call(() -> Files.createTempDirectory(null)));
+  final OperatorHandle operator;
 
-  /** With an operator, and no cluster yet. */
-  static Arena open(LocalSite site, Plan plan) {
-    TestCluster cluster = new TestCluster(site, site.createNamespace(plan.name()), "etcd");
-    Surroundings surroundings = new Surroundings(site, plan.name(), plan.seed());
-    return new Arena(cluster, surroundings, new HashMap<>(), new HashSet<>());
+  /** When a fault last ended the process of a pod, by {@link System#nanoTime}. */
+  final Map<String, Long> endedAt = new HashMap<>();
+
+  /** The ids of the members whose volumes a fault emptied. */
+  final Set<String> emptied = new HashSet<>();
+
+  /** Starts the operator, and no cluster yet. */
+  Arena(Site site, Plan plan) {
+    cluster = new TestCluster(site, site.createNamespace(plan.name()), "etcd");
+    proxy = new ApiProxy(site.world(), plan.seed());
+    operator = WatchedOperator.start(site, cluster.namespace(), proxy, files);
   }
 
   /** The members as a quorum last confirmed them. */
   List<KnownMember> lastKnown() {
-    return Optional.ofNullable(cluster.recovery().lastKnown)
-        .map(known -> known.members)
-        .orElse(List.of());
+    var known = cluster.recovery().lastKnown;
+    return known == null ? List.of() : known.members;
   }
 
   static Optional<String> claimUid(TestMember member) {
@@ -45,20 +51,21 @@ record Arena(
 
   /** What is in the cluster, once all members have the same. Nobody may write any more. */
   Map<String, Answer.Entry> store() {
-    List<Member.Store> stores = new ArrayList<>();
+    Set<Member.Store> stores = new HashSet<>();
     cluster.await(
         "all members have the same keys",
         () -> {
           stores.clear();
-          stores.addAll(cluster.each(m -> Member.of(m).flatMap(Member::store).orElseThrow()));
-          return Set.copyOf(stores).size() == 1;
+          stores.addAll(cluster.each(member -> new Member(member).store().orElseThrow()));
+          return stores.size() == 1;
         });
-    return stores.get(0).entries();
+    return stores.iterator().next().entries();
   }
 
   @Override
   public void close() {
-    surroundings.close();
+    operator.close();
+    proxy.close();
     cluster.delete();
     cluster.site().deleteNamespace(cluster.namespace());
   }

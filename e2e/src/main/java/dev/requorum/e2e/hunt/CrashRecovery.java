@@ -1,13 +1,14 @@
 package dev.requorum.e2e.hunt;
 
 import com.google.common.collect.Maps;
+import dev.requorum.e2e.clients.Clients;
 import dev.requorum.e2e.clients.Judge;
 import dev.requorum.e2e.scenario.BackupOnDemand;
 import dev.requorum.e2e.scenario.Baseline;
 import dev.requorum.e2e.scenario.Check;
 import dev.requorum.e2e.scenario.TestCluster;
-import dev.requorum.e2e.surroundings.CallLog;
 import dev.requorum.e2e.surroundings.CrashPoint;
+import dev.requorum.e2e.surroundings.SharedFiles.Call;
 import dev.requorum.fabric8.controlplane.Await;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,26 +19,22 @@ import java.util.function.Supplier;
 /** A recovery in which the operator dies at some points, and what it must come to all the same. */
 final class CrashRecovery implements Round.Inspection {
   final List<CrashPoint> points;
-  private final RecoveryKind kind;
+  final boolean fromBackup;
+  Map<String, String> state = Map.of();
   private final Map<String, String> expected;
-  private Supplier<List<CallLog.Entry>> calls = List::of;
+  private Supplier<List<Call>> calls = List::of;
   private Supplier<List<Check>> checks = List::of;
-  private Map<String, String> state = Map.of();
   private long revisionBefore;
 
   /** It is expected to end in this {@link FinalState}. */
-  CrashRecovery(RecoveryKind kind, List<CrashPoint> points, Map<String, String> expected) {
-    this.kind = kind;
+  CrashRecovery(boolean fromBackup, List<CrashPoint> points, Map<String, String> expected) {
+    this.fromBackup = fromBackup;
     this.points = points;
     this.expected = expected;
   }
 
-  Map<String, String> state() {
-    return state;
-  }
-
   List<CrashPoint> reached() {
-    return calls.get().stream().map(CallLog.Entry::point).toList();
+    return calls.get().stream().map(Call::point).toList();
   }
 
   /** A successor skips a step whose work is done, so a recovery may not come to all points. */
@@ -46,9 +43,15 @@ final class CrashRecovery implements Round.Inspection {
   }
 
   @Override
-  public void before(Arena arena) {
-    TestCluster cluster = arena.cluster();
-    if (kind == RecoveryKind.BACKUP) {
+  public int deathsPlanned() {
+    return points.size();
+  }
+
+  @Override
+  public void before(Arena arena, Clients clients) {
+    clients.close();
+    TestCluster cluster = arena.cluster;
+    if (fromBackup) {
       revisionBefore = new BackupOnDemand(cluster).makeOnClaim();
     } else {
       Map<String, String> keys = Maps.transformValues(arena.store(), entry -> entry.value());
@@ -57,13 +60,13 @@ final class CrashRecovery implements Round.Inspection {
       checks = new Baseline(cluster.members(List.of(2, 0, 1)), keys)::all;
       revisionBefore = cluster.member(2).status().revision();
     }
-    calls = arena.surroundings().calls()::entries;
-    arena.surroundings().calls().arm(points);
+    calls = arena.files::calls;
+    arena.files.arm(points);
   }
 
   @Override
   public List<String> violations(Arena arena, Judge judge) {
-    TestCluster cluster = arena.cluster();
+    TestCluster cluster = arena.cluster;
     var late = points.stream().filter(point -> point.place().equals("Completed")).toList();
     cluster.await(
         "the operator has died at each point after the end, and its successor has looked",
@@ -80,7 +83,7 @@ final class CrashRecovery implements Round.Inspection {
   }
 
   private long operators() {
-    return calls.get().stream().map(CallLog.Entry::process).distinct().count();
+    return calls.get().stream().map(Call::process).distinct().count();
   }
 
   private List<String> differences(TestCluster cluster) {

@@ -36,7 +36,7 @@ final class Ending {
 
   Ending(Arena arena, Clients clients) {
     this.arena = arena;
-    this.cluster = arena.cluster();
+    this.cluster = arena.cluster;
     this.clients = clients;
   }
 
@@ -78,8 +78,8 @@ final class Ending {
     if (cluster.condition("Available").getStatus().equals("True") && hasNoIncident()) {
       // Kubernetes does not know that a volume was emptied, so a human replaces it.
       for (KnownMember known : arena.lastKnown()) {
-        if (arena.emptied().contains(known.memberId) && member(known).isStuck("CrashLoopBackOff")) {
-          new Strike(arena, List.of(member(known).ordinal())).loseDisks();
+        if (arena.emptied.contains(known.memberId) && member(known).isStuck("CrashLoopBackOff")) {
+          new Strike(arena, List.of(member(known).ordinal())).begin(Fault.DISK_LOST);
         }
       }
     }
@@ -106,7 +106,7 @@ final class Ending {
 
   private boolean isIntact(KnownMember known) {
     return Arena.claimUid(member(known)).equals(Optional.ofNullable(known.volumeUid))
-        && !arena.emptied().contains(known.memberId);
+        && !arena.emptied.contains(known.memberId);
   }
 
   /**
@@ -114,13 +114,13 @@ final class Ending {
    * ended its process about when the quorum was lost, or later.
    */
   private boolean canBeAsked(KnownMember known) {
-    long ended = arena.endedAt().getOrDefault(known.name, Long.MIN_VALUE);
+    long ended = arena.endedAt.getOrDefault(known.name, Long.MIN_VALUE);
     return ended < clients.lastAcknowledged().returned() - TimeUnit.SECONDS.toNanos(10)
         || says(member(known), status -> status.memberId().equals(known.memberId));
   }
 
   private static boolean says(TestMember member, Predicate<Member.Status> what) {
-    return Member.of(member).flatMap(Member::status).filter(what).isPresent();
+    return new Member(member).status().filter(what).isPresent();
   }
 
   private TestMember member(KnownMember known) {

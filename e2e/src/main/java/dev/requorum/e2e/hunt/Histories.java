@@ -1,6 +1,8 @@
 package dev.requorum.e2e.hunt;
 
 import dev.requorum.e2e.clients.Linearizability;
+import dev.requorum.e2e.scenario.Program;
+import dev.requorum.e2e.world.World;
 import dev.requorum.fabric8.controlplane.Binaries;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -14,11 +16,11 @@ public final class Histories {
   private Histories() {}
 
   public static void main(String[] args) {
-    long number = Hunt.setting("N").orElse(20L);
-    long first = Hunt.setting("SEED").orElseGet(() -> Instant.now().getEpochSecond());
-    boolean keep = Hunt.setting("KEEP").orElse(0L) > 0;
+    int number = Program.count("N", 20);
+    long first = Program.number("SEED", 0, Long.MAX_VALUE).orElse(Instant.now().getEpochSecond());
+    boolean keep = Program.number("KEEP", 0, 99_999).orElse(0L) > 0;
     Linearizability checker = new Linearizability(Binaries.path("check-history"));
-    Hunt hunt = new Hunt(Hunt.setting("AT_ONCE").orElse(2L));
+    Hunt hunt = new Hunt(World.shared(), Program.count("AT_ONCE", 2));
     hunt.inLanes(
         LongStream.range(first, first + number).mapToObj(Plan::history).toList(),
         plan -> {

@@ -2,10 +2,9 @@ package dev.requorum.e2e.hunt;
 
 import com.google.common.util.concurrent.Futures;
 import dev.requorum.e2e.scenario.LocalSite;
-import dev.requorum.e2e.scenario.Site;
 import dev.requorum.e2e.world.World;
+import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -14,12 +13,13 @@ import java.util.function.Function;
 
 /** Rounds in one local world, some of them at the same time, and what they found. */
 final class Hunt {
-  private final LocalSite site = LocalSite.in(World.shared());
+  final LocalSite site;
   private final ExecutorService lanes;
   private final AtomicInteger rounds = new AtomicInteger();
   private final List<String> failures = new CopyOnWriteArrayList<>();
 
-  Hunt(long atOnce) {
+  Hunt(World world, int atOnce) {
+    site = LocalSite.in(world);
     // The threads of the lanes and of the world would keep the JVM alive.
     Thread.currentThread()
         .setUncaughtExceptionHandler(
@@ -27,24 +27,14 @@ final class Hunt {
               fail(e.toString());
               exit();
             });
-    lanes = Executors.newFixedThreadPool(Math.toIntExact(atOnce));
-  }
-
-  /** An environment variable that must be a whole number, if it is set. */
-  static Optional<Long> setting(String name) {
-    Optional<String> value = Site.setting(name);
-    if (value.isPresent() && !value.get().matches("[0-9]{1,18}")) {
-      System.err.printf("%s must be a whole number such as 2, not '%s'%n", name, value.get());
-      System.exit(2);
-    }
-    return value.map(Long::valueOf);
+    lanes = Executors.newFixedThreadPool(atOnce);
   }
 
   /** Plays one round, and says whether all was as it must be. */
   boolean play(Plan plan, Round.Inspection further) {
     rounds.incrementAndGet();
-    try (Arena arena = Arena.open(site, plan)) {
-      List<String> violations = new Round(arena, plan).play(further);
+    try (Arena arena = new Arena(site, plan)) {
+      List<String> violations = new Round(arena, plan, further).play();
       violations.stream().findFirst().ifPresent(first -> fail(plan.name() + ", " + first));
       return violations.isEmpty();
     } catch (RuntimeException e) {
@@ -54,7 +44,7 @@ final class Hunt {
   }
 
   /** Does something with each item when a lane is free, and returns the results. */
-  <T, R> List<R> inLanes(List<T> items, Function<T, R> task) {
+  <T, R> List<R> inLanes(Collection<T> items, Function<T, R> task) {
     var begun = items.stream().map(item -> lanes.submit(() -> task.apply(item))).toList();
     return begun.stream().map(Futures::getUnchecked).toList();
   }
@@ -63,10 +53,14 @@ final class Hunt {
     failures.add(what.lines().findFirst().orElse(""));
   }
 
-  /** Ends the JVM, and the world with it: with 0 if nothing was found. */
   void exit() {
+    exit(rounds.get(), "rounds");
+  }
+
+  /** Ends the JVM, and the world with it: with 0 if something was played and nothing was found. */
+  void exit(int played, String what) {
     failures.forEach(failure -> System.out.println("FAILED: " + failure));
-    System.out.printf("%d rounds, %d failures%n", rounds.get(), failures.size());
-    System.exit(failures.isEmpty() && rounds.get() > 0 ? 0 : 1);
+    System.out.printf("%d %s, %d failures%n", played, what, failures.size());
+    System.exit(failures.isEmpty() && played > 0 ? 0 : 1);
   }
 }

@@ -1,14 +1,12 @@
 package dev.requorum.e2e.hunt;
 
-import com.google.common.collect.LinkedHashMultimap;
+import com.google.common.collect.Multimaps;
 import dev.requorum.e2e.surroundings.CrashPoint;
 import dev.requorum.e2e.surroundings.CrashPoint.When;
+import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * The points at which an operator can die in a recovery: those that two undisturbed recoveries both
@@ -20,55 +18,28 @@ import java.util.stream.Stream;
  * did. Of those there is one at each place, another method and another side in turn.
  */
 final class PointList {
-
   private PointList() {}
 
   /** In the order in which the first recovery reached them. */
   static List<CrashPoint> of(List<CrashPoint> one, List<CrashPoint> another) {
-    List<CrashPoint> reached = one.stream().filter(Set.copyOf(another)::contains).toList();
-    Set<CrashPoint> calls = new LinkedHashSet<>();
+    List<CrashPoint> reached = one.stream().distinct().filter(another::contains).toList();
+    Set<CrashPoint> chosenReads = new HashSet<>();
+    var reads = reached.stream().filter(CrashPoint::reads).iterator();
+    for (List<CrashPoint> there :
+        Multimaps.asMap(Multimaps.index(reads, CrashPoint::place)).values()) {
+      int turn = chosenReads.size();
+      chosenReads.add(there.get((2 * turn + turn % 2) % there.size()));
+    }
+    List<CrashPoint> points = new ArrayList<>();
     Set<String> announced = new HashSet<>();
-    LinkedHashMultimap<String, CrashPoint> reads = LinkedHashMultimap.create();
     for (CrashPoint point : reached) {
-      if (point.when() == When.AFTER) {
+      if (point.reads() ? chosenReads.contains(point) : !announced.contains(point.call())) {
+        points.add(point);
+      }
+      if (point.announces() && point.when() == When.AFTER) {
         announced.add(point.call());
-      } else if (point.reads()) {
-        reads.put(point.place(), point);
-        calls.add(point);
-      } else if (!point.announces() || !announced.contains(point.call())) {
-        calls.add(point);
       }
     }
-    Set<CrashPoint> all = Set.copyOf(reached);
-    Set<CrashPoint> chosen = chosen(reads);
-    return calls.stream()
-        .flatMap(call -> Stream.of(call, call.at(When.AFTER)))
-        .filter(point -> point.reads() ? chosen.contains(point) : all.contains(point))
-        .toList();
-  }
-
-  private static Set<CrashPoint> chosen(LinkedHashMultimap<String, CrashPoint> reads) {
-    Set<CrashPoint> chosen = new HashSet<>();
-    for (String place : reads.keySet()) {
-      List<CrashPoint> there = List.copyOf(reads.get(place));
-      int turn = chosen.size();
-      chosen.add(there.get(turn % there.size()).at(turn % 2 == 0 ? When.BEFORE : When.AFTER));
-    }
-    return chosen;
-  }
-
-  /**
-   * Parts of a list, of so many points at most and as equal as can be, each with its points as far
-   * from one another as can be.
-   */
-  static List<List<CrashPoint>> spread(List<CrashPoint> points, int most) {
-    int parts = (points.size() + most - 1) / most;
-    return IntStream.range(0, parts)
-        .mapToObj(
-            part ->
-                IntStream.iterate(part, next -> next < points.size(), next -> next + parts)
-                    .mapToObj(points::get)
-                    .toList())
-        .toList();
+    return points;
   }
 }

@@ -2,6 +2,8 @@ package dev.requorum.e2e.hunt;
 
 import com.google.common.base.Joiner;
 import com.google.common.base.Stopwatch;
+import com.google.common.collect.Multimap;
+import com.google.common.collect.MultimapBuilder;
 import dev.requorum.e2e.clients.Answer;
 import dev.requorum.e2e.clients.Clients;
 import dev.requorum.e2e.clients.Judge;
@@ -9,7 +11,6 @@ import dev.requorum.e2e.scenario.Baseline;
 import dev.requorum.e2e.scenario.Check;
 import dev.requorum.e2e.scenario.FailureBundle;
 import dev.requorum.e2e.scenario.TestCluster;
-import dev.requorum.e2e.world.WorldException;
 import dev.requorum.fabric8.controlplane.Await;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,7 +27,12 @@ final class Round {
   /** What a hunt checks besides what all rounds check. */
   interface Inspection {
     /** The cluster is healthy, and no fault has struck yet. */
-    default void before(Arena arena) {}
+    default void before(Arena arena, Clients clients) {}
+
+    /** Each death of the operator gives the recovery more time. */
+    default int deathsPlanned() {
+      return 0;
+    }
 
     /** What is wrong with a cluster that is healthy again, in sentences. */
     List<String> violations(Arena arena, Judge judge);
@@ -35,25 +41,31 @@ final class Round {
   /** So many writes are acknowledged at least before the faults, and after them. */
   private static final int WRITES = 40;
 
-  private record Lasting(Fault fault, int lastStep, Strike strike) {}
-
   private final Arena arena;
   private final TestCluster cluster;
   private final Plan plan;
+  private final Inspection further;
+  private final Duration limit;
   private final Stopwatch stopwatch = Stopwatch.createStarted();
   private final List<String> journal = new ArrayList<>();
-  private final List<Lasting> lasting = new ArrayList<>();
   private final List<String> violations = new ArrayList<>();
   private Clients clients;
 
-  Round(Arena arena, Plan plan) {
+  /** What ends the faults that last, by the step after which they are over. */
+  private final Multimap<Integer, Runnable> ends =
+      MultimapBuilder.treeKeys().arrayListValues().build();
+
+  Round(Arena arena, Plan plan, Inspection further) {
     this.arena = arena;
-    this.cluster = arena.cluster();
+    this.cluster = arena.cluster;
     this.plan = plan;
+    this.further = further;
+    // Generous: a rebuild takes about half a minute.
+    this.limit = Duration.ofMinutes(6 + 2L * further.deathsPlanned());
   }
 
   /** Returns what is wrong, in sentences. */
-  List<String> play(Inspection further) {
+  List<String> play() {
     System.out.println(plan);
     try {
       cluster.start(plan.fields());
@@ -61,12 +73,9 @@ final class Round {
           Clients started = new Clients(cluster)) {
         clients = started;
         clients.awaitWrites(WRITES, cluster.members());
-        if (plan.quiet()) {
-          clients.stop();
-        }
-        further.before(arena);
+        further.before(arena, clients);
         strikeAll();
-        judge(new Ending(arena, clients).await(plan.limit()), watch, further);
+        judge(new Ending(arena, clients).await(limit), watch);
       }
     } catch (AssertionError | RuntimeException failure) {
       violations.add("did not end: " + failure);
@@ -77,12 +86,12 @@ final class Round {
     return violations;
   }
 
-  private void judge(String ending, StatusWatch watch, Inspection further) {
+  private void judge(String ending, StatusWatch watch) {
     boolean healthy = ending.equals(Ending.HEALTHY);
-    if (healthy && !plan.quiet()) {
+    if (healthy && clients.areAtWork()) {
       clients.awaitWrites(WRITES, cluster.members());
     }
-    clients.stop();
+    clients.close();
     Optional<Map<String, Answer.Entry>> store =
         healthy ? Optional.of(arena.store()) : Optional.empty();
     Judge judge = new Judge(clients.operations(), watch.losses(), store);
@@ -100,15 +109,20 @@ final class Round {
       for (int i = 0; i < plan.steps().size(); i++) {
         Step step = plan.steps().get(i);
         awaitMoment(step.moment(), Duration.ofSeconds(30));
-        strike(step, i + step.overlap());
-        Instant end = Instant.now().plus(step.linger());
+        note("strikes: " + step);
+        Strike strike = new Strike(arena, step.members());
+        ends.put(i + step.overlap(), () -> end(step, strike));
+        strike.begin(step.fault());
+        Instant end = Instant.now().plusSeconds(step.seconds());
         cluster.await("the fault has lasted", () -> Instant.now().isAfter(end));
         clients.awaitRequests(step.requests());
-        endFaults(i);
+        ends.removeAll(i).forEach(Runnable::run);
       }
-      awaitMoment(plan.end(), plan.limit());
+      if (ends.containsKey(Step.TO_THE_END)) {
+        awaitMoment(Step.Moment.SCALING_OUT, limit);
+      }
     } finally {
-      endFaults(Integer.MAX_VALUE);
+      ends.values().forEach(Runnable::run);
     }
     note("all faults are over");
   }
@@ -135,23 +149,9 @@ final class Round {
     };
   }
 
-  private void strike(Step step, int lastStep) {
-    note("strikes: " + step);
-    Strike strike = new Strike(arena, step.members());
-    lasting.add(new Lasting(step.fault(), lastStep, strike));
-    try {
-      step.fault().effect.accept(strike);
-    } catch (WorldException nothingThere) {
-      note("there was nothing to strike: " + nothingThere.getMessage());
-    }
-  }
-
-  private void endFaults(int step) {
-    for (Lasting over : lasting.stream().filter(fault -> fault.lastStep() <= step).toList()) {
-      lasting.remove(over);
-      over.strike().end();
-      note("is over: " + over.fault());
-    }
+  private void end(Step step, Strike strike) {
+    strike.end();
+    note("is over: " + step.fault());
   }
 
   private void note(String what) {
@@ -164,7 +164,7 @@ final class Round {
     violations.forEach(violation -> note("VIOLATION " + violation));
     FailureBundle bundle = new FailureBundle(plan.bundle());
     bundle.collect(cluster.site(), cluster.namespace());
-    bundle.write("operator.log", arena.surroundings().operator()::log);
+    bundle.write("operator.log", arena.operator::log);
     bundle.write("round.txt", () -> plan + "\n" + String.join("\n", journal));
     bundle.write("operations.txt", () -> Joiner.on('\n').join(clients.operations()));
     note("more is in " + plan.bundle());

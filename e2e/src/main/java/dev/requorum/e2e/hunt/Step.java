@@ -1,6 +1,5 @@
 package dev.requorum.e2e.hunt;
 
-import java.time.Duration;
 import java.util.List;
 
 /**
@@ -9,13 +8,12 @@ import java.util.List;
  * @param members whom it strikes. Empty if it is not about members
  * @param moment what is awaited before it
  * @param requests so many requests of clients end at least before the plan goes on
- * @param linger for so long at least it then does not
+ * @param seconds for so long at least it then does not
  * @param overlap how many further steps the fault lasts, if it lasts at all
  */
 record Step(
-    Fault fault, List<Integer> members, Moment moment, int requests, Duration linger, int overlap) {
+    Fault fault, List<Integer> members, Moment moment, int requests, int seconds, int overlap) {
 
-  /** Of a fault that lasts until the plan ends. */
   static final int TO_THE_END = 99;
 
   /** What is awaited, for a while, before a fault strikes. */
@@ -30,9 +28,9 @@ record Step(
     SEEN
   }
 
-  /** A fault that lasts until the plan ends. */
+  /** A fault that lasts until the rebuilt cluster grows. */
   static Step lasting(Fault fault, List<Integer> members, Moment moment) {
-    return new Step(fault, members, moment, 0, Duration.ZERO, TO_THE_END);
+    return new Step(fault, members, moment, 0, 0, TO_THE_END);
   }
 
   @Override
@@ -42,6 +40,6 @@ record Step(
     return overlap == TO_THE_END
         ? "%s%s%s, to the end".formatted(fault, whom, when)
         : "%s%s%s, then at least %d s and %d requests; lasts %d more steps"
-            .formatted(fault, whom, when, linger.toSeconds(), requests, overlap);
+            .formatted(fault, whom, when, seconds, requests, overlap);
   }
 }

@@ -1,26 +1,20 @@
 package dev.requorum.e2e.hunt;
 
-import com.google.common.io.MoreFiles;
 import dev.requorum.e2e.scenario.HeldDown;
 import dev.requorum.e2e.scenario.LocalOperator;
 import dev.requorum.e2e.scenario.TestCluster;
 import dev.requorum.e2e.scenario.TestMember;
-import dev.requorum.e2e.surroundings.ApiTrouble;
-import dev.requorum.e2e.world.Link;
+import dev.requorum.e2e.surroundings.ApiProxy.Trouble;
+import dev.requorum.e2e.world.Command;
 import dev.requorum.e2e.world.Party;
 import dev.requorum.e2e.world.World;
 import dev.requorum.e2e.world.WorldException;
 import dev.requorum.e2e.world.WorldPod;
-import java.io.IOException;
-import java.io.OutputStream;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.io.File;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /** One {@link Fault} as it strikes members or the operator, until it is ended. */
@@ -35,54 +29,81 @@ final class Strike {
   private final TestCluster cluster;
   private final World world;
   private final List<TestMember> members;
-  private final List<WorldPod> pods;
   private final List<Runnable> ends = new ArrayList<>();
 
   Strike(Arena arena, List<Integer> ordinals) {
     this.arena = arena;
-    cluster = arena.cluster();
+    cluster = arena.cluster;
     world = cluster.site().world();
     members = cluster.members(ordinals);
-    pods = members.stream().map(TestMember::local).toList();
+  }
+
+  void begin(Fault fault) {
+    switch (fault) {
+      case KILL -> endProcesses(WorldPod::kill);
+      case HOLD_DOWN -> holdDown();
+      case PAUSE -> eachPod(pod -> lasts(pod::pause, pod::resume));
+      case DISK_LOST -> loseDisks();
+      case DISK_EMPTIED -> emptyDisks();
+      case MAJORITY_LOST -> loseDisksAgainAndAgain();
+      case CUT -> others().forEach(this::cutFrom);
+      case OPERATOR_CUT_OFF -> cutFrom(LocalOperator.party(cluster.namespace()));
+      case OPERATOR_KILLED -> lasts(arena.operator::kill, arena.operator::start);
+      case ONE_WAY ->
+          others().forEach(to -> eachPod(p -> ends.add(world.cutOneWay(p.party(), to))));
+      case SLOW_LINES -> eachPod(pod -> ends.add(pod.slowLink(SLOW_LINE_KILOBITS)));
+      case SLOW_DISKS -> eachPod(pod -> ends.add(pod.slowDisk(SLOW_SYNC)));
+      case DISKS_FULL -> members.forEach(member -> unlessGone(() -> fill(member.disk().toFile())));
+      case CLOCK_AHEAD -> set(arena.files::moveClock, 90, 0);
+      case CLOCK_BEHIND -> set(arena.files::moveClock, -90, 0);
+      case API_ERRORS -> set(arena.proxy::give, Trouble.ERRORS, Trouble.NONE);
+      case API_CONFLICTS -> set(arena.proxy::give, Trouble.CONFLICTS, Trouble.NONE);
+      case WATCHES_STALLED -> set(arena.proxy::stallWatches, true, false);
+    }
   }
 
   void end() {
-    while (!ends.isEmpty()) {
-      try {
-        ends.remove(0).run();
-      } catch (WorldException gone) {
-        // What has ended meanwhile is free of the fault, too.
-      }
+    ends.forEach(this::unlessGone);
+    ends.clear();
+  }
+
+  /** An earlier fault may have taken the pod or the volume. */
+  private void unlessGone(Runnable act) {
+    try {
+      act.run();
+    } catch (WorldException gone) {
+      System.out.println(cluster.namespace() + ": nothing there: " + gone.getMessage());
     }
   }
 
-  private <T> void untilTheEnd(List<T> targets, Consumer<T> begin, Consumer<T> end) {
-    for (T target : targets) {
-      ends.add(() -> end.accept(target));
-      begin.accept(target);
-    }
+  private void lasts(Runnable begin, Runnable end) {
+    ends.add(end);
+    begin.run();
+  }
+
+  private <T> void set(Consumer<T> setting, T now, T atTheEnd) {
+    lasts(() -> setting.accept(now), () -> setting.accept(atTheEnd));
+  }
+
+  private void eachPod(Consumer<WorldPod> act) {
+    members.forEach(member -> unlessGone(() -> act.accept(member.local())));
+  }
+
+  private void endProcesses(Consumer<WorldPod> how) {
+    noteEndOfProcesses();
+    eachPod(how);
   }
 
   private void noteEndOfProcesses() {
-    members.forEach(member -> arena.endedAt().put(member.name(), System.nanoTime()));
+    members.forEach(member -> arena.endedAt.put(member.name(), System.nanoTime()));
   }
 
-  void kill() {
-    noteEndOfProcesses();
-    pods.forEach(WorldPod::kill);
+  private void holdDown() {
+    endProcesses(pod -> lasts(pod::hold, pod::release));
+    eachPod(pod -> cluster.await(pod.party() + " is down", () -> pod.process().isEmpty()));
   }
 
-  void holdDown() {
-    noteEndOfProcesses();
-    untilTheEnd(pods, WorldPod::hold, WorldPod::release);
-    cluster.await(members + " are down", () -> pods.stream().allMatch(p -> p.process().isEmpty()));
-  }
-
-  void pause() {
-    untilTheEnd(pods, WorldPod::pause, WorldPod::resume);
-  }
-
-  void loseDisks() {
+  private void loseDisks() {
     List<String> before = claims();
     loseDisksAgainAndAgain();
     cluster.await(members + " lose their volumes", () -> Collections.disjoint(before, claims()));
@@ -93,54 +114,28 @@ final class Strike {
     return members.stream().flatMap(member -> Arena.claimUid(member).stream()).toList();
   }
 
-  void loseDisksAgainAndAgain() {
+  private void loseDisksAgainAndAgain() {
     noteEndOfProcesses();
     ends.add(HeldDown.of(cluster, members.stream().map(TestMember::ordinal).toList())::close);
   }
 
-  void emptyDisks() {
+  private void emptyDisks() {
     arena.lastKnown().stream()
         .filter(known -> members.stream().map(TestMember::name).anyMatch(known.name::equals))
-        .forEach(known -> arena.emptied().add(known.memberId));
-    try {
-      holdDown();
-      for (TestMember member : members) {
-        MoreFiles.deleteDirectoryContents(member.disk());
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    } finally {
-      end();
-    }
-  }
-
-  void fillDisks() {
+        .forEach(known -> arena.emptied.add(known.memberId));
+    holdDown();
     for (TestMember member : members) {
-      Path filler = member.disk().resolve("filler");
-      if (filler.getParent().toFile().getUsableSpace() > 1L << 30) {
-        throw new IllegalStateException(filler.getParent() + " is not limited");
-      }
-      ends.add(() -> filler.toFile().delete());
-      try (OutputStream out = Files.newOutputStream(filler)) {
-        while (true) {
-          out.write(new byte[1 << 20]);
-        }
-      } catch (IOException full) {
-        // As intended. The last block took all the room that was left.
-      }
+      unlessGone(() -> Command.run("find", member.disk().toString(), "-mindepth", "1", "-delete"));
     }
+    end();
   }
 
-  void cut() {
-    cutFrom(others(), world::cut, world::heal);
-  }
-
-  void cutOneWay() {
-    cutFrom(others(), world::cutOneWay, world::healOneWay);
-  }
-
-  void cutFromOperator() {
-    cutFrom(List.of(LocalOperator.party(cluster.namespace())), world::cut, world::heal);
+  private void fill(File disk) {
+    if (disk.getUsableSpace() > 1L << 30) {
+      throw new IllegalStateException(disk + " is not limited");
+    }
+    File filler = new File(disk, "filler");
+    lasts(() -> Command.succeeds("cat /dev/zero >" + filler), filler::delete);
   }
 
   private List<Party> others() {
@@ -150,40 +145,7 @@ final class Strike {
         .toList();
   }
 
-  private void cutFrom(
-      List<Party> others, BiConsumer<Party, Party> cut, BiConsumer<Party, Party> heal) {
-    for (Party far : others) {
-      untilTheEnd(pods, pod -> cut.accept(pod.party(), far), pod -> heal.accept(pod.party(), far));
-    }
-  }
-
-  void slowLines() {
-    for (WorldPod pod : pods) {
-      untilTheEnd(world.links(pod.party()), line -> line.slow(SLOW_LINE_KILOBITS), Link::mend);
-    }
-  }
-
-  void slowDisks() {
-    pods.forEach(pod -> pod.slowDisk(SLOW_SYNC).ifPresent(disk -> ends.add(disk::mend)));
-  }
-
-  void killOperator() {
-    ends.add(arena.surroundings().operator()::start);
-    arena.surroundings().operator().kill();
-  }
-
-  void moveClock(int seconds) {
-    ends.add(() -> arena.surroundings().moveClock(0));
-    arena.surroundings().moveClock(seconds);
-  }
-
-  void troubleApi(ApiTrouble trouble) {
-    ends.add(() -> arena.surroundings().proxy().give(ApiTrouble.NONE));
-    arena.surroundings().proxy().give(trouble);
-  }
-
-  void stallWatches() {
-    ends.add(() -> arena.surroundings().proxy().stallWatches(false));
-    arena.surroundings().proxy().stallWatches(true);
+  private void cutFrom(Party far) {
+    eachPod(pod -> lasts(() -> world.cut(pod.party(), far), () -> world.heal(pod.party(), far)));
   }
 }

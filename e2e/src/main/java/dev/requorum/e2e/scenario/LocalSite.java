@@ -84,8 +84,7 @@ public record LocalSite(World world) implements Site {
     pods.forEach(pod -> world.pod(namespace, pod).release());
   }
 
+  /** The world ends with the JVM. */
   @Override
-  public void close() {
-    world.close();
-  }
+  public void close() {}
 }

@@ -31,8 +31,7 @@ public record CrashPoint(When when, String place, String call, int number) {
     AFTER
   }
 
-  /** The same call on this side. */
-  public CrashPoint at(When side) {
+  CrashPoint at(When side) {
     return new CrashPoint(side, place, call, number);
   }
 
@@ -41,13 +40,12 @@ public record CrashPoint(When when, String place, String call, int number) {
     return READS.contains(call);
   }
 
-  /** Whether the call announces something. */
   public boolean announces() {
     return call.startsWith("announcer.");
   }
 
   /** Whether the call changes the cluster, and not only what is recorded or announced. */
-  public boolean acts() {
+  boolean acts() {
     return !reads() && !announces() && !call.equals("records.store");
   }
 

@@ -3,28 +3,26 @@ package dev.requorum.e2e.world;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import java.io.IOException;
-import java.io.RandomAccessFile;
-import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
 /**
  * Stands in for cluster DNS: writes the published addresses of EndpointSlices to /etc/hosts. Lines
- * are written in place and never removed, so that no process reads half of the file.
+ * keep their place and length, and are never removed, so that no process reads half of the file.
  */
 final class ClusterNames {
   private static final String SERVICE = "kubernetes.io/service-name";
 
-  private final Map<String, String> addresses = new HashMap<>();
-  private final Map<String, Long> offsets = new HashMap<>();
+  private final Map<String, String> addresses = new LinkedHashMap<>();
 
-  void follow(KubernetesClient client, Loop loop) {
+  void follow(KubernetesClient client) {
     var slices = client.resources(EndpointSlice.class).inAnyNamespace().withLabel(SERVICE).inform();
-    loop.wakeOnChanges(slices);
+    Loop loop = new Loop().wakeOnChanges(slices);
     loop.start("DNS", Duration.ofMinutes(1), () -> slices.getStore().list().forEach(this::publish));
   }
 
@@ -39,15 +37,10 @@ final class ClusterNames {
   }
 
   private void put(String name, String address) {
-    if (address.equals(addresses.put(name, address))) {
-      return;
-    }
-    try (var hosts = new RandomAccessFile(Layout.ROOT.resolve("hosts").toFile(), "rw")) {
-      offsets.putIfAbsent(name, hosts.length());
-      hosts.seek(offsets.get(name));
-      hosts.writeBytes("%-15s %s\n".formatted(address, name));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+    if (!address.equals(addresses.put(name, address))) {
+      StringBuilder hosts = new StringBuilder("127.0.0.1 localhost\n");
+      addresses.forEach((host, at) -> hosts.append("%-15s %s\n".formatted(at, host)));
+      Unchecked.call(() -> Files.writeString(Layout.HOSTS, hosts, StandardOpenOption.WRITE));
     }
   }
 }

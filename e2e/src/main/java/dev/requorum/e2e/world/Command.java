@@ -40,7 +40,7 @@ public final class Command {
     run("sh", "-ec", script);
   }
 
-  static boolean succeeds(String script) {
+  public static boolean succeeds(String script) {
     try {
       shell(script);
       return true;

@@ -3,7 +3,6 @@ package dev.requorum.e2e.world;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.nio.file.Path;
@@ -20,11 +19,11 @@ import java.util.Set;
 final class Disks {
   private static final String LOCAL = "local";
 
-  private final KubernetesClient client;
+  private final WorldApi api;
   private final Set<Path> limited = new HashSet<>();
 
-  Disks(KubernetesClient client) {
-    this.client = client;
+  Disks(WorldApi api) {
+    this.api = api;
     for (String name : List.of("standard", LOCAL)) {
       String manifest =
           """
@@ -33,23 +32,27 @@ final class Disks {
           metadata: {name: %s, annotations: {storageclass.kubernetes.io/is-default-class: "%s"}}
           provisioner: kubernetes.io/host-path
           """;
-      client.resource(manifest.formatted(name, !name.equals(LOCAL))).create();
+      api.client.resource(manifest.formatted(name, !name.equals(LOCAL))).create();
     }
   }
 
-  Optional<PersistentVolumeClaim> claim(String namespace, String name) {
-    return Optional.ofNullable(
-        client.persistentVolumeClaims().inNamespace(namespace).withName(name).get());
+  /** Empty unless the claim is bound, and not marked for deletion. */
+  Optional<PersistentVolume> usableVolume(String namespace, String claim) {
+    return api.find(PersistentVolumeClaim.class, namespace, claim)
+        .filter(one -> !one.isMarkedForDeletion() && "Bound".equals(one.getStatus().getPhase()))
+        .flatMap(this::volume);
   }
 
-  Optional<PersistentVolume> volume(PersistentVolumeClaim claim) {
+  private Optional<PersistentVolume> volume(PersistentVolumeClaim claim) {
     return Optional.ofNullable(claim.getSpec().getVolumeName())
-        .map(name -> client.persistentVolumes().withName(name).get());
+        .map(name -> api.client.persistentVolumes().withName(name).get());
   }
 
   /** Empty unless the claim is bound to a volume that was provisioned here. */
   Optional<Path> directory(String namespace, String claim) {
-    return claim(namespace, claim).flatMap(this::volume).flatMap(this::mount);
+    return api.find(PersistentVolumeClaim.class, namespace, claim)
+        .flatMap(this::volume)
+        .flatMap(this::mount);
   }
 
   private synchronized Optional<Path> mount(PersistentVolume volume) {
@@ -84,7 +87,9 @@ final class Disks {
           {"spec": {"nodeAffinity": {"required": {"nodeSelectorTerms": [{"matchExpressions": [
             {"key": "kubernetes.io/hostname", "operator": "In", "values": ["%s"]}]}]}}}}
           """;
-      client.resource(volume).patch(PatchContext.of(PatchType.JSON_MERGE), patch.formatted(node));
+      api.client
+          .resource(volume)
+          .patch(PatchContext.of(PatchType.JSON_MERGE), patch.formatted(node));
     }
   }
 }

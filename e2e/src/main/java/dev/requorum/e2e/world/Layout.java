@@ -1,7 +1,5 @@
 package dev.requorum.e2e.world;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,6 +7,7 @@ import java.nio.file.Path;
 /** The files of a world. They are in its memory, except for logs that are to be kept. */
 final class Layout {
   static final Path ROOT = Path.of("/run/world");
+  static final Path HOSTS = ROOT.resolve("hosts");
   static final Path DISKS = ROOT.resolve("disks");
   static final Path LOGS = logs(System.getenv().getOrDefault("REQUORUM_WORLD_LOGS", ""));
 
@@ -19,27 +18,15 @@ final class Layout {
   }
 
   static Path makeDirectory(Path directory) {
-    try {
-      return Files.createDirectories(directory);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return Unchecked.call(() -> Files.createDirectories(directory));
   }
 
   static String read(Path file) {
-    try {
-      return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return new String(Unchecked.call(() -> Files.readAllBytes(file)), StandardCharsets.UTF_8);
   }
 
   static Path write(Path file, String text) {
     makeDirectory(file.getParent());
-    try {
-      return Files.writeString(file, text);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return Unchecked.call(() -> Files.writeString(file, text));
   }
 }

@@ -39,7 +39,7 @@ final class Loop {
     woken.release();
   }
 
-  <T> void wakeOnChanges(SharedIndexInformer<T> informer) {
+  <T> Loop wakeOnChanges(SharedIndexInformer<T> informer) {
     informer.addEventHandler(
         new ResourceEventHandler<T>() {
           @Override
@@ -57,6 +57,7 @@ final class Loop {
             wake();
           }
         });
+    return this;
   }
 
   void stop() {

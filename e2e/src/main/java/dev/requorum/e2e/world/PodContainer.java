@@ -1,5 +1,7 @@
 package dev.requorum.e2e.world;
 
+import static com.google.common.collect.Comparators.min;
+
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateBuilder;
@@ -14,6 +16,9 @@ import java.util.function.BooleanSupplier;
 
 /** The runs of one container, and its status. Only the thread of its pod changes it. */
 final class PodContainer {
+  /** The wait before a restart: none at first, then doubled each time. A long run resets it. */
+  record BackOff(Duration initial, Duration longest) {}
+
   private static final ContainerState NONE = new ContainerState();
 
   final String restartPolicy;
@@ -87,10 +92,10 @@ final class PodContainer {
       message = process.orElseThrow().logTail(2048);
     }
     ended(exitCode, exitCode == 0 ? "Completed" : "Error", message);
-    Duration wait =
-        backOff.isResetBy(Duration.between(startedAt, Instant.now())) ? Duration.ZERO : nextWait;
+    boolean ranLong = startedAt.plus(backOff.longest().multipliedBy(2)).isBefore(Instant.now());
+    Duration wait = ranLong ? Duration.ZERO : nextWait;
     notBefore = Instant.now().plus(wait);
-    nextWait = backOff.after(wait);
+    nextWait = wait.isZero() ? backOff.initial() : min(wait.multipliedBy(2), backOff.longest());
   }
 
   void lostInReboot(List<ContainerStatus> reported) {

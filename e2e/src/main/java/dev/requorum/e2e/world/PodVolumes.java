@@ -6,9 +6,10 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeMount;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
+import java.nio.file.StandardCopyOption;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -16,15 +17,19 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** The directories behind the volumes of a pod, and the termination messages of its containers. */
 final class PodVolumes {
-  private final WorldNode node;
+  private final World world;
   private final Pod pod;
+  private final String namespace;
   private final Path ephemeral;
   private final Map<String, Path> directories = new ConcurrentHashMap<>();
-  private final List<SecretVolume> secrets = new ArrayList<>();
 
-  PodVolumes(WorldNode node, Pod pod) {
-    this.node = node;
+  /** The Secret that each directory shows. */
+  private final Map<Path, Secret> secrets = new HashMap<>();
+
+  PodVolumes(World world, Pod pod) {
+    this.world = world;
     this.pod = pod;
+    this.namespace = pod.getMetadata().getNamespace();
     this.ephemeral = Layout.DISKS.resolve("pods").resolve(pod.getMetadata().getUid());
   }
 
@@ -50,36 +55,51 @@ final class PodVolumes {
   }
 
   private Path prepare(Volume volume) {
-    String namespace = pod.getMetadata().getNamespace();
     if (volume.getPersistentVolumeClaim() != null) {
       String claim = volume.getPersistentVolumeClaim().getClaimName();
-      return node.world
+      return world
           .disks
           .directory(namespace, claim)
           .orElseThrow(() -> new CannotStartException("claim " + claim + " is not bound"));
     }
     Path directory = Layout.makeDirectory(ephemeral.resolve(volume.getName()));
     if (volume.getSecret() != null) {
-      String name = volume.getSecret().getSecretName();
-      Secret secret = node.world.client().secrets().inNamespace(namespace).withName(name).get();
-      if (secret == null) {
-        throw new CannotStartException("secret \"%s\" not found".formatted(name));
-      }
-      secrets.add(new SecretVolume(secret, directory));
+      show(
+          directory,
+          world.api.require(Secret.class, namespace, volume.getSecret().getSecretName()));
     } else if (volume.getEmptyDir() == null) {
       throw new CannotStartException("the local world does not know " + volume);
     }
     return directory;
   }
 
-  /** Brings changed Secrets to the pod. The files of a deleted Secret stay. */
+  /** Brings changed Secrets to the pod. The cache may be behind. A deleted Secret's files stay. */
   void refresh() {
-    for (SecretVolume volume : secrets) {
-      Secret secret = node.world.api.secrets.getStore().getByKey(volume.key);
-      if (secret != null && node.isConnected()) {
-        volume.update(secret);
+    for (var shown : secrets.entrySet()) {
+      Secret cached = world.api.secrets.getStore().get(shown.getValue());
+      if (cached != null && version(cached) > version(shown.getValue())) {
+        show(shown.getKey(), cached);
       }
     }
+  }
+
+  private static long version(Secret secret) {
+    return Long.parseLong(secret.getMetadata().getResourceVersion());
+  }
+
+  /** Like a kubelet, it replaces all files at once by moving one symbolic link. */
+  private void show(Path directory, Secret secret) {
+    Path files = directory.resolve(".." + version(secret));
+    WorldApi.decode(secret).forEach((name, text) -> Layout.write(files.resolve(name), text));
+    link(directory.resolve("..data"), files.getFileName());
+    secret.getData().keySet().forEach(key -> link(directory.resolve(key), Path.of("..data", key)));
+    secrets.put(directory, secret);
+  }
+
+  private static void link(Path link, Path target) {
+    Path next =
+        Unchecked.call(() -> Files.createSymbolicLink(link.resolveSibling("..new"), target));
+    Unchecked.call(() -> Files.move(next, link, StandardCopyOption.ATOMIC_MOVE));
   }
 
   Optional<Path> directory(String volume) {

@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.api.model.PodStatusBuilder;
+import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -34,9 +35,13 @@ final class PodWorker {
   private final PodContainer main;
   private final AtomicReference<Instant> killAt = new AtomicReference<>(Instant.MAX);
   private List<ContainerStatus> noted = List.of();
-  private Instant readinessChanged = startTime;
-  private volatile Optional<PodStatus> status = Optional.empty();
   private volatile boolean ready;
+  private Instant readinessChanged = startTime;
+
+  /** Empty until the pod is on the network. */
+  private volatile Optional<PodStatus> status = Optional.empty();
+
+  private Optional<PodStatus> reported = Optional.empty();
   private volatile boolean stopping;
   private volatile boolean ended;
 
@@ -44,7 +49,7 @@ final class PodWorker {
   PodWorker(WorldNode node, Pod pod, boolean interrupted) {
     this.node = node;
     this.pod = pod;
-    this.party = partyOf(pod);
+    this.party = Party.of(pod);
     this.sandbox = new PodSandbox(node, pod);
     String policy = pod.getSpec().getRestartPolicy();
     for (Container init : pod.getSpec().getInitContainers()) {
@@ -56,10 +61,6 @@ final class PodWorker {
       main.lostInReboot(pod.getStatus().getContainerStatuses());
     }
     loop.start(party.name(), Duration.ofMillis(250), this::step);
-  }
-
-  static Party partyOf(Pod pod) {
-    return Party.pod(pod.getMetadata().getNamespace(), pod.getMetadata().getName());
   }
 
   private PodContainer add(Container spec, String restartPolicy) {
@@ -91,13 +92,15 @@ final class PodWorker {
     return main.process();
   }
 
-  /** Empty until the pod is on the network. */
-  Optional<PodStatus> status() {
-    return status;
-  }
-
-  boolean isReady() {
-    return ready;
+  /**
+   * Kubernetes marks the pods of a silent node as not ready, so an unchanged status may be news.
+   */
+  void report(Pod stored) {
+    Optional<PodStatus> now = status;
+    if (now.isPresent() && (!now.equals(reported) || ready != Readiness.isPodReady(stored))) {
+      node.world.api.patchStatus(stored, now.get());
+      reported = now;
+    }
   }
 
   boolean hasStarted() {
@@ -115,7 +118,9 @@ final class PodWorker {
       endContainers();
     } else {
       startContainers();
-      sandbox.volumes.refresh();
+      if (node.isConnected()) {
+        sandbox.volumes.refresh();
+      }
     }
     if (stopping && containers.stream().noneMatch(PodContainer::isRunning)) {
       loop.stop();

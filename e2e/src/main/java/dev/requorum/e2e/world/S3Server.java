@@ -4,7 +4,6 @@ import com.google.common.collect.Lists;
 import dev.requorum.fabric8.controlplane.Await;
 import dev.requorum.fabric8.controlplane.Binaries;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
@@ -16,8 +15,6 @@ import java.util.Optional;
 
 /** An S3 server (versitygw). It keeps its address and its objects when it is started again. */
 public final class S3Server implements AutoCloseable {
-  private static final Duration LIMIT = Duration.ofSeconds(30);
-
   /** What clients need to know. Without a certificate, the server speaks plain HTTP. */
   public record Access(
       String accessKey, String secretKey, String region, Optional<ServerCertificate> certificate) {
@@ -40,14 +37,15 @@ public final class S3Server implements AutoCloseable {
 
   /** Starts a server at a free port. Pods reach it only at {@link World#address}. */
   public static S3Server start(String address, Path directory, Access access) {
-    int port;
-    try (ServerSocket socket = new ServerSocket(0)) {
-      port = socket.getLocalPort();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    int port = Unchecked.call(S3Server::freePort);
     String scheme = access.certificate().isPresent() ? "https" : "http";
     return new S3Server(URI.create(scheme + "://" + address + ":" + port), directory, access);
+  }
+
+  private static int freePort() throws IOException {
+    try (ServerSocket socket = new ServerSocket(0)) {
+      return socket.getLocalPort();
+    }
   }
 
   /** Starts it after it has ended, and returns when it listens. */
@@ -63,7 +61,7 @@ public final class S3Server implements AutoCloseable {
     command.add(Layout.makeDirectory(directory.resolve("buckets")).toString());
     var keys = Map.of("ROOT_ACCESS_KEY", access.accessKey(), "ROOT_SECRET_KEY", access.secretKey());
     process = new WorldProcess(command, keys, directory.resolve("versitygw.log"));
-    Await.until("the S3 server listens", LIMIT, this::listens, process::log);
+    Await.until("the S3 server listens", Duration.ofSeconds(30), this::listens, process::log);
   }
 
   private boolean listens() {
@@ -89,8 +87,7 @@ public final class S3Server implements AutoCloseable {
   }
 
   public void stop() {
-    process.terminate();
-    process.awaitEnd(LIMIT);
+    process.stop();
   }
 
   @Override

@@ -6,13 +6,14 @@ import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodConditionBuilder;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.client.readiness.Readiness;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -21,17 +22,6 @@ import java.util.stream.Stream;
  * then with the fewest pods. It looks at nodeSelector and volumes, and avoids all tainted nodes.
  */
 final class Scheduler {
-  private static final Map<String, String> UNSCHEDULABLE =
-      Map.of(
-          "type",
-          "PodScheduled",
-          "status",
-          "False",
-          "reason",
-          "Unschedulable",
-          "message",
-          "no node fits the pod");
-
   private final WorldApi api;
   private final Disks disks;
 
@@ -46,7 +36,7 @@ final class Scheduler {
   void placeAll() {
     for (Pod pod : api.pods.getStore().list()) {
       if (nodeOf(pod).isEmpty() && !pod.isMarkedForDeletion()) {
-        api.unlessGone(() -> volumes(pod).ifPresent(volumes -> place(pod, volumes)));
+        api.unlessGone(() -> place(pod));
       }
     }
   }
@@ -60,24 +50,18 @@ final class Scheduler {
         pod.getMetadata().getUid(), Strings.nullToEmpty(pod.getSpec().getNodeName()));
   }
 
-  /** Empty until all claims of the pod are bound. */
-  private Optional<List<PersistentVolume>> volumes(Pod pod) {
-    var claims =
-        pod.getSpec().getVolumes().stream()
-            .map(Volume::getPersistentVolumeClaim)
-            .filter(Objects::nonNull)
-            .toList();
-    List<PersistentVolume> bound =
-        claims.stream()
-            .flatMap(
-                one -> disks.claim(pod.getMetadata().getNamespace(), one.getClaimName()).stream())
-            .filter(one -> !one.isMarkedForDeletion() && "Bound".equals(one.getStatus().getPhase()))
-            .flatMap(one -> disks.volume(one).stream())
-            .toList();
-    return bound.size() == claims.size() ? Optional.of(bound) : Optional.empty();
-  }
-
-  private void place(Pod pod, List<PersistentVolume> volumes) {
+  private void place(Pod pod) {
+    List<PersistentVolume> volumes = new ArrayList<>();
+    for (Volume volume : pod.getSpec().getVolumes()) {
+      if (volume.getPersistentVolumeClaim() != null) {
+        String claim = volume.getPersistentVolumeClaim().getClaimName();
+        var bound = disks.usableVolume(pod.getMetadata().getNamespace(), claim);
+        if (bound.isEmpty()) {
+          return;
+        }
+        volumes.add(bound.get());
+      }
+    }
     var selector = pod.getSpec().getNodeSelector().entrySet();
     Optional<String> chosen =
         api.nodes.getStore().list().stream()
@@ -93,7 +77,9 @@ final class Scheduler {
       volumes.forEach(volume -> disks.tie(volume, chosen.get()));
       bind(pod.getMetadata(), chosen.get());
     } else if (pod.getStatus().getConditions().isEmpty()) {
-      api.patchStatus(pod, Map.of("conditions", List.of(UNSCHEDULABLE)));
+      var condition = new PodConditionBuilder().withType("PodScheduled").withStatus("False");
+      condition.withReason("Unschedulable").withMessage("no node fits the pod");
+      api.patchStatus(pod, Map.of("conditions", List.of(condition.build())));
     }
   }
 

@@ -2,6 +2,7 @@ package dev.requorum.e2e.world;
 
 import com.google.common.base.Suppliers;
 import com.google.common.collect.Lists;
+import dev.requorum.e2e.world.PodContainer.BackOff;
 import dev.requorum.fabric8.controlplane.Await;
 import io.fabric8.kubernetes.api.model.authentication.TokenRequest;
 import io.fabric8.kubernetes.api.model.authentication.TokenRequestBuilder;
@@ -10,7 +11,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,9 +21,9 @@ import java.util.stream.Stream;
 
 /**
  * A local world: a Kubernetes control plane, three nodes, and a network that can be cut anywhere. A
- * JVM can have one, if {@code e2e/world/bin/java} has started it.
+ * JVM can have one, if {@code e2e/world/bin/java} has started it. The world ends with the JVM.
  */
-public final class World implements AutoCloseable {
+public final class World {
   private static final Supplier<World> SHARED =
       Suppliers.memoize(() -> start(new BackOff(Duration.ofSeconds(1), Duration.ofSeconds(4))));
 
@@ -33,18 +33,16 @@ public final class World implements AutoCloseable {
   final BackOff backOff;
   final WorldApi api;
   final Disks disks;
-  private final List<Loop> loops = new ArrayList<>();
   private final List<WorldNode> nodes;
   private final Map<String, WorldProcess> processes = new HashMap<>();
 
   private World(BackOff backOff) throws IOException {
     this.backOff = backOff;
     api = new WorldApi(network.add(Party.apiServer()));
-    disks = new Disks(api.client);
+    disks = new Disks(api);
     nodes = Stream.of("node-1", "node-2", "node-3").map(name -> new WorldNode(this, name)).toList();
-    new ClusterNames().follow(api.client, newLoop());
-    Loop scheduling = newLoop();
-    scheduling.wakeOnChanges(api.pods);
+    new ClusterNames().follow(api.client);
+    Loop scheduling = new Loop().wakeOnChanges(api.pods);
     scheduling.start("scheduler", Duration.ofMillis(200), new Scheduler(api, disks)::placeAll);
     Await.until(
         "the controllers let all nodes take pods",
@@ -69,18 +67,7 @@ public final class World implements AutoCloseable {
     if (System.getenv("REQUORUM_WORLD") == null || !Files.isDirectory(Layout.ROOT)) {
       throw new WorldException("start this JVM with e2e/world/bin/java instead of java");
     }
-    try {
-      return new World(backOff);
-    } catch (IOException e) {
-      throw new WorldException("cannot start the control plane", e);
-    }
-  }
-
-  /** A loop that stops when the world is closed. */
-  Loop newLoop() {
-    Loop loop = new Loop();
-    loops.add(loop);
-    return loop;
+    return Unchecked.call(() -> new World(backOff));
   }
 
   /** A client with all rights, which is never cut off. */
@@ -133,17 +120,11 @@ public final class World implements AutoCloseable {
     network.heal(Network.Cut.between(one, other));
   }
 
-  public void cutOneWay(Party from, Party to) {
-    network.cut(Set.of(new Network.Cut(from, to, false)));
-  }
-
-  public void healOneWay(Party from, Party to) {
-    network.heal(Set.of(new Network.Cut(from, to, false)));
-  }
-
-  /** The links that the party has now. A later pod has another one. */
-  public List<Link> links(Party party) {
-    return network.hostsOf(party).stream().map(host -> new Link(host.name())).toList();
+  /** Drops the packets of one direction. Returns what heals that. */
+  public Runnable cutOneWay(Party from, Party to) {
+    Set<Network.Cut> cut = Set.of(new Network.Cut(from, to, false));
+    network.cut(cut);
+    return () -> network.heal(cut);
   }
 
   /** Starts a process on its own host, which keeps its address from one run to the next. */
@@ -174,14 +155,5 @@ public final class World implements AutoCloseable {
   /** Starts a class of this JVM's class path, such as an operator. */
   public WorldProcess startMain(String name, String mainClass, Map<String, String> environment) {
     return startJava(name, classes.nextStart(mainClass), environment);
-  }
-
-  /** Ends pods and processes. The control plane ends with the JVM. */
-  @Override
-  public synchronized void close() {
-    loops.forEach(Loop::stop);
-    processes.values().forEach(WorldProcess::kill);
-    nodes.forEach(WorldNode::kill);
-    api.client.close();
   }
 }

@@ -1,7 +1,10 @@
 package dev.requorum.e2e.world;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.google.common.collect.Maps;
 import dev.requorum.fabric8.controlplane.ControlPlaneLauncher;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
@@ -16,8 +19,6 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Base64;
@@ -70,11 +71,9 @@ final class WorldApi {
         "--node-monitor-period=1s",
         "--node-monitor-grace-period=5s",
         "--node-startup-grace-period=20s");
-    byte[] authority = Files.readAllBytes(Path.of(server.admin().getCaCertFile()));
     Config config =
         server
             .admin()
-            .withCaCertData(Base64.getEncoder().encodeToString(authority))
             .withRequestTimeout(60_000)
             .withRequestRetryBackoffLimit(0)
             .withWatchReconnectInterval(200)
@@ -91,6 +90,21 @@ final class WorldApi {
     pods = client.pods().inAnyNamespace().inform();
     nodes = client.nodes().inform();
     secrets = client.secrets().inAnyNamespace().inform();
+  }
+
+  <T extends HasMetadata> Optional<T> find(Class<T> kind, String namespace, String name) {
+    return Optional.ofNullable(client.resources(kind).inNamespace(namespace).withName(name).get());
+  }
+
+  /** Reads what a container needs. If that is missing, it says so in the words of a kubelet. */
+  <T extends HasMetadata> T require(Class<T> kind, String namespace, String name) {
+    String missing = "%s \"%s\" not found".formatted(HasMetadata.getSingular(kind), name);
+    return find(kind, namespace, name).orElseThrow(() -> new CannotStartException(missing));
+  }
+
+  static Map<String, String> decode(Secret secret) {
+    return Maps.transformValues(
+        secret.getData(), value -> new String(Base64.getDecoder().decode(value), UTF_8));
   }
 
   /** Fails if another object of the same name has taken its place. */

@@ -7,7 +7,6 @@ import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.api.model.NodeCondition;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.time.Duration;
@@ -17,7 +16,6 @@ import java.time.ZonedDateTime;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
@@ -32,13 +30,11 @@ public final class WorldNode {
   final World world;
   final String name;
   private final WorldApi api;
-  private final Loop assigning;
-  private final Loop reporting;
+  private final Loop assigning = new Loop();
+  private final Loop reporting = new Loop();
 
-  /** By the uid of the pod, like the following. */
+  /** By the uid of the pod. */
   private final Map<String, PodWorker> workers = new ConcurrentHashMap<>();
-
-  private final Map<String, PodStatus> reported = new ConcurrentHashMap<>();
 
   /** Pods that had started a container when the node lost its power. */
   private final Set<String> interrupted = new HashSet<>();
@@ -49,11 +45,9 @@ public final class WorldNode {
     this.world = world;
     this.name = name;
     this.api = world.api;
-    this.assigning = world.newLoop();
-    this.reporting = world.newLoop();
     assigning.wakeOnChanges(api.pods);
     // Three threads, so that a slow request delays neither a heartbeat nor the end of a process.
-    world.newLoop().start(name + " heartbeat", PERIOD, this::beat);
+    new Loop().start(name + " heartbeat", PERIOD, this::beat);
     assigning.start(name + " pods", PERIOD, this::assign);
     reporting.start(
         name + " status", PERIOD, () -> pods().forEach(pod -> api.unlessGone(() -> report(pod))));
@@ -130,7 +124,6 @@ public final class WorldNode {
           Pod pod = pods.get(uid);
           if (pod == null && worker.hasEnded()) {
             workers.remove(uid);
-            reported.remove(uid);
           } else if (pod == null) {
             worker.stop(Duration.ZERO);
           } else if (pod.isMarkedForDeletion()) {
@@ -150,23 +143,18 @@ public final class WorldNode {
   private boolean mayStart(Pod pod) {
     return !pod.isMarkedForDeletion()
         && !Set.of("Succeeded", "Failed").contains(pod.getStatus().getPhase())
-        && livePods().noneMatch(worker -> worker.party.equals(PodWorker.partyOf(pod)));
+        && livePods().noneMatch(worker -> worker.party.equals(Party.of(pod)));
   }
 
   private void report(Pod pod) {
     ObjectMeta meta = pod.getMetadata();
     PodWorker worker = workers.get(meta.getUid());
     boolean ended = worker == null || worker.hasEnded();
-    Optional<PodStatus> status = Optional.ofNullable(worker).flatMap(PodWorker::status);
     if (!isConnected()) {
       return;
     }
-    // Kubernetes marks the pods of a silent node as not ready, so an unchanged status may be news.
-    if (status.isPresent()
-        && (!status.get().equals(reported.get(meta.getUid()))
-            || worker.isReady() != Readiness.isPodReady(pod))) {
-      api.patchStatus(pod, status.get());
-      reported.put(meta.getUid(), status.get());
+    if (worker != null) {
+      worker.report(pod);
     }
     if (ended && pod.isMarkedForDeletion() && meta.getDeletionGracePeriodSeconds() > 0) {
       api.client.raw(

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -14,6 +15,18 @@ import java.util.stream.Stream;
  * that name run, it means the later one. Calls that need a running pod throw a WorldException.
  */
 public record WorldPod(World world, Party party) {
+  /** A burst is one full packet and a bit. Packets that would wait longer are dropped. */
+  private static final String BUCKET = "root tbf burst 2000 latency 3s rate ";
+
+  /** Whether the kernel and tc have a token bucket filter. */
+  public static boolean canSlowLink() {
+    return Command.succeeds("unshare -n tc qdisc add dev lo " + BUCKET + "1mbit");
+  }
+
+  /** Whether strace is there, and may attach itself to a process. */
+  public static boolean canSlowDisk() {
+    return Command.succeeds("strace -f -qq -o /dev/null --inject=fdatasync:delay_enter=1 true");
+  }
 
   /** The process of its container, if that runs now. */
   public Optional<WorldProcess> process() {
@@ -34,8 +47,21 @@ public record WorldPod(World world, Party party) {
     process().ifPresent(process -> Command.shell("kill -CONT " + process.pid()));
   }
 
-  public Optional<SlowDisk> slowDisk(Duration delay) {
-    return process().map(process -> new SlowDisk(process, delay));
+  /** Lets so many kilobits pass in a second, each way, until the pod ends or the result is run. */
+  public Runnable slowLink(int kilobits) {
+    String atBothEnds = "tc qdisc %2$s dev %1$s %3$s; tc -n %1$s qdisc %2$s dev eth0 %3$s";
+    String host = sandbox().host().name();
+    Command.shell(atBothEnds.formatted(host, "replace", BUCKET + kilobits + "kbit"));
+    return () -> Command.succeeds(atBothEnds.formatted(host, "del", "root"));
+  }
+
+  /** Delays each fsync and fdatasync, until the process ends or the result is run. */
+  public Runnable slowDisk(Duration delay) {
+    String command =
+        "strace -f -o /dev/null --trace=%1$s --inject=%1$s:delay_enter=%2$d --attach=%3$d"
+            .formatted("fsync,fdatasync", delay.toNanos() / 1_000, pid());
+    Path log = Layout.LOGS.resolve("strace.log");
+    return new WorldProcess(List.of(command.split(" ")), Map.of(), log)::stop;
   }
 
   /** Kills its processes, and lets no pod of this name start one until {@link #release}. */
@@ -63,9 +89,8 @@ public record WorldPod(World world, Party party) {
 
   /** Runs a command with the files of the container, but outside of its network. */
   public String runInContainer(List<String> command) {
-    long pid = process().orElseThrow(this::notRunning).pid();
     Stream<String> enter =
-        Stream.of("nsenter", "--target=" + pid, "--mount", "--root", "--wd=/", "--");
+        Stream.of("nsenter", "--target=" + pid(), "--mount", "--root", "--wd=/", "--");
     return Command.run(Stream.concat(enter, command.stream()).toList());
   }
 
@@ -82,6 +107,10 @@ public record WorldPod(World world, Party party) {
     }
     command.addAll(List.of(arguments));
     return Command.run(command);
+  }
+
+  private long pid() {
+    return process().orElseThrow(this::notRunning).pid();
   }
 
   private Optional<PodWorker> latest() {

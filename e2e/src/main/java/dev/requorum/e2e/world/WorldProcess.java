@@ -33,11 +33,7 @@ public final class WorldProcess {
             .redirectInput(Path.of("/dev/null").toFile());
     builder.environment().keySet().retainAll(Set.of("PATH"));
     builder.environment().putAll(environment);
-    try {
-      process = builder.start();
-    } catch (IOException e) {
-      throw new WorldException("cannot start " + command, e);
-    }
+    process = Unchecked.call(builder::start);
   }
 
   long pid() {
@@ -57,6 +53,12 @@ public final class WorldProcess {
   /** Sends SIGTERM, and does not wait. */
   public void terminate() {
     process.destroy();
+  }
+
+  /** Sends SIGTERM, and returns when it has ended. */
+  public void stop() {
+    terminate();
+    awaitEnd(Duration.ofMinutes(1));
   }
 
   /** Returns the exit status. After a signal, that is 128 plus its number. */

@@ -1,27 +1,24 @@
 package dev.requorum.e2e.clients;
 
+import com.google.common.collect.Maps;
 import dev.requorum.e2e.clients.Answer.Entry;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /** A history made by hand. Each request is answered before the next one begins, a minute later. */
 final class Story {
-
-  static final String OLD = "aa";
-  static final String NEW = "bb";
+  private static final String OLD = "aa";
   private static final String LOST_MEMBER = "1";
   private static final String SURVIVOR = "2";
+  private static final Set<String> BOTH = Set.of(LOST_MEMBER, SURVIVOR);
   private static final long MINUTE = 60_000_000_000L;
 
   private final List<Operation> operations = new ArrayList<>();
-  private Optional<Loss> loss = Optional.empty();
-  private String clusterAfter = NEW;
+  private final List<Loss> losses = new ArrayList<>();
+  private String clusterAfter = "bb";
   private boolean exactly = true;
   private long atLeast = 1;
   private long now = MINUTE;
@@ -65,20 +62,8 @@ final class Story {
   /** The loss is reported, of all after revision 4, and the cluster is rebuilt. */
   Story lost() {
     long bump = clusterAfter.equals(OLD) ? 0 : 1000;
-    loss =
-        Optional.of(
-            new Loss(
-                "i1",
-                OLD,
-                clusterAfter,
-                SURVIVOR,
-                Set.of(LOST_MEMBER, SURVIVOR),
-                4,
-                exactly,
-                bump,
-                atLeast,
-                now,
-                now + 1));
+    losses.add(
+        new Loss("i1", OLD, clusterAfter, SURVIVOR, BOTH, 4, exactly, bump, atLeast, now, now + 1));
     now += MINUTE;
     return this;
   }
@@ -115,13 +100,11 @@ final class Story {
 
   /** The cluster did not come back. */
   Judge blocked() {
-    return new Judge(operations, loss.stream().toList(), Optional.empty());
+    return new Judge(operations, losses, Optional.empty());
   }
 
   /** All members have this in the end. */
   Judge end(Entry... store) {
-    Map<String, Entry> all =
-        Arrays.stream(store).collect(Collectors.toMap(Entry::key, Function.identity()));
-    return new Judge(operations, loss.stream().toList(), Optional.of(all));
+    return new Judge(operations, losses, Optional.of(Maps.uniqueIndex(List.of(store), Entry::key)));
   }
 }

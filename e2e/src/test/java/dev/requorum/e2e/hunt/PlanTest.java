@@ -3,6 +3,7 @@ package dev.requorum.e2e.hunt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
@@ -21,7 +22,7 @@ class PlanTest {
   private static List<Step> steps() {
     return LongStream.range(0, 200)
         .boxed()
-        .flatMap(seed -> Stream.of(Plan.chaos(seed), Plan.history(seed)))
+        .flatMap(seed -> Stream.of(Plan.chaos(seed, Set.of()), Plan.history(seed)))
         .flatMap(plan -> plan.steps().stream())
         .toList();
   }

@@ -32,7 +32,7 @@ class ApiProxyTest extends Scenario {
     proxy = new ApiProxy(site.world(), 1);
     Config config =
         new ConfigBuilder(Config.empty())
-            .withMasterUrl(proxy.address())
+            .withMasterUrl(proxy.address)
             .withNamespace(namespace)
             .withOauthToken(client.getConfiguration().getOauthToken())
             .withRequestRetryBackoffLimit(0)
@@ -45,7 +45,7 @@ class ApiProxyTest extends Scenario {
 
   @ParameterizedTest(name = "with {0} answers {1}")
   @CsvSource({"NONE, done", "CONFLICTS, done|409", "ERRORS, done|429|500|503|500done"})
-  void answers(ApiTrouble trouble, String expected) {
+  void answers(ApiProxy.Trouble trouble, String expected) {
     proxy.give(trouble);
     Set<String> outcomes = new HashSet<>();
     for (int i = 0; i < 100; i++) {

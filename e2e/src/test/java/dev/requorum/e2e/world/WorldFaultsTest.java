@@ -22,14 +22,8 @@ import org.junit.jupiter.api.Test;
 class WorldFaultsTest {
   private static final Duration LIMIT = Duration.ofMinutes(2);
   private static final Party CLIENT = Party.process("faults-client");
-
-  private final World world = World.shared();
-  private final WorldPod member = world.pod("default", "faults");
-  private final Resource<HasMetadata> pod =
-      world
-          .client()
-          .resource(
-              """
+  private static final String POD =
+      """
       apiVersion: v1
       kind: Pod
       metadata: {name: faults, namespace: default}
@@ -38,7 +32,11 @@ class WorldFaultsTest {
           - name: etcd
             image: etcd:v3.6.16
             args: ["--listen-client-urls=http://0.0.0.0:2379", "--advertise-client-urls=http://0.0.0.0:2379"]
-      """);
+      """;
+
+  private final World world = World.shared();
+  private final WorldPod member = world.pod("default", "faults");
+  private final Resource<HasMetadata> pod = world.client().resource(POD);
 
   @BeforeEach
   void start() {
@@ -55,11 +53,11 @@ class WorldFaultsTest {
   @Test
   @DisplayName("takes no writes while it is paused, held down, or cut off in one direction")
   void stops() {
-    blocksWrites(member::pause, member::resume);
-    blocksWrites(member::hold, member::release);
-    blocksWrites(
-        () -> world.cutOneWay(member.party(), CLIENT),
-        () -> world.healOneWay(member.party(), CLIENT));
+    member.pause();
+    takesNoWritesUntil(member::resume);
+    member.hold();
+    takesNoWritesUntil(member::release);
+    takesNoWritesUntil(world.cutOneWay(member.party(), CLIENT));
   }
 
   @Test
@@ -74,23 +72,21 @@ class WorldFaultsTest {
   @Test
   @DisplayName("takes no write in time while its link is slow")
   void slowLink() {
-    assumeTrue(Link.canBeSlow(), "SKIPPED: the kernel or tc has no token bucket filter");
-    Link link = world.links(member.party()).get(0);
-    blocksWrites(() -> link.slow(32), link::mend);
+    assumeTrue(WorldPod.canSlowLink(), "SKIPPED: the kernel or tc has no token bucket filter");
+    takesNoWritesUntil(member.slowLink(32));
   }
 
   @Test
   @DisplayName("takes no write in time while its disk is slow")
   void slowDisk() {
-    assumeTrue(SlowDisk.isAvailable(), "SKIPPED: no strace, or it may not attach itself");
-    SlowDisk disk = member.slowDisk(Duration.ofSeconds(3)).orElseThrow();
+    assumeTrue(WorldPod.canSlowDisk(), "SKIPPED: no strace, or it may not attach itself");
+    Runnable mend = member.slowDisk(Duration.ofSeconds(3));
     awaitWrites(false);
-    disk.mend();
+    mend.run();
     awaitWrites(true);
   }
 
-  private void blocksWrites(Runnable fault, Runnable repair) {
-    fault.run();
+  private void takesNoWritesUntil(Runnable repair) {
     assertThat(writes()).isFalse();
     repair.run();
     awaitWrites(true);

@@ -3,8 +3,12 @@ package dev.requorum.e2e.surroundings;
 import com.google.common.collect.Iterables;
 import com.google.common.reflect.Reflection;
 import dev.requorum.core.engine.Ports;
-import dev.requorum.e2e.surroundings.CallLog.Entry;
+import dev.requorum.core.engine.TurnListener;
+import dev.requorum.e2e.scenario.LocalOperator;
+import dev.requorum.e2e.scenario.Site;
 import dev.requorum.e2e.surroundings.CrashPoint.When;
+import dev.requorum.e2e.surroundings.SharedFiles.Call;
+import dev.requorum.operator.OperatorMain;
 import dev.requorum.ports.Announcement;
 import dev.requorum.ports.Announcer;
 import dev.requorum.ports.Outcome;
@@ -16,28 +20,36 @@ import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.RecoveryRecords;
 import java.lang.reflect.InvocationTargetException;
-import java.time.InstantSource;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
- * The ports of an operator that serves one cluster. They do what the real ones do, write down each
- * call during an incident once, and end the process at the points that the log is armed with.
+ * The operator as it is shipped, for one cluster, with a clock that can be moved. It writes down
+ * each call of a port during an incident once, and dies at the points that are armed.
  */
-final class WatchedPorts {
+public final class WatchedOperator {
+  private static final String DIRECTORY = "SHARED_FILES";
 
-  private final CallLog log;
-
-  private final List<Entry> entries;
+  private final SharedFiles files = new SharedFiles(Path.of(System.getenv(DIRECTORY)));
+  private final List<Call> calls = new ArrayList<>(files.calls());
   private Optional<Incident> incident = Optional.empty();
 
-  WatchedPorts(CallLog log) {
-    this.log = log;
-    this.entries = new ArrayList<>(log.entries());
+  private WatchedOperator() {}
+
+  public static LocalOperator start(Site site, String namespace, ApiProxy via, SharedFiles files) {
+    var settings =
+        Map.of("KUBERNETES_MASTER", via.address, DIRECTORY, files.directory().toString());
+    return new LocalOperator(site, namespace, WatchedOperator.class, settings);
   }
 
-  Ports around(Ports real, InstantSource clock) {
+  public static void main(String[] arguments) throws InterruptedException {
+    OperatorMain.run(TurnListener.none(), new WatchedOperator()::around);
+  }
+
+  private Ports around(Ports real) {
     return new Ports(
         port(Workload.class, "workload", real.workload()),
         port(MemberProbe.class, "probe", real.probe()),
@@ -45,7 +57,7 @@ final class WatchedPorts {
         port(Restoration.class, "restoration", real.restoration()),
         port(RecoveryRecords.class, "records", real.records()),
         port(Announcer.class, "announcer", real.announcer()),
-        clock);
+        files::now);
   }
 
   private <T> T port(Class<T> type, String name, T real) {
@@ -53,7 +65,7 @@ final class WatchedPorts {
         type,
         (proxy, method, arguments) -> {
           List<Object> given = arguments == null ? List.of() : List.of(arguments);
-          Optional<Entry> call = begin(name + "." + method.getName(), given);
+          Optional<Call> call = begin(name + "." + method.getName(), given);
           try {
             Object result = method.invoke(real, arguments);
             end(call, given, result);
@@ -64,13 +76,14 @@ final class WatchedPorts {
         });
   }
 
-  private synchronized Optional<Entry> begin(String call, List<Object> arguments) {
-    Optional<Entry> entry = incident(arguments).flatMap(now -> entry(now, call, arguments));
-    entry.ifPresent(this::reach);
-    return entry;
+  private synchronized Optional<Call> begin(String name, List<Object> arguments) {
+    Object last = Iterables.getLast(arguments, "");
+    Optional<Call> call = incident(arguments).flatMap(now -> call(now, name, last));
+    call.ifPresent(this::reach);
+    return call;
   }
 
-  private synchronized void end(Optional<Entry> call, List<Object> arguments, Object result) {
+  private synchronized void end(Optional<Call> call, List<Object> arguments, Object result) {
     if (result instanceof RecoveryRecords.Versioned loaded) {
       incident = loaded.record().incident();
     }
@@ -80,54 +93,50 @@ final class WatchedPorts {
             : !(result instanceof Outcome outcome) || outcome.isDone();
     if (done) {
       incident = incident(arguments);
-      call.ifPresent(e -> reach(new Entry(e.process(), e.point().at(When.AFTER), e.what())));
+      call.ifPresent(c -> reach(new Call(c.process(), c.point().at(When.AFTER), c.what())));
     }
   }
 
   /** That of the record that is stored, or else of the last one that was read or stored. */
   private Optional<Incident> incident(List<Object> arguments) {
-    return arguments.stream()
-        .filter(RecoveryRecord.class::isInstance)
-        .map(record -> ((RecoveryRecord) record).incident())
-        .findFirst()
-        .orElse(incident);
+    var stored = Iterables.getFirst(Iterables.filter(arguments, RecoveryRecord.class), null);
+    return stored == null ? incident : stored.incident();
   }
 
-  private Optional<Entry> entry(Incident incident, String call, List<Object> arguments) {
+  private Optional<Call> call(Incident incident, String name, Object last) {
     String place = incident.phase().word() + incident.step().map(s -> "/" + s.word()).orElse("");
-    Object last = Iterables.getLast(arguments, "");
     if (last instanceof Announcement announcement) {
-      String named = "%s(%s)".formatted(call, announcement.reason().word());
+      String named = "%s(%s)".formatted(name, announcement.reason().word());
       boolean ofIncident = announcement.key().startsWith(incident.id());
-      return ofIncident ? Optional.of(entry(place, named, "")) : Optional.empty();
+      return ofIncident ? Optional.of(numbered(place, named, "")) : Optional.empty();
     }
-    return Optional.of(entry(place, call, last));
+    return Optional.of(numbered(place, name, last));
   }
 
   /**
    * Numbers the call among those that ask for something else, whichever process made them. What an
    * act asks for is its last argument, but to disarm takes no more than what was seen.
    */
-  private Entry entry(String place, String call, Object last) {
-    boolean asks = new CrashPoint(When.BEFORE, place, call, 1).acts() && !call.endsWith(".disarm");
+  private Call numbered(String place, String name, Object last) {
+    boolean asks = new CrashPoint(When.BEFORE, place, name, 1).acts() && !name.endsWith(".disarm");
     int what = asks ? last.toString().hashCode() : 0;
     List<Integer> asked =
-        entries.stream()
-            .filter(e -> e.point().place().equals(place) && e.point().call().equals(call))
-            .map(Entry::what)
+        calls.stream()
+            .filter(c -> c.point().place().equals(place) && c.point().call().equals(name))
+            .map(Call::what)
             .distinct()
             .toList();
     int number = asked.contains(what) ? asked.indexOf(what) + 1 : asked.size() + 1;
-    return new Entry(
-        ProcessHandle.current().pid(), new CrashPoint(When.BEFORE, place, call, number), what);
+    long process = ProcessHandle.current().pid();
+    return new Call(process, new CrashPoint(When.BEFORE, place, name, number), what);
   }
 
-  private void reach(Entry entry) {
-    if (!entries.contains(entry)) {
-      boolean isNew = entries.stream().noneMatch(e -> e.point().equals(entry.point()));
-      entries.add(entry);
-      log.add(entry);
-      if (isNew && log.isArmed(entry.point())) {
+  private void reach(Call call) {
+    if (!calls.contains(call)) {
+      boolean isNew = calls.stream().noneMatch(c -> c.point().equals(call.point()));
+      calls.add(call);
+      files.add(call);
+      if (isNew && files.isArmed(call.point())) {
         Runtime.getRuntime().halt(137);
       }
     }
