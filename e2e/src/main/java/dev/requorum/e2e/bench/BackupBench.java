@@ -32,6 +32,9 @@ public final class BackupBench {
   private static final int MEBIBYTES = Program.count("BACKUP_MIB", 1024);
   private static final Duration CALM = Duration.ofSeconds(10);
 
+  /** The operator defragments a member only if that frees 205 MiB. */
+  private static final int WORTH_DEFRAGMENTING = 300;
+
   /** gzip packs as fast as it can, as the operator does. */
   private static final String BY_HAND =
       """
@@ -73,7 +76,12 @@ public final class BackupBench {
     times.allVoters.print("all disks lost: three voters again", "", 25);
     cluster.start(Bench.SPEC, "storageSpec: {volumeSizeRequest: 8Gi}");
     measureBackups();
-    measureDefragmentation();
+    if (MEBIBYTES >= WORTH_DEFRAGMENTING) {
+      measureDefragmentation();
+    } else {
+      System.out.println(
+          "left out: defragmentation, which needs BACKUP_MIB=" + WORTH_DEFRAGMENTING);
+    }
   }
 
   private void measureBackups() {
