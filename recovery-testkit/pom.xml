@@ -58,7 +58,7 @@
                     <include>**/sim/*</include>
                   </includes>
                   <excludes>
-                    <exclude>%regex[.*(Test|Properties|Catalogue|Mutation|PlantedBugs?).java]</exclude>
+                    <exclude>%regex[.*(Test|Properties|Catalogue|PlantedBug|Mutant[A-Za-z]+).java]</exclude>
                   </excludes>
                 </resource>
               </resources>

@@ -57,13 +57,15 @@ final class AuditedRecords implements RecoveryRecords, Announcer {
       world.report.wrong("attempts went from %d to %d", before.attempts(), next.attempts());
     }
     if (committed) {
-      world.commitments.committed(next.incident().orElseThrow());
+      world.decisionChecks.committed(next.incident().orElseThrow());
     }
     next.incident().ifPresent(incident -> auditProgress(before, incident));
     next.incidents().forEach(this::auditAccount);
     if (phase(before) == Phase.REBUILDING) {
       String id = before.incident().orElseThrow().id();
-      boolean forgotten = find(next, id).isEmpty() && world.ledger.of(id).isPresent();
+      boolean forgotten =
+          next.incidents().noneMatch(one -> one.id().equals(id))
+              && world.durability.of(id).isPresent();
       world.forbid(forgotten, "incident %s was forgotten", id);
     }
   }
@@ -75,9 +77,9 @@ final class AuditedRecords implements RecoveryRecords, Announcer {
     if (now.phase() == Phase.COMPLETED && phase(before) == Phase.SCALING_OUT) {
       world.report.count("recoveries completed");
     }
-    boolean couldReturn = find(before, now.id()).flatMap(Incident::noReturnAt).isEmpty();
+    boolean couldReturn = world.incident(now.id()).flatMap(Incident::noReturnAt).isEmpty();
     if (couldReturn && now.noReturnAt().isPresent()) {
-      now.plan().flatMap(RecoveryPlan::backup).ifPresent(world.commitments::startsFrom);
+      now.plan().flatMap(RecoveryPlan::backup).ifPresent(world.decisionChecks::startsFrom);
     }
     boolean rebuilt = now.phase() == Phase.SCALING_OUT || now.phase() == Phase.COMPLETED;
     if (rebuilt && now.dataLoss().isEmpty()) {
@@ -96,7 +98,7 @@ final class AuditedRecords implements RecoveryRecords, Announcer {
       world.forbid(changed, "the account of incident %s is another one by now", id);
     } else if (incident.dataLoss().isPresent()) {
       firstAccounts.put(id, incident.dataLoss().get());
-      Optional<Epoch> life = world.ledger.of(id);
+      Optional<Epoch> life = world.durability.of(id);
       world.forbid(life.isEmpty(), "incident %s has an account, and nothing was rebuilt", id);
       life.ifPresent(epoch -> mustBeTrue(incident, epoch));
     }
@@ -126,10 +128,6 @@ final class AuditedRecords implements RecoveryRecords, Announcer {
     if (one.reason() == Reason.POSSIBLE_DATA_LOSS && !first.message().equals(one.message())) {
       world.report.wrong("the loss was announced twice, and not alike: %s", key);
     }
-  }
-
-  private static Optional<Incident> find(RecoveryRecord record, String id) {
-    return record.incidents().filter(one -> one.id().equals(id)).findFirst();
   }
 
   private static Phase phase(RecoveryRecord record) {

@@ -17,9 +17,9 @@ class CatalogueTest {
   @MethodSource("dev.requorum.core.sim.Catalogue#bugs")
   @DisplayName("Each planted bug has a story that goes wrong with the bug, and well without it")
   void found(PlantedBug bug) throws IOException {
-    Story story = StoryFile.read(Files.readAllLines(bug.story(ROOT)));
+    Story story = Story.read(Files.readAllLines(bug.story(ROOT)));
 
-    assertThat(Simulation.firstWrong(story)).isEmpty();
-    assertThat(new Mutation(ROOT, bug).firstWrong(story)).as(bug.mistake()).isNotEmpty();
+    assertThat(Simulator.firstWrong(story)).isEmpty();
+    assertThat(new MutantLoader(ROOT, bug).firstWrong(story)).as(bug.mistake()).isNotEmpty();
   }
 }

@@ -4,90 +4,66 @@ import dev.requorum.ports.etcd.ClusterId;
 import dev.requorum.ports.etcd.Member;
 import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.ports.kubernetes.RestoreOrder;
+import dev.requorum.ports.kubernetes.VolumeMarks;
+import dev.requorum.ports.kubernetes.VolumeMarks.KeptDirectory;
 import dev.requorum.ports.record.Backup;
+import dev.requorum.ports.record.Incident;
+import dev.requorum.ports.record.RecoveryRecord;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** All data directories on the volumes, and the backups. */
+/** The data on all volumes and in the backups, and the operator's work on it. */
 final class Disks {
 
-  final Map<String, Store> backups = new HashMap<>();
+  final Map<String, DataDir> backups = new HashMap<>();
   Optional<Backup> newestBackup = Optional.empty();
 
-  /** By {@code claim uid/directory}. */
-  private final NavigableMap<String, Store> stores = new TreeMap<>();
+  /** So many of the next restores are killed in the middle. */
+  int restoresKilled;
 
-  /** Directories in which a restore was killed. */
-  private final Set<String> inPieces = new HashSet<>();
-
+  private final List<DataDir> lost = new ArrayList<>();
   private final World world;
 
   Disks(World world) {
     this.world = world;
   }
 
-  private static String path(String claimUid, Optional<String> directory) {
-    return claimUid + "/" + directory.orElse("");
+  /** Includes the data that was lost, which the checks remember. */
+  Stream<DataDir> all() {
+    List<DataDir> all = new ArrayList<>();
+    world.kube.everyClaim.values().forEach(claim -> all.addAll(claim.directories.values()));
+    all.addAll(lost);
+    return all.stream();
   }
 
-  private Map<String, Store> volume(String claimUid) {
-    return stores.subMap(claimUid + "/", claimUid + "/" + Character.MAX_VALUE);
-  }
-
-  /** Includes the data that was lost, which the guards remember. */
-  Stream<Store> all() {
-    return stores.values().stream();
-  }
-
-  Stream<Store> on(String claimUid) {
-    return volume(claimUid).values().stream();
-  }
-
-  Optional<Store> get(String claimUid, Optional<String> directory) {
-    return Optional.ofNullable(stores.get(path(claimUid, directory)));
-  }
-
-  void put(String claimUid, Optional<String> directory, Store store) {
-    stores.put(path(claimUid, directory), store);
-  }
-
-  void remove(String claimUid, Optional<String> directory) {
-    stores.remove(path(claimUid, directory));
-  }
-
-  boolean isInPieces(String claimUid, Optional<String> directory) {
-    return inPieces.contains(path(claimUid, directory));
-  }
-
-  /** Another claim has the volume by now. */
-  void move(String fromClaim, String toClaim) {
-    for (String path : List.copyOf(volume(fromClaim).keySet())) {
-      stores.put(toClaim + path.substring(fromClaim.length()), stores.remove(path));
+  void destroy(Predicate<Volume> which) {
+    for (Claim claim : world.kube.everyClaim.values()) {
+      if (which.test(claim.volume)) {
+        claim.volume.destroyed = true;
+        lost.addAll(claim.directories.values());
+        claim.directories.clear();
+        claim.inPieces.clear();
+      }
     }
-  }
-
-  void lose(String claimUid) {
-    inPieces.removeIf(path -> path.startsWith(claimUid + "/"));
-    move(claimUid, "lost/" + claimUid);
   }
 
   /** Takes a backup if there is a quorum, whether an operator knows of that or not. */
   void backUp() {
     for (Etcd leader : world.leaders()) {
-      backUp(new Backup("backup-" + backups.size(), world.now(), leader.store.revision), leader);
+      backUp(new Backup("backup-" + backups.size(), world.now(), leader.data.revision), leader);
     }
   }
 
   void backUp(Backup backup, Etcd source) {
     world.report.count("backups");
-    Store content = source.store.copy();
+    DataDir content = source.data.copy();
     content.flush();
     backups.put(backup.name(), content);
     newestBackup = Optional.of(backup);
@@ -96,37 +72,64 @@ final class Disks {
   /** Makes a new directory of a backup or of another directory. Returns the error if that fails. */
   Optional<String> restore(RestorePod pod, boolean killed) {
     RestoreOrder order = pod.order;
-    Store from =
-        order.backup().map(backups::get).orElse(stores.get(path(pod.claimUid, order.from())));
-    String to = path(pod.claimUid, Optional.of(order.directory()));
-    boolean open = world.running().anyMatch(one -> one.store == from);
+    Claim claim = pod.claim;
+    DataDir from = order.backup().map(backups::get).orElse(claim.data(order.from()).orElse(null));
+    String to = order.directory();
+    boolean open = world.running().anyMatch(one -> one.data == from);
     world.forbid(open, "the database of %s was read while it ran", order.survivor());
-    if (stores.containsKey(to) || inPieces.contains(to)) {
+    if (claim.directories.containsKey(to) || claim.inPieces.contains(to)) {
       return Optional.of("data-dir not empty");
     }
     if (from == null) {
       return Optional.of("no such file or directory");
     }
     if (killed) {
-      inPieces.add(to);
+      claim.inPieces.add(to);
       return Optional.of("killed");
     }
-    stores.put(to, order.newCluster().isPresent() ? asNewCluster(from, order) : from.copy());
+    claim.directories.put(to, order.newCluster().isEmpty() ? from.copy() : newCluster(from, order));
     return Optional.empty();
   }
 
-  private Store asNewCluster(Store from, RestoreOrder order) {
+  private DataDir newCluster(DataDir from, RestoreOrder order) {
     RestoreOrder.NewCluster cluster = order.newCluster().orElseThrow();
-    Epoch former = order.backup().isPresent() ? world.ledger.newest : from.epoch;
+    Epoch former = order.backup().isPresent() ? world.durability.newest : from.epoch;
     String incident = order.directory().replaceAll("-[0-9]+$", "");
-    var origin = new Epoch.Origin(former, incident, order.survivor(), from.flushedRevision);
-    Epoch epoch = world.ledger.begin(Optional.of(origin));
+    Epoch epoch =
+        world.durability.rebuild(former, incident, order.survivor(), from.flushedRevision);
     epoch.raised = from.epoch.raised + cluster.revisionBump();
     long revision = (from.flushedRevision > 1 ? from.flushedRevision : 0) + cluster.revisionBump();
-    world.ledger.mustBeUnseen(epoch, revision);
-    MemberId id = world.members.nextId();
+    world.durability.mustBeUnseen(epoch, revision);
+    MemberId id = world.etcd.nextId();
     Member alone = new Member(id, order.survivor(), List.of(cluster.peerUrl()), false);
-    Store.Base base = new Store.Base(revision, List.of(alone), from.flushedWrites());
-    return new Store(id, new ClusterId(cluster.token().hashCode()), base, epoch);
+    DataDir.Base base = new DataDir.Base(revision, List.of(alone), from.flushedWrites());
+    return new DataDir(id, new ClusterId(cluster.token().hashCode()), base, epoch);
+  }
+
+  /** Removes the directories of acknowledged losses, as the operator does beside its engine. */
+  void cleanUp() {
+    RecoveryRecord record = world.record();
+    boolean calm = record.lastKnown().bootstrapped() && record.ongoing().isEmpty();
+    if (calm && world.directory().equals(record.lastKnown().dataDirectory())) {
+      world.kube.claims.values().stream()
+          .filter(claim -> !claim.terminating && !record.volumesToKeep().contains(claim.uid))
+          .forEach(this::cleanUp);
+    }
+  }
+
+  private void cleanUp(Claim claim) {
+    List<KeptDirectory> kept = claim.marks.kept();
+    Set<Optional<String>> unneeded = new HashSet<>();
+    kept.forEach(one -> unneeded.add(one.directory()));
+    kept.stream()
+        .filter(one -> world.incident(one.incident()).flatMap(Incident::acknowledgedAt).isEmpty())
+        .forEach(one -> unneeded.remove(one.directory()));
+    if (!unneeded.isEmpty() && !world.leaders().isEmpty()) {
+      world.report.count("former directories removed");
+      var still = kept.stream().filter(one -> !unneeded.contains(one.directory())).toList();
+      claim.marks = new VolumeMarks(claim.marks.directory(), claim.marks.member(), still);
+      unneeded.remove(world.directory());
+      unneeded.forEach(directory -> claim.directories.remove(directory.orElse("")));
+    }
   }
 }

@@ -9,7 +9,7 @@ final class Etcd {
   final String name;
   final Pod pod;
   final Machine machine;
-  final Store store;
+  final DataDir data;
   boolean leads;
   Optional<MemberId> leader = Optional.empty();
 
@@ -19,11 +19,11 @@ final class Etcd {
   /** Stopped by a signal: alive, and does nothing until it is woken. */
   boolean hangs;
 
-  Etcd(Pod pod, Machine machine, Store store) {
+  Etcd(Pod pod, Machine machine, DataDir data) {
     this.name = pod.name;
     this.pod = pod;
     this.machine = machine;
-    this.store = store;
+    this.data = data;
   }
 
   void followNobody() {
@@ -33,7 +33,6 @@ final class Etcd {
 
   @Override
   public String toString() {
-    return "%s follows %s: %s"
-        .formatted(name, leader.map(Object::toString).orElse("nobody"), store);
+    return "%s follows %s: %s".formatted(name, leader.map(Object::toString).orElse("nobody"), data);
   }
 }

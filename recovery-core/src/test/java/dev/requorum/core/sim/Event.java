@@ -1,10 +1,16 @@
 package dev.requorum.core.sim;
 
+import dev.requorum.core.internal.quorum.CopiedData;
+import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.kubernetes.WorkloadPart;
 import dev.requorum.ports.record.Step;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * One thing that happens in a story. The kind says what the figures mean. Any figures mean
@@ -12,72 +18,105 @@ import java.util.function.Function;
  */
 record Event(Kind kind, int a, int b, int c) {
 
+  /** Each kind has its words and its effect. {@code %d} is the first figure. */
   enum Kind {
-    TURN(e -> e.operator() + " takes a turn"),
-    UNTIL(e -> e.operator() + " takes turns until the recovery comes to " + e.destination()),
-    WAIT("%d seconds pass, and no operator looks"),
-    WRITE("a client writes"),
-    INTERRUPT(e -> e.operator() + " will be interrupted: " + Interruption.of(e.b, e.c)),
-    CLOCK(e -> "the clock of %s jumps by %d seconds".formatted(e.operator(), e.b)),
-    STALE_LOOKS(e -> "the next %d looks of %s are %d s old".formatted(e.c, e.operator(), e.b)),
-    CUT(e -> "%s and %s do not reach each other".formatted(Net.name(e.a), Net.name(e.b))),
-    CUT_ONE_WAY(e -> "%s does not reach %s".formatted(Net.name(e.a), Net.name(e.b))),
-    HEAL(e -> "%s and %s reach each other again".formatted(Net.name(e.a), Net.name(e.b))),
-    PARTITION(e -> "cut off from all others: " + Net.names(e.a)),
-    SPLIT(e -> "cut off from all others, but not from the API server: " + Net.names(e.a)),
-    ISOLATE(e -> "cut off with their machines: the members " + Net.numbers(e.a)),
-    HEAL_ALL("everybody reaches everybody again"),
-    KILL("the etcd of member %d is killed"),
-    BREAK("the etcd of member %d dies, and at each start again"),
-    MEND("member %d can start again"),
-    HANG("the etcd of member %d stands still"),
-    WAKE("the etcd of member %d goes on"),
-    CORRUPT("member %d reports that its data is corrupt"),
-    FOREIGN("member %d is started on another cluster's data"),
-    LOSE_VOLUME("pod and claim of member %d are deleted by force"),
-    DOOM_VOLUME("somebody deletes the claim of member %d, which is in use"),
-    KEEP_VOLUME("the volume of member %d outlives its claim from now on"),
-    BRING_BACK("the disk that member %d had is found, and has a volume and a claim again"),
-    REPLACE_VOLUME("the owner wants another volume for member %d"),
-    DELETE_POD("the pod of member %d is deleted"),
-    FORCE_DELETE_POD("the pod of member %d is deleted by force"),
-    SLOW("machine %d is slow"),
-    FAST("machine %d is as fast as ever"),
-    STUCK("containers on machine %d do not end when they are told to"),
-    FREE("containers on machine %d end when they are told to"),
-    POWER_OFF("machine %d loses power"),
-    POWER_ON("machine %d is on and known to Kubernetes"),
-    DELETE_NODE("machine %d is switched off and its node deleted"),
-    OUT_OF_SERVICE("machine %d is switched off and tainted out-of-service"),
-    DRAIN("machine %d is drained: its pods are to run elsewhere"),
-    WIPE("machine %d is off, and its disks are replaced by empty ones"),
-    BURN("machine %d burns: its node is deleted, and another one comes"),
-    LOSE_ZONE(e -> "the disks of zone %d are lost".formatted(e.a % Machine.ZONES)),
-    HIDE(e -> "Kubernetes does not tell of its " + pick(WorkloadPart.values(), e.a)),
-    SHOW("Kubernetes tells of everything"),
-    KILL_RESTORES("the next %d restores are killed in the middle"),
-    DELETE_RESTORE("somebody deletes the restore's pod"),
-    REFUSE_PODS("a quota refuses all new pods"),
-    ACCEPT_PODS("the quota is gone"),
-    SCALE("somebody scales the StatefulSet to %d"),
-    EDIT_TEMPLATE("the rest of the pod template is number %d"),
-    SECURE("the pod template serves over TLS, if all members are well"),
-    EXPIRE("all certificates expire"),
-    RENEW("all certificates are renewed"),
-    RESIZE("%d members are asked for"),
-    ACKNOWLEDGE("a human acknowledges the loss"),
-    APPROVE("a human approves the plan"),
-    BACK_UP("a backup is taken, if there is a quorum"),
-    COPY("another cluster is made over copies of the volumes");
+    TURN(e -> e.who() + " takes a turn", (w, e) -> w.operator(e.a).orSuccessor().step()),
+    UNTIL(
+        e -> e.who() + " takes turns until the recovery comes to " + e.destination(),
+        (w, e) -> w.operator(e.a).stepUntil(e.step(), e.c)),
+    WAIT("%d seconds pass, and no operator looks", (w, e) -> w.pass(Duration.ofSeconds(e.a))),
+    WRITE("a client writes", (w, e) -> w.write()),
+    INTERRUPT(
+        e -> e.who() + " will be interrupted: " + Interruption.of(e.b, e.c),
+        (w, e) -> w.operator(e.a).interruption = Optional.of(Interruption.of(e.b, e.c))),
+    CLOCK(
+        e -> "the clock of %s jumps by %d seconds".formatted(e.who(), e.b),
+        (w, e) -> w.operator(e.a).clockAheadSeconds += e.b),
+    STALE_LOOKS(
+        e -> "the next %d looks of %s are %d s old".formatted(e.c, e.who(), e.b),
+        (w, e) -> w.operator(e.a).lookStale(e.b, e.c)),
+    CUT(link("%s and %s do not reach each other"), (w, e) -> w.net.cut(e.a, e.b)),
+    CUT_ONE_WAY(link("%s does not reach %s"), (w, e) -> w.net.cutOneWay(e.a, e.b)),
+    HEAL(link("%s and %s reach each other again"), (w, e) -> w.net.heal(e.a, e.b)),
+    PARTITION(
+        e -> "cut off from all others: " + Network.names(e.a),
+        (w, e) -> w.net.partition(e.a, Network.PLACES)),
+    SPLIT(
+        e -> "cut off from all others, but not from the API server: " + Network.names(e.a),
+        (w, e) -> w.net.partition(e.a, Network.MACHINES)),
+    ISOLATE(
+        e -> "cut off with their machines: the members " + Network.numbers(e.a), Event::isolate),
+    HEAL_ALL("everybody reaches everybody again", (w, e) -> w.net.healAll()),
+    KILL("the etcd of member %d is killed", member(Replica::kill)),
+    BREAK("the etcd of member %d dies, and at each start again", member(Replica::breakProcess)),
+    MEND("member %d can start again", member(Replica::mend)),
+    HANG("the etcd of member %d stands still", member(one -> one.hang(true))),
+    WAKE("the etcd of member %d goes on", member(one -> one.hang(false))),
+    CORRUPT("member %d reports that its data is corrupt", member(Replica::corrupt)),
+    FOREIGN("member %d is started on another cluster's data", member(Replica::makeForeign)),
+    LOSE_VOLUME("pod and claim of member %d are deleted by force", deletable(Replica::loseVolume)),
+    DOOM_VOLUME(
+        "somebody deletes the claim of member %d, which is in use", deletable(Replica::doomVolume)),
+    KEEP_VOLUME(
+        "the volume of member %d outlives its claim from now on", deletable(Replica::keepVolume)),
+    BRING_BACK(
+        "the disk that member %d had is found, and has a volume and a claim again",
+        deletable(Replica::bringBack)),
+    REPLACE_VOLUME("the owner wants another volume for member %d", member(Replica::rejectVolume)),
+    DELETE_POD("the pod of member %d is deleted", deletable(m -> m.pod().ifPresent(Pod::delete))),
+    FORCE_DELETE_POD(
+        "the pod of member %d is deleted by force", deletable(Replica::deletePodByForce)),
+    SLOW("machine %d is slow", (w, e) -> w.machine(e.a).pace = 1),
+    FAST("machine %d is as fast as ever", (w, e) -> w.machine(e.a).pace = Integer.MAX_VALUE),
+    STUCK(
+        "containers on machine %d do not end when they are told to",
+        (w, e) -> w.machine(e.a).stuck = true),
+    FREE(
+        "containers on machine %d end when they are told to",
+        (w, e) -> w.machine(e.a).stuck = false),
+    POWER_OFF("machine %d loses power", machine(Kubelets::powerOff)),
+    POWER_ON("machine %d is on and known to Kubernetes", (w, e) -> w.machine(e.a).powerOn()),
+    DELETE_NODE("machine %d is switched off and its node deleted", machine(Kubelets::deleteNode)),
+    OUT_OF_SERVICE(
+        "machine %d is switched off and tainted out-of-service",
+        machine(Kubelets::takeOutOfService)),
+    DRAIN("machine %d is drained: its pods are to run elsewhere", machine(Kubelets::drain)),
+    WIPE("machine %d is off, and its disks are replaced by empty ones", machine(Kubelets::wipe)),
+    BURN("machine %d burns: its node is deleted, and another one comes", machine(Kubelets::burn)),
+    LOSE_ZONE(
+        e -> "the disks of zone %d are lost".formatted(e.a % Machine.ZONES),
+        (w, e) -> w.kubelets.loseZone(e.a % Machine.ZONES)),
+    HIDE(
+        e -> "Kubernetes does not tell of its " + pick(WorkloadPart.values(), e.a),
+        (w, e) -> w.kube.unreadable.add(pick(WorkloadPart.values(), e.a))),
+    SHOW("Kubernetes tells of everything", (w, e) -> w.kube.unreadable.clear()),
+    KILL_RESTORES(
+        "the next %d restores are killed in the middle", (w, e) -> w.disks.restoresKilled = e.a),
+    DELETE_RESTORE(
+        "somebody deletes the restore's pod", (w, e) -> w.kube.restore.ifPresent(Pod::delete)),
+    REFUSE_PODS("a quota refuses all new pods", (w, e) -> w.kube.refusesPods = true),
+    ACCEPT_PODS("the quota is gone", (w, e) -> w.kube.refusesPods = false),
+    SCALE("somebody scales the StatefulSet to %d", (w, e) -> w.kube.scale(e.a)),
+    EDIT_TEMPLATE("the rest of the pod template is number %d", (w, e) -> w.kube.editTemplate(e.a)),
+    SECURE("the pod template serves over TLS, if all members are well", (w, e) -> secure(w)),
+    EXPIRE("all certificates expire", (w, e) -> w.etcd.expired = true),
+    RENEW("all certificates are renewed", (w, e) -> w.etcd.expired = false),
+    RESIZE("%d members are asked for", (w, e) -> w.size = e.a),
+    ACKNOWLEDGE("a human acknowledges the loss", (w, e) -> w.acknowledgeLoss()),
+    APPROVE("a human approves the plan", (w, e) -> w.approvePlan()),
+    BACK_UP("a backup is taken, if there is a quorum", (w, e) -> w.disks.backUp()),
+    COPY("another cluster is made over copies of the volumes", (w, e) -> startCopies(w));
 
     private final Function<Event, String> words;
+    private final BiConsumer<World, Event> effect;
 
-    Kind(Function<Event, String> words) {
+    Kind(Function<Event, String> words, BiConsumer<World, Event> effect) {
       this.words = words;
+      this.effect = effect;
     }
 
-    Kind(String format) {
-      this(event -> format.formatted(event.a));
+    Kind(String format, BiConsumer<World, Event> effect) {
+      this(event -> format.formatted(event.a), effect);
     }
   }
 
@@ -91,8 +130,51 @@ record Event(Kind kind, int a, int b, int c) {
     return choices[figure % choices.length];
   }
 
+  void happenTo(World world) {
+    world.report.count("event " + kind);
+    kind.effect.accept(world, this);
+  }
+
+  private static BiConsumer<World, Event> member(Consumer<Replica> effect) {
+    return (world, event) -> effect.accept(world.member(event.a));
+  }
+
+  private static BiConsumer<World, Event> deletable(Consumer<Replica> effect) {
+    return member(one -> one.unlessStartingAlone().ifPresent(effect));
+  }
+
+  private static BiConsumer<World, Event> machine(BiConsumer<Kubelets, Machine> effect) {
+    return (world, event) -> effect.accept(world.kubelets, world.machine(event.a));
+  }
+
+  private static Function<Event, String> link(String format) {
+    return event -> format.formatted(Network.name(event.a), Network.name(event.b));
+  }
+
+  private static void isolate(World world, Event event) {
+    Stream<Etcd> members =
+        Network.numbers(event.a).stream().flatMap(one -> world.member(one).process().stream());
+    world.net.partition(
+        Network.set(members.map(one -> one.machine.place).distinct().toList()), Network.PLACES);
+  }
+
+  private static void secure(World world) {
+    if (world.isWhole()) {
+      world.kube.serveOverTls();
+    }
+  }
+
+  /** An etcd that is started on a copy in another namespace takes part in the original cluster. */
+  private static void startCopies(World world) {
+    ClusterRef drill = new ClusterRef("drill", World.CLUSTER.name());
+    for (DataDir data : world.claimedData().toList()) {
+      boolean started = CopiedData.original(data.peerUrls(), drill).isEmpty();
+      world.forbid(started, "member %s runs twice", data.id);
+    }
+  }
+
   /** The step at which {@code UNTIL} ends; empty for the scaling out after all steps. */
-  Optional<Step> step() {
+  private Optional<Step> step() {
     return Arrays.stream(Step.values()).skip(b % (Step.values().length + 1)).findFirst();
   }
 
@@ -100,8 +182,8 @@ record Event(Kind kind, int a, int b, int c) {
     return "%s, %d at most".formatted(step().map(Step::word).orElse("scaling out"), c);
   }
 
-  private String operator() {
-    return a % 2 == 0 ? "operator A" : "operator B";
+  private String who() {
+    return OperatorProcess.name(a);
   }
 
   @Override

@@ -5,13 +5,16 @@ import dev.requorum.ports.Announcer;
 import dev.requorum.ports.Outcome;
 import dev.requorum.ports.etcd.MemberProbe;
 import dev.requorum.ports.etcd.Membership;
+import dev.requorum.ports.kubernetes.InitialCluster;
 import dev.requorum.ports.kubernetes.Restoration;
+import dev.requorum.ports.kubernetes.RestoreOrder;
 import dev.requorum.ports.kubernetes.Workload;
 import dev.requorum.ports.record.RecoveryRecords;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.net.URI;
 
 /** Stands between an engine and its ports: it sees each call, and can delay, fail or answer it. */
 public interface Interceptor {
@@ -29,6 +32,26 @@ public interface Interceptor {
 
     public boolean isAct() {
       return returns(Outcome.class);
+    }
+
+    /** An act as a word or two. */
+    String inWords() {
+      return switch (name()) {
+        case "resize" -> "Resize " + arguments[2];
+        case "arm" -> "Arm " + arguments[2];
+        case "writeInitialCluster" -> "Write " + inWords((InitialCluster) arguments[2]);
+        case "restartPod", "evictPod" -> "Restart " + arguments[1];
+        case "discardVolume" -> "Discard " + arguments[1];
+        case "replaceVolume" -> "Replace volume of " + arguments[1];
+        case "restore" -> "Restore " + ((RestoreOrder) arguments[2]).survivor();
+        case "discard" -> "DiscardRestore";
+        case "addLearner" -> "AddLearner " + ((URI) arguments[1]).getHost().split("\\.", 2)[0];
+        default -> Character.toUpperCase(name().charAt(0)) + name().substring(1);
+      };
+    }
+
+    private static String inWords(InitialCluster content) {
+      return content.isSealed() ? "seal" : content.state().toString();
     }
 
     public Object proceed() throws Throwable {

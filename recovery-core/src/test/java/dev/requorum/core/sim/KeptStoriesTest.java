@@ -24,20 +24,20 @@ class KeptStoriesTest {
   @MethodSource("stories")
   @DisplayName("Each story that once went wrong goes well now")
   void goesWell(Path file) throws IOException {
-    Story story = StoryFile.read(Files.readAllLines(file));
-    assertThat(Simulation.play(story, false).wrongs)
-        .as(() -> file + "\n" + String.join("\n", Simulation.play(story, true).told))
+    Story story = Story.read(Files.readAllLines(file));
+    assertThat(Simulator.play(story, false).wrongs)
+        .as(() -> file + "\n" + String.join("\n", Simulator.play(story, true).told))
         .isEmpty();
   }
 
   @Test
   @DisplayName("A story is played exactly alike from its seed and from its file")
   void repeatable() {
-    Story read = StoryFile.read(StoryFile.write(Storyteller.tell(42)));
+    Story read = Story.read(StoryGenerator.of(42).lines());
 
-    assertThat(read).isEqualTo(Storyteller.tell(42));
-    assertThat(Simulation.play(read, true).told)
-        .isEqualTo(Simulation.play(read, true).told)
+    assertThat(read).isEqualTo(StoryGenerator.of(42));
+    assertThat(Simulator.play(read, true).told)
+        .isEqualTo(Simulator.play(read, true).told)
         .hasSizeGreaterThan(50);
   }
 }

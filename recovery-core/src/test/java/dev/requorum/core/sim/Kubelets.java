@@ -2,35 +2,20 @@ package dev.requorum.core.sim;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /**
  * What the machines do: run what they were last told to run, whether they reach the API server or
  * not, and report where they do.
  */
-final class Kubelets {
+record Kubelets(World world, ControlPlane kube, EtcdRuntime etcd) {
 
   /** Seconds that a container that exited waits before it is started again. */
   private static final int BACK_OFF = 4;
 
-  private final Kube kube;
-  private final Members members;
-  private final World world;
-  int restoresKilled;
-
-  /** Whether a container that exits at once is seen to run for a moment. */
-  boolean showsExitsLate = true;
-
-  Kubelets(World world) {
-    this.world = world;
-    this.kube = world.kube;
-    this.members = world.members;
-  }
-
   void second() {
     for (Machine machine : kube.machines) {
       if (machine.on) {
-        boolean inTouch = machine.exists && world.net.talk(machine.place, Net.API);
+        boolean inTouch = machine.exists && world.net.talk(machine.place, Network.API);
         if (inTouch) {
           hearAndObey(machine);
         }
@@ -42,14 +27,14 @@ final class Kubelets {
   private void hearAndObey(Machine machine) {
     machine.lastContact = kube.second;
     List<Pod> bound = kube.podsOn(machine);
-    for (Etcd one : members.running) {
+    for (Etcd one : etcd.running) {
       if (one.machine == machine && !bound.contains(one.pod)) {
-        members.stop(one.pod, true);
+        etcd.stop(one.pod);
       }
     }
     for (Pod pod : bound) {
-      if (pod.terminating && (!machine.stuck || members.process(pod).isEmpty())) {
-        members.stop(pod, true);
+      if (pod.terminating && (!machine.stuck || etcd.process(pod).isEmpty())) {
+        etcd.stop(pod);
         interrupt(pod);
         kube.remove(pod);
       }
@@ -68,15 +53,16 @@ final class Kubelets {
       }
       return;
     }
-    boolean started = members.process(pod).isEmpty() && pod.backOff-- <= 0 && start(machine, pod);
+    boolean started = etcd.process(pod).isEmpty() && pod.backOff-- <= 0 && start(machine, pod);
     if (inTouch) {
-      Optional<Etcd> process = members.process(pod);
-      pod.running = (started && showsExitsLate) || process.isPresent();
+      Optional<Etcd> process = etcd.process(pod);
+      // In a story, a container that exits at once is seen to run for a moment.
+      pod.running = (started && !world.byHand) || process.isPresent();
       pod.ready = process.filter(one -> one.leader.isPresent() && !one.hangs).isPresent();
     }
   }
 
-  /** True where its container was started, which runs for a moment even if etcd exits at once. */
+  /** Returns whether its container was started, even if etcd exits at once. */
   private boolean start(Machine machine, Pod pod) {
     if (!kube.attach(pod)) {
       pod.detail = "ContainerCreating";
@@ -84,14 +70,14 @@ final class Kubelets {
     }
     pod.backOff = BACK_OFF;
     pod.starts++;
-    pod.detail = members.start(pod, machine).map(why -> "CrashLoopBackOff: " + why).orElse("");
+    pod.detail = etcd.start(pod, machine).map(why -> "CrashLoopBackOff: " + why).orElse("");
     return true;
   }
 
   /** Begins, and is done a second later. */
   private void make(RestorePod pod) {
     if (pod.running) {
-      pod.end(world.disks.restore(pod, /* killed= */ restoresKilled-- > 0));
+      pod.end(world.disks.restore(pod, /* killed= */ world.disks.restoresKilled-- > 0));
     }
     pod.running = true;
   }
@@ -108,10 +94,7 @@ final class Kubelets {
     machine.on = false;
     machine.assigned.forEach(this::interrupt);
     machine.assigned = List.of();
-    world
-        .running()
-        .filter(one -> one.machine == machine)
-        .forEach(one -> members.stop(one.pod, false));
+    world.running().filter(one -> one.machine == machine).forEach(etcd::kill);
   }
 
   void deleteNode(Machine machine) {
@@ -119,34 +102,26 @@ final class Kubelets {
     machine.exists = false;
   }
 
-  /** It is on, and in service under the name that it has. */
-  void powerOn(Machine machine) {
-    machine.on = true;
-    machine.exists = true;
-    machine.outOfService = false;
-    machine.cordoned = false;
+  void takeOutOfService(Machine machine) {
+    powerOff(machine);
+    machine.outOfService = true;
+  }
+
+  void drain(Machine machine) {
+    machine.cordoned = true;
+    kube.podsOn(machine).forEach(Pod::delete);
   }
 
   /** The machine stops, and what was on its disks is gone. */
   void wipe(Machine machine) {
     powerOff(machine);
-    destroy(volume -> !volume.isAttachable() && volume.isOn(machine));
+    world.disks.destroy(volume -> !volume.isAttachable() && volume.isOn(machine));
   }
 
   /** What was on the disks that belong to the zone is gone. */
   void loseZone(int zone) {
     kube.machines.stream().filter(machine -> machine.zone == zone).forEach(this::powerOff);
-    destroy(volume -> volume.zone.equals(Optional.of(zone)));
-  }
-
-  private void destroy(Predicate<Volume> which) {
-    kube.volumes.forEach(
-        (claim, volume) -> {
-          if (which.test(volume)) {
-            volume.destroyed = true;
-            world.disks.lose(claim);
-          }
-        });
+    world.disks.destroy(volume -> volume.zone.equals(Optional.of(zone)));
   }
 
   /** Wipes the machine for good. Another node takes its place in the network. */

@@ -50,4 +50,12 @@ final class Machine {
     this.on = there;
     this.exists = there;
   }
+
+  /** It is on, and in service under the name that it has. */
+  void powerOn() {
+    on = true;
+    exists = true;
+    outOfService = false;
+    cordoned = false;
+  }
 }

@@ -8,25 +8,46 @@ import dev.requorum.core.engine.RecoveryEngine;
 import dev.requorum.core.engine.Turn;
 import dev.requorum.core.engine.TurnListener;
 import dev.requorum.core.internal.account.Words;
+import dev.requorum.ports.Fact;
 import dev.requorum.ports.PortFailure;
+import dev.requorum.ports.kubernetes.WorkloadView;
+import dev.requorum.ports.record.Incident;
+import dev.requorum.ports.record.Phase;
 import dev.requorum.ports.record.RecoveryRecord;
+import dev.requorum.ports.record.Step;
 import java.time.Duration;
-import java.util.List;
+import java.time.InstantSource;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
-/** One of the operator's two processes: an engine behind a {@link Gate}. */
-final class OperatorProcess implements TurnListener {
+/**
+ * One process of the operator. It sees the network from its machine, and dies with it. Its calls
+ * get through unless the network or a planned {@link Interruption} stops them.
+ */
+final class OperatorProcess implements TurnListener, Interceptor {
 
   private static final int LEASE_SECONDS = 4;
   private static final Duration RETRY = Duration.ofSeconds(1);
+
+  private static final class Death extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+  }
+
+  /** The machine that it runs on. */
+  int place;
+
+  long clockAheadSeconds;
+  Optional<Interruption> interruption = Optional.empty();
 
   /** What it decided at its last turn. */
   Decision last;
 
   private final World world;
-  private final Seat seat;
-  private final RecoveryEngine engine;
-  private OperatorProcess other;
+  private final int number;
+  private final String name;
+  private int staleLooks;
+  private int staleSeconds;
   private boolean busy;
 
   /** The turn that the next one continues, whatever happens in between, as in the real operator. */
@@ -35,48 +56,79 @@ final class OperatorProcess implements TurnListener {
   /** False once the other process took a turn, which ends a round of turns. */
   private boolean leads;
 
-  private OperatorProcess(World world, Seat seat) {
+  OperatorProcess(World world, int number) {
     this.world = world;
-    this.seat = seat;
-    Ports ports = world.ports(seat, () -> world.now().plusSeconds(seat.clockAheadSeconds));
-    Gate gate = new Gate(world, seat, () -> other.step());
-    engine = new RecoveryEngine(Interceptor.around(ports, gate), this);
+    this.number = number;
+    name = name(number);
+    place = world.setup.place(number);
   }
 
-  static List<OperatorProcess> pair(World world) {
-    OperatorProcess first = new OperatorProcess(world, world.seats.get(0));
-    first.other = new OperatorProcess(world, world.seats.get(1));
-    first.other.other = first;
-    return List.of(first, first.other);
+  static String name(int number) {
+    return number % 2 == 0 ? "operator A" : "operator B";
+  }
+
+  private OperatorProcess other() {
+    return world.operator(number + 1);
+  }
+
+  Ports ports(InstantSource clock) {
+    KubePorts kube = new KubePorts(world, world.kube, this);
+    EtcdPorts etcd = new EtcdPorts(world, this);
+    return new Ports(kube, etcd, etcd, kube, world.records, world.records, clock);
+  }
+
+  /** So many of its next looks at Kubernetes are so many seconds old. */
+  void lookStale(int seconds, int looks) {
+    staleSeconds = seconds;
+    staleLooks = looks;
+  }
+
+  /** Uses up one stale look, if any is due. */
+  Optional<World.Look> staleLook() {
+    if (staleLooks <= 0 || staleSeconds > Math.min(world.looks.size(), World.STALEST)) {
+      return Optional.empty();
+    }
+    staleLooks--;
+    world.report.count("stale looks");
+    return Optional.of(world.looks.get(world.looks.size() - staleSeconds));
   }
 
   /** Returns the other process if this one could not renew its Lease. Until then both may turn. */
   OperatorProcess orSuccessor() {
     reschedule();
-    other.reschedule();
-    if (leaseRanOut() && !other.leaseRanOut()) {
+    other().reschedule();
+    if (leaseRanOut() && !other().leaseRanOut()) {
       world.report.count("turns of an operator that took over");
-      return other;
+      return other();
     }
     return this;
   }
 
   private boolean leaseRanOut() {
-    return world.kube.silentFor(world.machine(seat.place)) >= LEASE_SECONDS;
+    return world.kube.silentFor(world.machine(place)) >= LEASE_SECONDS;
   }
 
   /** Kubernetes creates another pod if the node is gone, or silent for too long. */
   private void reschedule() {
-    Machine machine = world.machine(seat.place);
+    Machine machine = world.machine(place);
     if (machine.on || (machine.exists && !world.kube.isEvicted(machine))) {
       return;
     }
     for (Machine next : world.kube.machines) {
-      if (world.kube.takesPods(next) && next.place != other.seat.place) {
+      if (world.kube.takesPods(next) && next.place != other().place) {
         world.report.count("operators started on another machine");
-        seat.place = next.place;
+        place = next.place;
         return;
       }
+    }
+  }
+
+  /** Takes at most so many turns, until the recovery comes to a step, or else to scaling out. */
+  void stepUntil(Optional<Step> step, int turns) {
+    Predicate<Incident> reached =
+        one -> step.isEmpty() ? one.phase() == Phase.SCALING_OUT : one.step().equals(step);
+    for (int turn = 0; turn < turns && world.record().ongoing().filter(reached).isEmpty(); turn++) {
+      orSuccessor().step();
     }
   }
 
@@ -87,15 +139,17 @@ final class OperatorProcess implements TurnListener {
 
   /** Takes a turn if it can, and returns for how long it waits then. */
   Duration turn() {
-    if (busy || !world.machine(seat.place).on) {
+    if (busy || !world.machine(place).on) {
       return RETRY;
     }
     world.report.count("turns of operators");
     Optional<Turn> before = leads ? continued : Optional.empty();
     continued = Optional.empty();
     leads = true;
-    other.leads = false;
+    other().leads = false;
     busy = true;
+    Ports ports = ports(() -> world.now().plusSeconds(clockAheadSeconds));
+    RecoveryEngine engine = new RecoveryEngine(Interceptor.around(ports, this), this);
     try {
       Optional<Turn> turn =
           before.isPresent()
@@ -103,13 +157,13 @@ final class OperatorProcess implements TurnListener {
               : engine.turn(world.goal(), Setup.POLICY);
       continued = turn.filter(one -> one.trouble().isEmpty() && acts(one.decision()));
       turn.flatMap(Turn::trouble)
-          .ifPresent(trouble -> world.report.detail("%s: %s", seat.name, trouble.message()));
+          .ifPresent(trouble -> world.report.detail("%s: %s", name, trouble.message()));
       return turn.map(Turn::recheckAfter).orElse(Duration.ofMillis(10));
-    } catch (Gate.Death death) {
+    } catch (Death death) {
       world.report.count("deaths of an operator");
-      world.report.detail("%s dies", seat.name);
+      world.report.detail("%s dies", name);
     } catch (PortFailure failure) {
-      world.report.detail("%s fails: %s", seat.name, failure.getMessage());
+      world.report.detail("%s fails: %s", name, failure.getMessage());
     } finally {
       busy = false;
     }
@@ -127,7 +181,59 @@ final class OperatorProcess implements TurnListener {
     world.forbid(message.length() > Words.LONGEST, "this message is too long: %s", message);
     if (world.report.tells) {
       String action = acts(decision) ? decision.action().getClass().getSimpleName() + ", " : "";
-      world.report.detail("%s: %s%s: %s", seat.name, action, decision.reason().word(), message);
+      world.report.detail("%s: %s%s: %s", name, action, decision.reason().word(), message);
+    }
+  }
+
+  @Override
+  public Object intercept(Call call) throws Throwable {
+    interrupt(call, false);
+    boolean throughApi = !(call.target() instanceof EtcdPorts);
+    if (throughApi && !world.net.passes(place, Network.API)) {
+      return failed(call);
+    }
+    Object result = call.proceed();
+    if (throughApi && !world.net.passes(Network.API, place)) {
+      return failed(call);
+    }
+    interrupt(call, true);
+    return result;
+  }
+
+  private static Object failed(Call call) {
+    if (call.returns(WorkloadView.class)) {
+      return new WorkloadView(unknown(), unknown(), unknown(), unknown(), unknown());
+    }
+    if (call.returns(Fact.class)) {
+      return unknown();
+    }
+    throw new PortFailure(call.name(), "connection refused");
+  }
+
+  private static <T> Fact<T> unknown() {
+    return Fact.unknown("connection refused");
+  }
+
+  private void interrupt(Call call, boolean after) {
+    Interruption due = interruption.filter(one -> one.isDue(call, after)).orElse(null);
+    if (due == null) {
+      return;
+    }
+    interruption = Optional.empty();
+    world.report.count("interruptions");
+    world.report.detail("%s: %s", name, due);
+    switch (due.how()) {
+      case DIES -> throw new Death();
+      case DIES_WITH_ITS_MACHINE -> {
+        world.kubelets.powerOff(world.machine(place));
+        throw new Death();
+      }
+      case FAILS -> throw new PortFailure(due.point().words, "connection reset");
+      case OTHER_TURNS -> {
+        world.report.count("turns of two operators at once", due.amount());
+        IntStream.range(0, due.amount()).forEach(turn -> other().step());
+      }
+      case TIME_PASSES -> world.pass(Duration.ofSeconds(due.amount()));
     }
   }
 }

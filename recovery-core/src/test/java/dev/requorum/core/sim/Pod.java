@@ -7,18 +7,21 @@ import java.util.Optional;
 /** A pod: its object, and what its kubelet last reported of it. */
 class Pod {
 
-  /** The pod template as far as it matters; {@code number} is that of the rest of it. */
-  record Template(boolean forceFlag, Serving serving, int number) {
-    static final Template FIRST = new Template(false, Serving.PLAIN_TEXT, 1);
+  /** The pod template: the incident that set the flag, the scheme, and a number for the rest. */
+  record Template(Optional<String> armedFor, Serving serving, int number) {
+    static final Template FIRST = new Template(Optional.empty(), Serving.PLAIN_TEXT, 1);
+
+    boolean forceFlag() {
+      return armedFor.isPresent();
+    }
   }
 
   final String name;
   final int ordinal;
   final String uid;
   final String ip;
-  final String claimUid;
-  Template template = Template.FIRST;
-  Optional<String> armedFor = Optional.empty();
+  final Claim claim;
+  final Template template;
 
   /** The name of the node that it is bound to. */
   Optional<String> node = Optional.empty();
@@ -39,12 +42,13 @@ class Pod {
 
   int starts;
 
-  Pod(String name, int ordinal, String uid, String claimUid) {
+  Pod(String name, int ordinal, String uid, Claim claim, Template template) {
     this.name = name;
     this.ordinal = ordinal;
     this.uid = uid;
     this.ip = "10.9.0." + uid.substring(uid.indexOf('-') + 1);
-    this.claimUid = claimUid;
+    this.claim = claim;
+    this.template = template;
   }
 
   void delete() {
@@ -63,7 +67,7 @@ class Pod {
         terminating,
         template.forceFlag(),
         template.serving(),
-        template.forceFlag != now.forceFlag || template.number != now.number,
+        template.forceFlag() != now.forceFlag() || template.number != now.number,
         Math.max(0, starts - 1),
         running ? "" : detail);
   }

@@ -19,9 +19,7 @@ record Raft(World world, SplittableRandom chance) {
   void second() {
     List<Etcd> awake = awake().toList();
     for (Etcd one : awake) {
-      if (!one.leads) {
-        one.leader = one.leader.filter(id -> hears(one, id));
-      }
+      one.leader = one.leader.filter(id -> one.leads || hears(one, id));
     }
     for (Etcd one : awake) {
       if (one.leads) {
@@ -44,58 +42,58 @@ record Raft(World world, SplittableRandom chance) {
 
   private boolean hears(Etcd one, MemberId leader) {
     Stream<Etcd> leading = world.running(leader).filter(other -> other.leads && !other.hangs);
-    return leading.anyMatch(other -> other.store.term == one.store.term && talk(one, other));
+    return leading.anyMatch(other -> other.data.term == one.data.term && talk(one, other));
   }
 
   private boolean connected(Etcd one, Etcd other) {
-    return one.store.cluster.equals(other.store.cluster)
+    return one.data.cluster.equals(other.data.cluster)
         && world.net.talk(one.machine.place, other.machine.place);
   }
 
   boolean talk(Etcd one, Etcd other) {
     boolean shunned =
-        one.store.removed.contains(other.store.id) || other.store.removed.contains(one.store.id);
-    return one == other || (connected(one, other) && !world.members.expired && !shunned);
+        one.data.removed.contains(other.data.id) || other.data.removed.contains(one.data.id);
+    return one == other || (connected(one, other) && !world.etcd.expired && !shunned);
   }
 
   /** Includes itself, if it votes. */
   List<Etcd> votersReachedBy(Etcd one) {
-    return awake().filter(other -> one.store.votes(other.store.id) && talk(one, other)).toList();
+    return awake().filter(other -> one.data.votes(other.data.id) && talk(one, other)).toList();
   }
 
   /** Whether a majority follows this leader at this instant. */
   boolean isConfirmed(Etcd leader) {
     Predicate<Etcd> follows =
-        one -> one.store.term == leader.store.term && one.leader.equals(leader.leader);
+        one -> one.data.term == leader.data.term && one.leader.equals(leader.leader);
     return leader.leads
         && !leader.hangs
-        && 2 * votersReachedBy(leader).stream().filter(follows).count() > leader.store.voters();
+        && 2 * votersReachedBy(leader).stream().filter(follows).count() > leader.data.voters();
   }
 
   /**
    * Replicates the leader's log, and says whether it was all committed. It may have to step down.
    */
   boolean commits(Etcd leader) {
-    int size = leader.store.log.size();
+    int size = leader.data.log.size();
     if (!replicate(leader)) {
       leader.followNobody();
     }
-    return leader.leads && leader.store.commit >= size;
+    return leader.leads && leader.data.commit >= size;
   }
 
   private boolean replicate(Etcd leader) {
-    Store led = leader.store;
+    DataDir led = leader.data;
     List<Integer> logsOfVoters = new ArrayList<>();
-    for (Etcd other : world.members.running) {
-      if (other.hangs || led.listed(other.store.id).isEmpty() || !talk(leader, other)) {
+    for (Etcd other : world.etcd.running) {
+      if (other.hangs || led.listed(other.data.id).isEmpty() || !talk(leader, other)) {
         continue;
       }
-      if (other.store.term > led.term) {
-        led.term = other.store.term;
+      if (other.data.term > led.term) {
+        led.term = other.data.term;
         return false;
       }
       int size = other == leader ? led.log.size() : follow(other, leader);
-      if (led.votes(other.store.id)) {
+      if (led.votes(other.data.id)) {
         logsOfVoters.add(size);
       }
       if (other != leader) {
@@ -117,23 +115,23 @@ record Raft(World world, SplittableRandom chance) {
 
   /** Returns how much of the leader's log the member has afterwards. */
   private int follow(Etcd one, Etcd leader) {
-    Store store = one.store;
-    boolean rivals = one.leads && store.term == leader.store.term;
+    DataDir data = one.data;
+    boolean rivals = one.leads && data.term == leader.data.term;
     world.forbid(rivals, "%s and %s lead in one term", leader.name, one.name);
-    if (!store.follow(leader.store, one.machine.pace)) {
+    if (!data.follow(leader.data, one.machine.pace)) {
       world.report.wrong("%s was told by %s to undo what it had committed", one.name, leader.name);
-      store.crashes = true;
-      world.members.stop(one.pod, false);
+      data.crashes = true;
+      world.etcd.kill(one);
       return 0;
     }
     one.leads = false;
-    one.leader = Optional.of(leader.store.id);
-    store.commitTo(Math.min(leader.store.commit, store.log.size()));
-    return store.log.size();
+    one.leader = Optional.of(leader.data.id);
+    data.commitTo(Math.min(leader.data.commit, data.log.size()));
+    return data.log.size();
   }
 
-  private static void learnName(Store led, Etcd one) {
-    MemberId id = one.store.id;
+  private static void learnName(DataDir led, Etcd one) {
+    MemberId id = one.data.id;
     if (led.listed(id).orElseThrow().name().isEmpty() && !led.changesMembership()) {
       led.propose(led.edited(id, was -> new Member(id, one.name, was.peerUrls(), was.learner())));
     }
@@ -141,24 +139,24 @@ record Raft(World world, SplittableRandom chance) {
 
   /** With pre-vote: a campaign that fails changes no term. */
   private void campaign(Etcd candidate) {
-    Store own = candidate.store;
+    DataDir own = candidate.data;
     if (candidate.leader.isPresent()
         || !own.canCampaign()
-        || !world.members.running.contains(candidate)) {
+        || !world.etcd.running.contains(candidate)) {
       return;
     }
     List<Etcd> electorate = votersReachedBy(candidate);
     List<Etcd> votes =
         electorate.stream()
-            .filter(one -> one.leader.isEmpty() && own.isUpToDateFor(one.store))
+            .filter(one -> one.leader.isEmpty() && own.isUpToDateFor(one.data))
             .toList();
     if (2 * votes.size() > own.voters()) {
-      long term = 1 + electorate.stream().mapToLong(one -> one.store.term).max().orElseThrow();
-      votes.forEach(one -> one.store.term = term);
+      long term = 1 + electorate.stream().mapToLong(one -> one.data.term).max().orElseThrow();
+      votes.forEach(one -> one.data.term = term);
       candidate.leads = true;
       candidate.leader = Optional.of(own.id);
-      own.write(Store.NO_WRITE);
-      world.ledger.elected(candidate);
+      own.write(DataDir.NO_WRITE);
+      world.durability.elected(candidate);
       commits(candidate);
     }
   }
@@ -167,7 +165,7 @@ record Raft(World world, SplittableRandom chance) {
   boolean moveLeader(Etcd leader, MemberId successor) {
     Optional<MemberId> former = leader.leader;
     for (Etcd next : votersReachedBy(leader)) {
-      if (next.store.id.equals(successor) && next.store.log.size() == leader.store.log.size()) {
+      if (next.data.id.equals(successor) && next.data.log.size() == leader.data.log.size()) {
         awake()
             .filter(one -> talk(next, one) && one.leader.equals(former))
             .forEach(Etcd::followNobody);
@@ -179,10 +177,10 @@ record Raft(World world, SplittableRandom chance) {
   }
 
   private void exitIfRemoved(Etcd one) {
-    MemberId id = one.store.id;
-    if (awake().anyMatch(other -> other.store.removed.contains(id) && connected(one, other))) {
-      one.store.removed.add(id);
-      world.members.stop(one.pod, false);
+    MemberId id = one.data.id;
+    if (awake().anyMatch(other -> other.data.removed.contains(id) && connected(one, other))) {
+      one.data.removed.add(id);
+      world.etcd.kill(one);
     }
   }
 }

@@ -12,8 +12,8 @@ final class RestorePod extends Pod {
   int deletions;
   private State state = State.UNDER_WAY;
 
-  RestorePod(RestoreOrder order, String uid, String claimUid) {
-    super(World.CLUSTER.name() + "-restore", World.ordinal(order.survivor()), uid, claimUid);
+  RestorePod(RestoreOrder order, String uid, Claim claim) {
+    super("demo-restore", World.ordinal(order.survivor()), uid, claim, Template.FIRST);
     this.order = order;
   }
 

@@ -13,15 +13,16 @@ import dev.requorum.ports.kubernetes.WorkloadPart;
 import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.Strategy;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * A cluster in the simulator's world, to which a test does by hand what the storyteller does by
- * chance. Nothing happens in it but in {@link #tick}, and its clock stands still until {@link
- * #advance}. The member of each ordinal is at first on the machine of that number.
+ * A cluster in the simulator's world, to which a test does by hand what a story does by chance.
+ * Nothing happens in it but in {@link #tick}, and its clock stands still until {@link #advance}.
+ * The member of each ordinal is at first on the machine of that number.
  */
 public final class Sandbox {
 
@@ -31,15 +32,14 @@ public final class Sandbox {
   public static final int MISTAKEN_TEMPLATE = 13;
 
   final World world;
-  private final ActLog log = new ActLog();
+  private final List<String> acts = new ArrayList<>();
   private final Set<Integer> muted = new TreeSet<>();
   private Duration clock = Duration.ZERO;
   private int island;
 
   Sandbox(int size, int template, Volume.Kind storage) {
     world = new World(Setup.quiet(size, storage), 1, new Report(false));
-    world.commitments.clocksGoWithTheWorld = false;
-    world.kubelets.showsExitsLate = false;
+    world.byHand = true;
     world.kube.editTemplate(template);
     tick();
     tick();
@@ -59,8 +59,15 @@ public final class Sandbox {
 
   /** The ports of one more operator. */
   public Ports ports() {
-    Seat seat = new Seat("operator", world.setup.place(0));
-    return Interceptor.around(world.ports(seat, () -> world.now().plus(clock)), log);
+    Ports ports = new OperatorProcess(world, 0).ports(() -> world.now().plus(clock));
+    return Interceptor.around(ports, this::note);
+  }
+
+  private Object note(Interceptor.Call call) throws Throwable {
+    if (call.isAct()) {
+      acts.add(call.inWords());
+    }
+    return call.proceed();
   }
 
   public ClusterGoal goal() {
@@ -108,7 +115,7 @@ public final class Sandbox {
 
   /** So many restores from now on are killed in the middle. */
   public void killRestores(int count) {
-    world.kubelets.restoresKilled = count;
+    world.disks.restoresKilled = count;
   }
 
   /** A human deletes the pod of a restore. */
@@ -137,7 +144,7 @@ public final class Sandbox {
 
   /** Somebody has the volume that the member had bound to a new claim. */
   public void bringBack(int ordinal) {
-    world.member(ordinal).unlessStartingAlone().ifPresent(MemberSlot::bringBack);
+    world.member(ordinal).unlessStartingAlone().ifPresent(Replica::bringBack);
   }
 
   /** A backup is taken, if there is a quorum. */
@@ -149,8 +156,8 @@ public final class Sandbox {
   public void deletePodByForce(int ordinal) {
     world.member(ordinal).deletePodByForce();
     Optional<Etcd> process = world.member(ordinal).process();
-    if (process.isPresent() && world.net.talk(process.get().machine.place, Net.API)) {
-      world.members.stop(process.get().pod, true);
+    if (process.isPresent() && world.net.talk(process.get().machine.place, Network.API)) {
+      world.etcd.stop(process.get().pod);
       world.raft.second();
     }
   }
@@ -168,7 +175,7 @@ public final class Sandbox {
   /** Nobody but others that are cut off reaches the member's node; what runs there runs on. */
   public void cutOff(int ordinal) {
     island |= 1 << ordinal;
-    world.machine(ordinal).lastContact = world.kube.second - Kube.SILENCE_NOTICED_AFTER;
+    world.machine(ordinal).lastContact = world.kube.second - ControlPlane.SILENCE_NOTICED_AFTER;
     rewire();
   }
 
@@ -180,7 +187,7 @@ public final class Sandbox {
 
   /** The node is there and reached again, whatever had become of it. */
   public void reconnectOrAddNode(int ordinal) {
-    world.kubelets.powerOn(world.machine(ordinal));
+    world.machine(ordinal).powerOn();
     reconnect(ordinal);
   }
 
@@ -203,14 +210,14 @@ public final class Sandbox {
 
   private void rewire() {
     world.net.healAll();
-    world.net.partition(island, Net.PLACES);
-    muted.forEach(one -> world.seats.forEach(seat -> world.net.cut(one, seat.place)));
+    world.net.partition(island, Network.PLACES);
+    muted.forEach(one -> world.operators.forEach(operator -> world.net.cut(one, operator.place)));
     world.raft.second();
   }
 
   /** An alarm that every member tells, and every one that is restored from it. */
   public void raise(Alarm alarm) {
-    world.members.alarms.add(alarm);
+    world.etcd.alarms.add(alarm);
   }
 
   public void lagBehind(int ordinal) {
@@ -222,12 +229,12 @@ public final class Sandbox {
   }
 
   public void memberListFails(boolean fails) {
-    world.members.memberList =
+    world.etcd.memberList =
         fails ? Optional.of(Fact.unknown("request timed out")) : Optional.empty();
   }
 
   public void memberListIsEmpty() {
-    world.members.memberList = Optional.of(Fact.known(List.of()));
+    world.etcd.memberList = Optional.of(Fact.known(List.of()));
   }
 
   /** Somebody scales the StatefulSet. */
@@ -277,7 +284,7 @@ public final class Sandbox {
 
   /** Every act that was asked for, in order, as a word or two. */
   public List<String> acts() {
-    return List.copyOf(log.acts);
+    return List.copyOf(acts);
   }
 
   /** What should never have been. */
@@ -298,7 +305,7 @@ public final class Sandbox {
 
   /** How often the cluster began anew from one member. */
   public int timesRebuilt() {
-    return world.ledger.rebuilt().size();
+    return world.durability.rebuilt().size();
   }
 
   public boolean hasLeaderAnywhere() {
@@ -307,17 +314,19 @@ public final class Sandbox {
 
   /** The revision that clients see; empty where there is no leader. */
   public Optional<Long> revision() {
-    return world.leaders().stream().findFirst().map(leader -> leader.store.revision);
+    return world.leaders().stream().findFirst().map(leader -> leader.data.revision);
   }
 
   public String claimUid(int ordinal) {
-    return world.member(ordinal).claimUid().orElse("none");
+    return world.member(ordinal).claim().map(claim -> claim.uid).orElse("none");
   }
 
   /** Whether what was on this claim before the incident is there, and marked as to be kept. */
   public boolean keepsFormerData(String claimUid, String incident) {
-    return world.kube.marksOf(claimUid).kept().stream()
-        .filter(kept -> kept.incident().equals(incident))
-        .anyMatch(kept -> world.disks.get(claimUid, kept.directory()).isPresent());
+    Claim claim = world.kube.everyClaim.get(claimUid);
+    return claim != null
+        && claim.marks.kept().stream()
+            .filter(kept -> kept.incident().equals(incident))
+            .anyMatch(kept -> claim.data(kept.directory()).isPresent());
   }
 }

@@ -41,7 +41,7 @@ record Setup(
   /** Nobody writes, and each member and operator has its own machine. */
   static Setup quiet(int size, Volume.Kind storage) {
     var mode = RecoveryWish.Mode.AUTOMATIC;
-    int nodes = Net.MACHINES;
+    int nodes = Network.MACHINES;
     return new Setup(
         size, Strategy.FORCE_NEW_CLUSTER, mode, true, 0, true, nodes, nodes - 2, storage);
   }
@@ -49,5 +49,27 @@ record Setup(
   /** The machine that the first or the second operator runs on. */
   int place(int number) {
     return (operator + number) % nodes;
+  }
+
+  /** Reads a line such as {@code setup size=3 strategy=RESTORE ...}. */
+  static Setup read(String line) {
+    return new Setup(
+        Integer.parseInt(value(line, "size")),
+        Strategy.valueOf(value(line, "strategy")),
+        RecoveryWish.Mode.valueOf(value(line, "mode")),
+        Boolean.parseBoolean(value(line, "openEarly")),
+        Integer.parseInt(value(line, "busy")),
+        Boolean.parseBoolean(value(line, "mended")),
+        Integer.parseInt(value(line, "nodes")),
+        Integer.parseInt(value(line, "operator")),
+        Volume.Kind.valueOf(value(line, "storage")));
+  }
+
+  private static String value(String line, String name) {
+    String[] around = line.split(" " + name + "=");
+    if (around.length != 2) {
+      throw new IllegalArgumentException("no %s= in '%s'".formatted(name, line));
+    }
+    return around[1].split(" ")[0];
   }
 }

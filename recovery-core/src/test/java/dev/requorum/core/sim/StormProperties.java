@@ -27,7 +27,7 @@ class StormProperties {
     String seed = System.getenv().getOrDefault("SEED", "");
     long from = seed.matches("[1-9][0-9]{0,14}") ? Long.parseLong(seed) : 1;
     System.out.printf("sim: %d stories from seed %d on (SEED)%n", SEEDS, from);
-    Report played = Simulator.play(from, SEEDS);
+    Report played = Simulator.playAll(from, SEEDS);
 
     assertThat(played.wrongs).isEmpty();
     assertThat(List.of("recoveries completed", "members forced", "restores"))

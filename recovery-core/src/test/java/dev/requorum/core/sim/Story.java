@@ -1,8 +1,10 @@
 package dev.requorum.core.sim;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** What happens, from a healthy cluster on. The seed decides all that is left to chance. */
 record Story(long seed, Setup setup, List<Event> events) {
@@ -41,5 +43,46 @@ record Story(long seed, Setup setup, List<Event> events) {
     List<Event> fewer = new ArrayList<>(events);
     fewer.subList(from, Math.min(fewer.size(), from + count)).clear();
     return new Story(seed, setup, fewer);
+  }
+
+  /**
+   * Returns it as text, which stays valid whatever becomes of the generator. After the seed and the
+   * setup, each line is an event with its figures, and how often it happens in a row: {@code TURN 1
+   * x 24}. A {@code #} begins a comment.
+   */
+  List<String> lines() {
+    List<String> lines = new ArrayList<>(List.of("seed " + seed));
+    lines.add("setup " + setup.toString().replaceAll("^Setup\\[|,|]$", ""));
+    int times = 0;
+    for (int i = 0; i < events.size(); i++) {
+      times++;
+      Event event = events.get(i);
+      if (i + 1 == events.size() || !events.get(i + 1).equals(event)) {
+        String figures = "%s %d %d %d".formatted(event.kind(), event.a(), event.b(), event.c());
+        String line = figures.replaceFirst("( 0)+$", "") + (times > 1 ? " x " + times : "");
+        lines.add("%-20s # %s".formatted(line, event));
+        times = 0;
+      }
+    }
+    return lines;
+  }
+
+  static Story read(List<String> lines) {
+    List<String> plain =
+        lines.stream()
+            .map(line -> line.replaceFirst("#.*", "").strip())
+            .filter(line -> !line.isEmpty())
+            .toList();
+    List<Event> events = plain.stream().skip(2).flatMap(Story::eventsOf).toList();
+    return new Story(
+        Long.parseLong(plain.get(0).replace("seed ", "")), Setup.read(plain.get(1)), events);
+  }
+
+  private static Stream<Event> eventsOf(String line) {
+    String[] parts = line.split(" x ");
+    String[] words = parts[0].split(" ");
+    int[] figures = Stream.of(words).skip(1).mapToInt(Integer::parseInt).toArray();
+    int times = parts.length > 1 ? Integer.parseInt(parts[1]) : 1;
+    return Collections.nCopies(times, Event.of(Event.Kind.valueOf(words[0]), figures)).stream();
   }
 }

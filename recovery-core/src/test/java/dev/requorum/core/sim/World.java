@@ -1,6 +1,5 @@
 package dev.requorum.core.sim;
 
-import dev.requorum.core.engine.Ports;
 import dev.requorum.ports.ClusterGoal;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.RecoveryWish;
@@ -17,7 +16,6 @@ import dev.requorum.ports.record.Survivor;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -38,25 +36,28 @@ final class World {
   static final int STALEST = 3;
 
   /** What Kubernetes showed at some second, and what was true then for each operator. */
-  record Look(WorkloadView view, Map<Seat, Truth> truths) {}
+  record Look(WorkloadView view, Map<OperatorProcess, GroundTruth> truths) {}
 
   final Setup setup;
   final Report report;
-  final Kube kube;
+  final ControlPlane kube;
   final Raft raft;
   final Kubelets kubelets;
-  final List<Seat> seats;
-  final Net net = new Net();
+  final List<OperatorProcess> operators;
+  final Network net = new Network();
   final Disks disks = new Disks(this);
-  final Members members = new Members(this);
-  final Ledger ledger = new Ledger(this);
+  final EtcdRuntime etcd = new EtcdRuntime(this);
+  final DurabilityChecks durability = new DurabilityChecks(this);
   final AuditedRecords records = new AuditedRecords(this);
-  final CommitmentGuard commitments = new CommitmentGuard(this);
-  final RebuildGuard rebuildGuard = new RebuildGuard(this);
-  final GrowthGuard growthGuard = new GrowthGuard(this);
+  final DecisionChecks decisionChecks = new DecisionChecks(this);
+  final RebuildChecks rebuildChecks = new RebuildChecks(this);
+  final GrowthChecks growthChecks = new GrowthChecks(this);
   final List<Look> looks = new ArrayList<>();
   boolean keepsLooks;
   boolean openEarly;
+
+  /** Whether a test moves it through a {@link Sandbox}, where clocks do not go with its seconds. */
+  boolean byHand;
 
   // What the owner of the cluster asks for.
   int size;
@@ -77,10 +78,10 @@ final class World {
     strategy = setup.strategy();
     openEarly = setup.openEarly();
     chance = new SplittableRandom(seed);
-    seats = List.of(new Seat("operator A", setup.place(0)), new Seat("operator B", setup.place(1)));
-    kube = new Kube(setup);
+    operators = List.of(new OperatorProcess(this, 0), new OperatorProcess(this, 1));
+    kube = new ControlPlane(setup);
     raft = new Raft(this, chance.split());
-    kubelets = new Kubelets(this);
+    kubelets = new Kubelets(this, kube, etcd);
     Map<String, URI> all = new TreeMap<>();
     kube.window.ordinals().forEach(one -> all.put(CLUSTER.memberName(one), goal().peerUrl(one)));
     kube.initialCluster = Optional.of(new InitialCluster(InitialCluster.State.NEW, all));
@@ -89,18 +90,6 @@ final class World {
   /** Returns -1 for a name that is no member's. */
   static int ordinal(String name) {
     return CLUSTER.ordinalOf(name).orElse(-1);
-  }
-
-  Ports ports(Seat seat, InstantSource clock) {
-    AskedMembers etcd = new AskedMembers(this, seat);
-    return new Ports(
-        new Acts(this, kube, seat),
-        etcd,
-        etcd,
-        new RestoreActs(this, kube, seat),
-        records,
-        records,
-        clock);
   }
 
   ClusterGoal goal() {
@@ -136,23 +125,25 @@ final class World {
   }
 
   void second() {
-    members.running.forEach(one -> one.store.flush());
+    etcd.running.forEach(one -> one.data.flush());
     kube.control();
     kubelets.second();
-    new Upkeep(this).second();
+    disks.cleanUp();
     raft.second();
-    members.running.forEach(one -> one.serves |= openEarly);
+    etcd.running.forEach(one -> one.serves |= openEarly);
     if (chance.nextInt(100) < setup.busy()) {
       write();
     }
     List<Etcd> leaders = leaders();
     forbid(leaders.size() > 1, "two clusters take writes: %s", leaders);
     for (Etcd leader : leaders) {
-      ledger.mustHaveAllWrites(leader);
-      commitments.quorumLastThere = kube.second;
+      durability.mustHaveAllWrites(leader);
+      decisionChecks.quorumLastThere = kube.second;
     }
     if (keepsLooks) {
-      var truths = seats.stream().collect(Collectors.toMap(one -> one, one -> Truth.of(this, one)));
+      var truths =
+          operators.stream()
+              .collect(Collectors.toMap(one -> one, one -> GroundTruth.of(this, one)));
       looks.add(new Look(kube.view(), truths));
     }
   }
@@ -160,13 +151,13 @@ final class World {
   /** Writes through each member that takes itself for the leader. True if any acknowledges it. */
   boolean write() {
     boolean taken = false;
-    for (Etcd one : members.running) {
+    for (Etcd one : etcd.running) {
       if (one.leads && !one.hangs) {
         int number = writes++;
-        one.store.write(number);
+        one.data.write(number);
         if (raft.commits(one)) {
           taken = true;
-          ledger.acknowledged(one.store, number);
+          durability.acknowledged(one.data, number);
           report.detail("write %d is acknowledged by %s", number, one.name);
         }
       }
@@ -182,6 +173,10 @@ final class World {
     return record().incidents().filter(Incident::unacknowledged).map(Incident::id);
   }
 
+  Optional<Incident> incident(String id) {
+    return record().incidents().filter(one -> one.id().equals(id)).findFirst();
+  }
+
   Optional<Incident> rebuilding() {
     return record().incident().filter(incident -> incident.phase() == Phase.REBUILDING);
   }
@@ -190,28 +185,32 @@ final class World {
     return rebuilding().flatMap(Incident::survivor).map(Survivor::name).equals(Optional.of(name));
   }
 
-  Machine machine(int place) {
-    return kube.machines.get(place);
+  OperatorProcess operator(int number) {
+    return operators.get(number % 2);
   }
 
-  MemberSlot member(int ordinal) {
+  Machine machine(int place) {
+    return kube.machines.get(place % Network.MACHINES);
+  }
+
+  Replica member(int ordinal) {
     return member(CLUSTER.memberName(ordinal));
   }
 
-  MemberSlot member(String name) {
-    return new MemberSlot(this, name);
+  Replica member(String name) {
+    return new Replica(this, name);
   }
 
   Stream<Etcd> running() {
-    return members.running.stream();
+    return etcd.running.stream();
   }
 
   Stream<Etcd> running(MemberId id) {
-    return running().filter(one -> one.store.id.equals(id));
+    return running().filter(one -> one.data.id.equals(id));
   }
 
   List<Etcd> leaders() {
-    return running().filter(one -> !one.store.foreign && raft.isConfirmed(one)).toList();
+    return running().filter(one -> !one.data.foreign && raft.isConfirmed(one)).toList();
   }
 
   /** Whether each member that is asked for is a voter, runs, and follows one leader. */
@@ -220,22 +219,22 @@ final class World {
     if (leaders.size() != 1) {
       return false;
     }
-    Store led = leaders.get(0).store;
+    DataDir led = leaders.get(0).data;
     Stream<Etcd> followers = running().filter(one -> one.leader.equals(Optional.of(led.id)));
-    return members.alarms.stream().allMatch(alarm -> led.listed(alarm.member()).isPresent())
+    return etcd.alarms.stream().allMatch(alarm -> led.listed(alarm.member()).isPresent())
         && led.members.size() == size
         && led.voters() == size
-        && followers.filter(one -> one.store.log.size() == led.log.size()).count() == size;
+        && followers.filter(one -> one.data.log.size() == led.log.size()).count() == size;
   }
 
   /** Whether it serves and votes, with sound data of the newest life on its claim. */
   boolean couldSurvive(Etcd one) {
-    Store store = one.store;
-    return one.serves && isCurrent(store) && store.isVoter() && !store.corrupt && hasClaim(one);
+    DataDir data = one.data;
+    return one.serves && isCurrent(data) && data.isVoter() && !data.corrupt && hasClaim(one);
   }
 
   boolean hasClaim(Etcd one) {
-    return member(one.name).data().equals(Optional.of(one.store));
+    return member(one.name).data().equals(Optional.of(one.data));
   }
 
   /** The directory in which a member that starts now looks for its data. */
@@ -243,34 +242,29 @@ final class World {
     return kube.initialCluster.flatMap(InitialCluster::directory);
   }
 
-  Optional<Store> dataOn(String claimUid) {
-    return disks.get(claimUid, directory());
-  }
-
   /** Is empty unless the claim of this member has the data of its id. */
-  Optional<Store> dataOf(Member member) {
-    return member(member.podName()).data().filter(store -> store.id.equals(member.id()));
+  Optional<DataDir> dataOf(Member member) {
+    return member(member.podName()).data().filter(data -> data.id.equals(member.id()));
   }
 
-  Stream<Store> claimedData() {
-    return kube.claims.values().stream().flatMap(claim -> dataOn(claim.uid()).stream());
+  Stream<DataDir> claimedData() {
+    return kube.claims.values().stream().flatMap(claim -> claim.data(directory()).stream());
   }
 
-  Set<Store> reachableData() {
-    return Stream.concat(claimedData(), running().map(one -> one.store))
-        .collect(Collectors.toSet());
+  Set<DataDir> reachableData() {
+    return Stream.concat(claimedData(), running().map(one -> one.data)).collect(Collectors.toSet());
   }
 
-  boolean isCurrent(Store store) {
-    return store.epoch == ledger.newest;
+  boolean isCurrent(DataDir data) {
+    return data.epoch == durability.newest;
   }
 
   /** All data of the newest life, even if it was lost. */
-  Stream<Store> currentData() {
+  Stream<DataDir> currentData() {
     return disks.all().filter(this::isCurrent);
   }
 
   Set<MemberId> removedMembers() {
-    return currentData().flatMap(store -> store.removed.stream()).collect(Collectors.toSet());
+    return currentData().flatMap(data -> data.removed.stream()).collect(Collectors.toSet());
   }
 }

@@ -12,15 +12,15 @@ import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 
 /** Loads the core and the simulator a second time, with one bug planted in the sources. */
-final class Mutation extends ClassLoader {
+final class MutantLoader extends ClassLoader {
 
   private static final String BASE = "dev.requorum.core.";
 
   /** Has the changed sources and their classes. */
   private final Path directory;
 
-  Mutation(Path repository, PlantedBug bug) throws IOException {
-    super(Mutation.class.getClassLoader());
+  MutantLoader(Path repository, PlantedBug bug) throws IOException {
+    super(MutantLoader.class.getClassLoader());
     Path module = repository.resolve("recovery-core");
     directory =
         Files.createTempDirectory(Files.createDirectories(module.resolve("target/planted")), "");
@@ -56,9 +56,9 @@ final class Mutation extends ClassLoader {
   /** Plays a story with the bug. Returns what goes wrong first, or an empty text. */
   String firstWrong(Story story) {
     try {
-      var play = loadClass(Simulation.class.getName()).getDeclaredMethod("firstWrong", List.class);
+      var play = loadClass(Simulator.class.getName()).getDeclaredMethod("firstWrong", List.class);
       play.setAccessible(true);
-      return (String) play.invoke(null, StoryFile.write(story));
+      return (String) play.invoke(null, story.lines());
     } catch (ReflectiveOperationException broken) {
       throw new IllegalStateException("the simulator cannot be loaded a second time", broken);
     }

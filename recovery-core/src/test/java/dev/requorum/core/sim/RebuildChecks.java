@@ -13,25 +13,25 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Checks each act of a rebuild just before it takes effect. */
-final class RebuildGuard {
+final class RebuildChecks {
 
   private final World world;
-  private final Map<Seat, Truth> truthAtLook = new HashMap<>();
-  private final Map<Seat, Set<String>> runnableAtLook = new HashMap<>();
+  private final Map<OperatorProcess, GroundTruth> truthAtLook = new HashMap<>();
+  private final Map<OperatorProcess, Set<String>> runnableAtLook = new HashMap<>();
   private final Map<String, String> survivorsByIncident = new HashMap<>();
 
-  RebuildGuard(World world) {
+  RebuildChecks(World world) {
     this.world = world;
   }
 
   /** An operator begins to look. If it is shown a stale look, {@code former} was true then. */
-  void looks(Seat operator, Optional<Truth> former) {
-    Truth now = Truth.of(world, operator);
+  void looks(OperatorProcess operator, Optional<GroundTruth> former) {
+    GroundTruth now = GroundTruth.of(world, operator);
     truthAtLook.put(operator, former.map(now::shownAs).orElse(now));
     runnableAtLook.put(operator, runnable());
   }
 
-  void resizes(Seat operator, OrdinalWindow to) {
+  void resizes(OperatorProcess operator, OrdinalWindow to) {
     boolean manyArmed = world.kube.template.forceFlag() && to.replicas() > 1;
     world.forbid(manyArmed, "more than one member is armed: %s", to);
     boolean forGood = to.replicas() == 0 && world.kube.refusesPods;
@@ -45,15 +45,15 @@ final class RebuildGuard {
   }
 
   private boolean cutsOffAVoter(OrdinalWindow to) {
-    Stream<Store> started = world.currentData().filter(store -> store.base.isPresent());
-    return started.max(Comparator.comparingInt(store -> store.commit)).stream()
-        .flatMap(store -> store.members.stream())
+    Stream<DataDir> started = world.currentData().filter(data -> data.base.isPresent());
+    return started.max(Comparator.comparingInt(data -> data.commit)).stream()
+        .flatMap(data -> data.members.stream())
         .filter(member -> !member.learner())
         .map(member -> World.ordinal(member.podName()))
         .anyMatch(ordinal -> world.kube.window.contains(ordinal) && !to.contains(ordinal));
   }
 
-  void arms(Seat operator, String survivor, String incident) {
+  void arms(OperatorProcess operator, String survivor, String incident) {
     world.report.count("arms");
     String act = "armed " + survivor;
     mustBeRecorded(act, survivor, one -> one.id().equals(incident) && one.noReturnAt().isPresent());
@@ -62,7 +62,7 @@ final class RebuildGuard {
     mustBeFenced(act, operator, Set.of());
   }
 
-  void restores(Seat operator, String survivor) {
+  void restores(OperatorProcess operator, String survivor) {
     world.report.count("restores");
     String act = "restored " + survivor;
     mustBeRecorded(act, survivor, incident -> incident.newDirectory().isPresent());
@@ -71,7 +71,7 @@ final class RebuildGuard {
     mustBeFenced(act, operator, Set.of());
   }
 
-  void restarts(Seat operator, String pod) {
+  void restarts(OperatorProcess operator, String pod) {
     boolean hadFlag = world.kube.pod(pod).filter(one -> one.template.forceFlag()).isPresent();
     if (world.kube.template.forceFlag() && !hadFlag) {
       String act = "restarted " + pod + " with the flag";
@@ -81,11 +81,10 @@ final class RebuildGuard {
   }
 
   /** A member starts with the flag, and is about to drop the others. */
-  void forces(Pod pod, Store store) {
+  void forces(String pod, String incident, DataDir data) {
     world.report.count("members forced");
-    world.forbid(pod.armedFor.isEmpty(), "%s was forced for no incident", pod.name);
-    pod.armedFor.ifPresent(incident -> mustBeTheOnlySurvivor(incident, pod.name));
-    world.forbid(!store.copied, "%s was forced on its original data", pod.name);
+    mustBeTheOnlySurvivor(incident, pod);
+    world.forbid(!data.copied, "%s was forced on its original data", pod);
   }
 
   private void mustBeRecorded(String act, String survivor, Predicate<Incident> allowsIt) {
@@ -100,9 +99,9 @@ final class RebuildGuard {
   }
 
   /** Nothing may speak for a living majority both now and when the operator looked. */
-  private void mustBeLost(String act, Seat operator) {
-    Truth now = Truth.of(world, operator);
-    Truth then = truthAtLook.getOrDefault(operator, now);
+  private void mustBeLost(String act, OperatorProcess operator) {
+    GroundTruth now = GroundTruth.of(world, operator);
+    GroundTruth then = truthAtLook.getOrDefault(operator, now);
     boolean may = now.witnessesAllowIt() && then.witnessesAllowIt();
     world.forbid(may, "%s although etcd or Kubernetes spoke for a majority that may be alive", act);
     boolean lives = now.majorityLives() && then.majorityLives() && now.silenceNoticed();
@@ -110,7 +109,7 @@ final class RebuildGuard {
   }
 
   /** No voter may be able to run both now and when the operator looked. */
-  private void mustBeFenced(String act, Seat operator, Set<String> except) {
+  private void mustBeFenced(String act, OperatorProcess operator, Set<String> except) {
     Set<String> then = runnableAtLook.getOrDefault(operator, Set.of());
     for (String pod : runnable()) {
       world.forbid(then.contains(pod) && !except.contains(pod), "%s although %s can run", act, pod);
@@ -120,17 +119,17 @@ final class RebuildGuard {
   /** The voters that run or that a kubelet would start, unless nobody can know of them. */
   private Set<String> runnable() {
     Set<MemberId> removed = world.removedMembers();
-    Predicate<Store> votes =
-        store -> world.isCurrent(store) && store.isVoter() && !removed.contains(store.id);
+    Predicate<DataDir> votes =
+        data -> world.isCurrent(data) && data.isVoter() && !removed.contains(data.id);
     Set<String> pods = new TreeSet<>();
-    for (Etcd one : world.members.running) {
-      if (votes.test(one.store) && isKnown(one.pod, one.machine)) {
+    for (Etcd one : world.etcd.running) {
+      if (votes.test(one.data) && isKnown(one.pod, one.machine)) {
         pods.add(one.name);
       }
     }
     for (Machine machine : world.kube.machines) {
       for (Pod pod : machine.assigned) {
-        if (isKnown(pod, machine) && world.dataOn(pod.claimUid).filter(votes).isPresent()) {
+        if (isKnown(pod, machine) && pod.claim.data(world.directory()).filter(votes).isPresent()) {
           pods.add(pod.name);
         }
       }
@@ -142,7 +141,8 @@ final class RebuildGuard {
    * The API server has the pod, or its node has been silent for so long that every look shows it.
    */
   private boolean isKnown(Pod pod, Machine machine) {
-    boolean silent = world.kube.silentFor(machine) >= Kube.SILENCE_NOTICED_AFTER + World.STALEST;
+    boolean silent =
+        world.kube.silentFor(machine) >= ControlPlane.SILENCE_NOTICED_AFTER + World.STALEST;
     return machine.exists && !machine.outOfService && (world.kube.has(pod) || silent);
   }
 }

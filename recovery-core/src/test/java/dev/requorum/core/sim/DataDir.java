@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  * What a member has in its data directory: the log with its hard state, and the database as far as
  * entries are committed. What is not flushed is in the log only, and no restore finds it.
  */
-final class Store {
+final class DataDir {
 
   /** Where a log begins: an empty cluster, or what was restored. */
   record Base(long revision, List<Member> members, BitSet writes) {}
@@ -50,21 +50,21 @@ final class Store {
   /** It was copied while no member ran on the original. */
   boolean copied;
 
-  Store(MemberId id, ClusterId cluster, List<Member> members, Epoch epoch) {
+  DataDir(MemberId id, ClusterId cluster, List<Member> members, Epoch epoch) {
     this.id = id;
     this.cluster = cluster;
     this.members = List.copyOf(members);
     this.epoch = epoch;
   }
 
-  Store(MemberId id, ClusterId cluster, Base base, Epoch epoch) {
+  DataDir(MemberId id, ClusterId cluster, Base base, Epoch epoch) {
     this(id, cluster, base.members(), epoch);
     install(base);
     term = 1;
   }
 
-  Store copy() {
-    Store copy = new Store(id, cluster, members, epoch);
+  DataDir copy() {
+    DataDir copy = new DataDir(id, cluster, members, epoch);
     copy.removed.addAll(removed);
     copy.log.addAll(log);
     copy.writes.or(writes);
@@ -135,7 +135,7 @@ final class Store {
     return log.isEmpty() ? 0 : log.get(log.size() - 1).term();
   }
 
-  boolean isUpToDateFor(Store voter) {
+  boolean isUpToDateFor(DataDir voter) {
     return lastTerm() > voter.lastTerm()
         || (lastTerm() == voter.lastTerm() && log.size() >= voter.log.size());
   }
@@ -166,7 +166,7 @@ final class Store {
 
   /** Takes over so many entries of the leader's log. False if that would undo a commit. */
   @SuppressWarnings("ReferenceEquality") // Two logs agree only where they hold the same object.
-  boolean follow(Store leader, int most) {
+  boolean follow(DataDir leader, int most) {
     if (base.isEmpty()) {
       install(leader.base.orElseThrow());
     } else if (base.get() != leader.base.orElseThrow()) {

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 
 @DisplayName("The simulated Kubernetes keeps the contracts of the ports")
-class KubeTest {
+class KubePortsTest {
 
   @Nested
   class Basics extends WorkloadContract {
@@ -65,7 +65,7 @@ class KubeTest {
 
     private Sandbox sandbox = Sandbox.of(1);
 
-    private Kube kube() {
+    private ControlPlane kube() {
       return sandbox.world.kube;
     }
 
@@ -104,12 +104,12 @@ class KubeTest {
 
     @Override
     public void backUp(ClusterRef cluster, Backup backup) {
-      sandbox.world.disks.backUp(backup, sandbox.world.members.running.get(0));
+      sandbox.world.disks.backUp(backup, sandbox.world.etcd.running.get(0));
     }
 
     @Override
     public void keepVolume(ClusterRef cluster, String member) {
-      kube().volumes.get(sandbox.claimUid(ordinal(member))).kept = true;
+      sandbox.world.member(member).keepVolume();
     }
 
     @Override
@@ -117,13 +117,13 @@ class KubeTest {
 
     @Override
     public void deleteVolume(String persistentVolume) {
-      kube().volumes.values().removeIf(volume -> volume.name.equals(persistentVolume));
+      kube().everyClaim.values().removeIf(claim -> claim.volume.name.equals(persistentVolume));
     }
 
     @Override
     public String refusePods(ClusterRef cluster) {
       kube().refusesPods = true;
-      return Kube.REFUSAL;
+      return ControlPlane.REFUSAL;
     }
 
     @Override
@@ -170,7 +170,7 @@ class KubeTest {
 
     @Override
     public void doomVolume(ClusterRef cluster, String member) {
-      kube().claims.computeIfPresent(member, (any, was) -> new Kube.Claim(was.uid(), true));
+      kube().claims.get(member).terminating = true;
     }
 
     @Override
@@ -186,14 +186,13 @@ class KubeTest {
 
     @Override
     public void askForAnotherVolume(ClusterRef cluster, String member) {
-      kube().unwanted.add(sandbox.claimUid(ordinal(member)));
+      sandbox.world.member(member).rejectVolume();
     }
 
     private void replaceVolume(String member, Volume.Kind kind) {
-      String claimUid = sandbox.claimUid(ordinal(member));
-      Volume volume = new Volume(kind, claimUid);
-      volume.provision(machineOf(member));
-      kube().volumes.put(claimUid, volume);
+      Claim claim = kube().claims.get(member);
+      claim.volume = new Volume(kind, claim.uid);
+      claim.volume.provision(machineOf(member));
     }
 
     private Machine machineOf(String member) {
@@ -202,8 +201,8 @@ class KubeTest {
 
     @Override
     public boolean keeps(String persistentVolume) {
-      return kube().volumes.values().stream()
-          .anyMatch(volume -> volume.name.equals(persistentVolume) && volume.kept);
+      return kube().everyClaim.values().stream()
+          .anyMatch(claim -> claim.volume.name.equals(persistentVolume) && claim.volume.kept);
     }
 
     @Override

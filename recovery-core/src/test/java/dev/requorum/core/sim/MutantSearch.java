@@ -14,11 +14,11 @@ import java.util.Objects;
  * Plants one bug after another, and counts the stories until one goes wrong with the bug and well
  * without it: {@code make sim-mutants}. Keeps that story, shortened, for {@code make test}.
  */
-public final class PlantedBugs {
+public final class MutantSearch {
 
   private static final int SEEDS_AT_MOST = Integer.getInteger("sim.seeds", 2000);
 
-  private PlantedBugs() {}
+  private MutantSearch() {}
 
   /** Takes the root of the repository. The property {@code sim.only} can name bugs, with commas. */
   public static void main(String[] arguments) {
@@ -39,13 +39,13 @@ public final class PlantedBugs {
 
   private static boolean hunt(Path root, PlantedBug bug) {
     try {
-      Mutation mutation = new Mutation(root, bug);
+      MutantLoader mutation = new MutantLoader(root, bug);
       for (int seed = 1; seed <= SEEDS_AT_MOST; seed++) {
-        Story story = Storyteller.tell(seed);
+        Story story = StoryGenerator.of(seed);
         String what = causedBy(mutation, story);
         if (!what.isEmpty()) {
           Story shortest = story.shortened(shorter -> causedBy(mutation, shorter));
-          Files.write(bug.story(root), StoryFile.write(shortest));
+          Files.write(bug.story(root), shortest.lines());
           String after = seed == 1 ? "1 story" : "%,d stories".formatted(seed);
           enter(root, bug, after + " | " + what.split(": ")[0].replace("|", "/"));
           return true;
@@ -58,9 +58,9 @@ public final class PlantedBugs {
     }
   }
 
-  private static String causedBy(Mutation mutation, Story story) {
+  private static String causedBy(MutantLoader mutation, Story story) {
     String what = mutation.firstWrong(story);
-    return what.isEmpty() || Simulation.firstWrong(story).isEmpty() ? what : "";
+    return what.isEmpty() || Simulator.firstWrong(story).isEmpty() ? what : "";
   }
 
   /** Writes the bug's row into the page at once, so that a hunt that is cut short loses nothing. */

@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The running etcd processes, and the rules by which one starts. */
-final class Members {
+final class EtcdRuntime {
 
   /** Every member reports them, even after a restore, until they are cleared. */
   final Set<Alarm> alarms = new LinkedHashSet<>();
@@ -37,11 +37,11 @@ final class Members {
   List<Etcd> running = List.of();
 
   private final Map<String, Etcd> byPodUid = new TreeMap<>();
-  private final Map<ClusterId, Store.Base> beginnings = new HashMap<>();
+  private final Map<ClusterId, DataDir.Base> beginnings = new HashMap<>();
   private final World world;
   private long idsGiven = 0x100;
 
-  Members(World world) {
+  EtcdRuntime(World world) {
     this.world = world;
   }
 
@@ -59,60 +59,58 @@ final class Members {
     if (pod.template.number() == Sandbox.MISTAKEN_TEMPLATE) {
       return Optional.of("flag provided but not defined");
     }
-    if (world.disks.isInPieces(pod.claimUid, directory)) {
+    if (pod.claim.inPieces.contains(directory.orElse(""))) {
       return Optional.of("the data directory is in pieces");
     }
-    Optional<Store> data =
-        world.disks.get(pod.claimUid, directory).or(() -> firstStart(pod, machine));
-    if (data.isEmpty()) {
+    DataDir data = pod.claim.data(directory).or(() -> firstStart(pod, machine)).orElse(null);
+    if (data == null) {
       return Optional.of("couldn't find local name");
     }
-    Store store = data.get();
-    world.disks.put(pod.claimUid, directory, store);
-    if (store.crashes) {
+    pod.claim.directories.put(directory.orElse(""), data);
+    if (data.crashes) {
       return Optional.of("panic");
     }
     if (pod.template.forceFlag()) {
-      if (!store.isVoter()) {
+      if (!data.isVoter()) {
         return Optional.of("panic, a learner cannot be forced");
       }
-      force(pod, store);
-    } else if (store.isRemoved()) {
+      force(pod, data);
+    } else if (data.isRemoved()) {
       return Optional.of("permanently removed from the cluster");
     }
-    byPodUid.put(pod.uid, new Etcd(pod, machine, store));
+    byPodUid.put(pod.uid, new Etcd(pod, machine, data));
     running = List.copyOf(byPodUid.values());
     return Optional.empty();
   }
 
-  private void force(Pod pod, Store store) {
-    if (store.members.size() > 1) {
-      world.rebuildGuard.forces(pod, store);
-      var origin =
-          new Epoch.Origin(store.epoch, pod.armedFor.orElse("none"), pod.name, store.revision);
-      store.epoch = world.ledger.begin(Optional.of(origin));
+  private void force(Pod pod, DataDir data) {
+    if (data.members.size() > 1) {
+
+      String incident = pod.template.armedFor().orElseThrow();
+      world.rebuildChecks.forces(pod.name, incident, data);
+      data.epoch = world.durability.rebuild(data.epoch, incident, pod.name, data.revision);
     }
-    store.truncate(store.commit);
-    store.propose(List.of(store.listed(store.id).orElseThrow()));
-    store.commitTo(store.log.size());
+    data.truncate(data.commit);
+    data.propose(List.of(data.listed(data.id).orElseThrow()));
+    data.commitTo(data.log.size());
   }
 
-  private Optional<Store> firstStart(Pod pod, Machine machine) {
+  private Optional<DataDir> firstStart(Pod pod, Machine machine) {
     Map<String, URI> told = machine.told.map(InitialCluster::members).orElseGet(TreeMap::new);
     URI own = told.get(pod.name);
     if (own == null || !own.getScheme().equals(pod.template.serving().scheme().word())) {
       return Optional.empty();
     }
-    Optional<Store> fresh =
+    Optional<DataDir> fresh =
         switch (machine.told.orElseThrow().state()) {
           case NEW -> Optional.of(bootstrap(pod.name, told));
           case EXISTING -> join(machine, own, Set.copyOf(told.values()));
         };
-    fresh.ifPresent(store -> mustBeANewMember(store, pod.name));
+    fresh.ifPresent(data -> mustBeANewMember(data, pod.name));
     return fresh;
   }
 
-  private void mustBeANewMember(Store fresh, String pod) {
+  private void mustBeANewMember(DataDir fresh, String pod) {
     boolean formerSelf =
         fresh.isVoter()
             && dataOf(fresh.cluster).anyMatch(old -> old.id.equals(fresh.id))
@@ -123,21 +121,22 @@ final class Members {
     world.forbid(stranger, "%s started an empty cluster beside the one there was", pod);
   }
 
-  private Stream<Store> dataOf(ClusterId cluster) {
-    return world.disks.all().filter(store -> store.cluster.equals(cluster));
+  private Stream<DataDir> dataOf(ClusterId cluster) {
+    return world.disks.all().filter(data -> data.cluster.equals(cluster));
   }
 
   /** The ids follow from the configuration, as they do in etcd. */
-  private Store bootstrap(String pod, Map<String, URI> told) {
+  private DataDir bootstrap(String pod, Map<String, URI> told) {
     ClusterId cluster = new ClusterId(told.hashCode());
     List<Member> all = new ArrayList<>();
     told.forEach((name, url) -> all.add(new Member(bootstrapId(name), name, List.of(url), false)));
     boolean first = beginnings.isEmpty();
-    beginnings.putIfAbsent(cluster, new Store.Base(1, all, new BitSet()));
+    beginnings.putIfAbsent(cluster, new DataDir.Base(1, all, new BitSet()));
     Optional<Epoch> begun = dataOf(cluster).findFirst().map(other -> other.epoch);
     Epoch epoch =
-        begun.orElseGet(() -> first ? world.ledger.newest : world.ledger.begin(Optional.empty()));
-    return new Store(bootstrapId(pod), cluster, beginnings.get(cluster), epoch);
+        begun.orElseGet(
+            () -> first ? world.durability.newest : world.durability.begin(Optional.empty()));
+    return new DataDir(bootstrapId(pod), cluster, beginnings.get(cluster), epoch);
   }
 
   private static MemberId bootstrapId(String pod) {
@@ -145,27 +144,29 @@ final class Members {
   }
 
   /** It asks any member that answers, whether there is a leader or not. */
-  private Optional<Store> join(Machine machine, URI own, Set<URI> urls) {
+  private Optional<DataDir> join(Machine machine, URI own, Set<URI> urls) {
     for (Etcd other : running) {
-      Store asked = other.store;
+      DataDir asked = other.data;
       boolean answers =
           !expired && !other.hangs && world.net.talk(machine.place, other.machine.place);
       if (answers && asked.peerUrls().equals(urls)) {
         return asked.members.stream()
             .filter(member -> member.peerUrls().contains(own))
             .findFirst()
-            .map(self -> new Store(self.id(), asked.cluster, asked.members, asked.epoch));
+            .map(self -> new DataDir(self.id(), asked.cluster, asked.members, asked.epoch));
       }
     }
     return Optional.empty();
   }
 
-  /** Ends a process. Only a graceful end flushes its database. */
-  void stop(Pod pod, boolean gracefully) {
-    if (gracefully) {
-      process(pod).ifPresent(one -> one.store.flush());
-    }
-    byPodUid.remove(pod.uid);
+  /** Ends the pod's process gracefully, which flushes its database. */
+  void stop(Pod pod) {
+    process(pod).ifPresent(one -> one.data.flush());
+    process(pod).ifPresent(this::kill);
+  }
+
+  void kill(Etcd one) {
+    byPodUid.remove(one.pod.uid);
     running = List.copyOf(byPodUid.values());
   }
 }

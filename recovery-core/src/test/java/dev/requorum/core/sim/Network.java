@@ -8,7 +8,7 @@ import java.util.stream.IntStream;
  * Who reaches whom, one direction at a time: the machines and the API server. A machine that does
  * not reach the API server is a silent node.
  */
-final class Net {
+final class Network {
 
   static final int MACHINES = 11;
   static final int API = 11;
@@ -57,7 +57,7 @@ final class Net {
   }
 
   static String names(int set) {
-    return numbers(set).stream().map(Net::name).collect(Collectors.joining(", "));
+    return numbers(set).stream().map(Network::name).collect(Collectors.joining(", "));
   }
 
   static List<Integer> numbers(int set) {

@@ -9,7 +9,6 @@ import dev.requorum.ports.kubernetes.PersistentVolumeView.Reach;
 import dev.requorum.ports.kubernetes.Serving;
 import dev.requorum.ports.kubernetes.StatefulSetView;
 import dev.requorum.ports.kubernetes.Storage;
-import dev.requorum.ports.kubernetes.VolumeMarks;
 import dev.requorum.ports.kubernetes.VolumeView;
 import dev.requorum.ports.kubernetes.WorkloadPart;
 import dev.requorum.ports.kubernetes.WorkloadView;
@@ -22,12 +21,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What the API server stores of one cluster, and the controllers that work upon it. */
-final class Kube {
+final class ControlPlane {
 
   /** For how long a node is taken for reporting after it fell silent, in seconds. */
   static final int SILENCE_NOTICED_AFTER = 8;
@@ -41,25 +38,19 @@ final class Kube {
   /** What the API server answers while it refuses new pods. */
   static final String REFUSAL = "pods are forbidden: failed quota: must specify limits.cpu";
 
-  record Claim(String uid, boolean terminating) {}
-
   final Set<WorkloadPart> unreadable = EnumSet.noneOf(WorkloadPart.class);
   final Map<String, Pod> pods = new TreeMap<>();
+
+  /** By the names of their members. */
   final Map<String, Claim> claims = new TreeMap<>();
 
-  /** What is or was behind a claim, by its uid. */
-  final Map<String, Volume> volumes = new TreeMap<>();
-
-  final Map<String, VolumeMarks> marks = new TreeMap<>();
-
-  /** The uids of claims whose owner wants another volume. */
-  final Set<String> unwanted = new TreeSet<>();
+  /** By uid, including those that were deleted. */
+  final Map<String, Claim> everyClaim = new TreeMap<>();
 
   final List<Machine> machines = new ArrayList<>();
   private final Volume.Kind storage;
   OrdinalWindow window;
   Pod.Template template = Pod.Template.FIRST;
-  Optional<String> armedFor = Optional.empty();
   Optional<String> calledOff = Optional.empty();
   Optional<InitialCluster> initialCluster = Optional.empty();
   Optional<RestorePod> restore = Optional.empty();
@@ -70,17 +61,15 @@ final class Kube {
   long generation = 1;
   long second;
 
-  /** Where the data of each claim was used last, and how often that changed. */
-  private final Map<String, String> users = new TreeMap<>();
-
+  /** How often a claim was mounted on another node than before. */
   int moves;
 
   private int uidsGiven;
 
-  Kube(Setup setup) {
+  ControlPlane(Setup setup) {
     window = new OrdinalWindow(0, setup.size());
     storage = setup.storage();
-    for (int place = 0; place < Net.MACHINES; place++) {
+    for (int place = 0; place < Network.MACHINES; place++) {
       machines.add(new Machine(place, place < setup.nodes()));
     }
   }
@@ -90,8 +79,7 @@ final class Kube {
     second++;
     for (Pod pod : everyPod()) {
       Optional<Machine> machine = pod.node.flatMap(this::machine);
-      boolean silent = machine.filter(one -> !reports(one)).isPresent();
-      pod.ready &= !silent;
+      pod.ready &= machine.map(this::reports).orElse(true);
       boolean wanted = pod instanceof RestorePod || window.contains(pod.ordinal);
       pod.terminating |= !wanted || machine.filter(this::isEvicted).isPresent();
       pod.leftOver = pod.node.isPresent() && machine.isEmpty() ? pod.leftOver + 1 : 0;
@@ -120,61 +108,41 @@ final class Kube {
   private void createIfMissing(int ordinal) {
     String name = World.CLUSTER.memberName(ordinal);
     if (!refusesPods && !pods.containsKey(name)) {
-      String claimUid = ensureClaim(name);
-      Pod pod = new Pod(name, ordinal, nextUid("pod"), claimUid);
-      pod.template = template;
-      pod.armedFor = armedFor;
-      pods.put(name, pod);
+      Claim claim = ensureClaim(name);
+      pods.put(name, new Pod(name, ordinal, nextUid("pod"), claim, template));
     }
   }
 
-  /** Creates the member's claim if it is missing, and returns its uid. */
-  String ensureClaim(String member) {
-    String uid = claims.computeIfAbsent(member, any -> new Claim(nextUid("claim"), false)).uid();
-    volumes.putIfAbsent(uid, new Volume(storage, uid));
-    return uid;
-  }
-
-  /** All claims that the volume of this one was ever bound to. */
-  List<String> sameVolume(String claim) {
-    return volumes.keySet().stream()
-        .filter(other -> volumes.get(other) == volumes.get(claim))
-        .toList();
-  }
-
-  /** Has a volume bound to a new claim of its member. */
-  String bind(String member, Volume volume) {
-    Claim claim = new Claim(nextUid("claim"), false);
-    claims.put(member, claim);
-    volumes.put(claim.uid(), volume);
-    return claim.uid();
+  Claim ensureClaim(String member) {
+    Claim claim = claims.computeIfAbsent(member, any -> new Claim(nextUid("claim"), storage));
+    everyClaim.putIfAbsent(claim.uid, claim);
+    return claim;
   }
 
   Optional<Claim> claim(String member) {
     return Optional.ofNullable(claims.get(member));
   }
 
-  VolumeMarks marksOf(String claimUid) {
-    return marks.getOrDefault(claimUid, VolumeMarks.none());
+  /** All claims that this volume was ever bound to. */
+  Stream<Claim> claimsOf(Volume volume) {
+    return everyClaim.values().stream().filter(claim -> claim.volume == volume);
   }
 
-  /** The PersistentVolumes that are there, by the claims that have or had them. */
-  Map<String, String> volumesLeft() {
-    Set<String> claimed = claims.values().stream().map(Claim::uid).collect(Collectors.toSet());
-    return volumes.entrySet().stream()
-        .filter(one -> one.getValue().kept || claimed.contains(one.getKey()))
-        .collect(Collectors.toMap(Map.Entry::getKey, one -> one.getValue().name));
+  /** The claims, present or deleted, whose PersistentVolume is left. */
+  Stream<Claim> claimsWithVolume() {
+    return everyClaim.values().stream().filter(one -> one.volume.kept || claims.containsValue(one));
   }
 
   /** Where its volume can be had, apart from other pods, and best on the machine of its number. */
   private void schedule(Pod pod) {
-    Volume volume = volumes.get(pod.claimUid);
+    Volume volume = pod.claim.volume;
     Optional<Machine> found =
         machines.stream()
             .filter(one -> takesPods(one) && volume.canBeOn(one))
             .min(
                 Comparator.comparing((Machine one) -> podsOn(one).size())
-                    .thenComparing(one -> Math.floorMod(one.place - pod.ordinal, Net.MACHINES)));
+                    .thenComparing(
+                        one -> Math.floorMod(one.place - pod.ordinal, Network.MACHINES)));
     pod.detail = found.isPresent() ? "" : "Unschedulable";
     pod.node = found.map(one -> one.node);
     found.ifPresent(volume::provision);
@@ -186,25 +154,23 @@ final class Kube {
 
   /** Whether its volume is on its node by now. One that a silent node has is left there. */
   boolean attach(Pod pod) {
-    Volume volume = volumes.get(pod.claimUid);
-    if (volume.node.flatMap(this::machine).map(this::isOff).orElse(true)) {
+    Volume volume = pod.claim.volume;
+    if (volume.node.map(this::isDead).orElse(true)) {
       volume.node = pod.node;
-      String node = pod.node.orElseThrow();
-      moves += node.equals(Optional.ofNullable(users.put(pod.claimUid, node)).orElse(node)) ? 0 : 1;
+      moves += pod.claim.lastNode.isEmpty() || pod.claim.lastNode.equals(pod.node) ? 0 : 1;
+      pod.claim.lastNode = pod.node;
     }
     return volume.node.equals(pod.node) && !volume.destroyed;
   }
 
   /** Takes the volumes off a node that no pod uses there any more. */
   void detach(Machine machine) {
-    volumes.forEach(
-        (claim, volume) -> {
-          if (volume.isAttachable()
-              && volume.isOn(machine)
-              && podsOn(machine).stream().noneMatch(pod -> pod.claimUid.equals(claim))) {
-            volume.node = Optional.empty();
-          }
-        });
+    for (Claim claim : everyClaim.values()) {
+      boolean attached = claim.volume.isAttachable() && claim.volume.isOn(machine);
+      if (attached && podsOn(machine).stream().noneMatch(pod -> pod.claim == claim)) {
+        claim.volume.node = Optional.empty();
+      }
+    }
   }
 
   /** The pod's object is gone, and a claim that waited for that goes with it. */
@@ -214,7 +180,7 @@ final class Kube {
       return;
     }
     pods.remove(pod.name);
-    claim(pod.name).filter(Claim::terminating).ifPresent(any -> claims.remove(pod.name));
+    claim(pod.name).filter(claim -> claim.terminating).ifPresent(any -> claims.remove(pod.name));
   }
 
   String nextUid(String prefix) {
@@ -232,6 +198,15 @@ final class Kube {
 
   boolean reports(Machine machine) {
     return machine.exists && silentFor(machine) < SILENCE_NOTICED_AFTER;
+  }
+
+  private boolean isSilent(String node) {
+    return machine(node).filter(one -> !reports(one)).isPresent();
+  }
+
+  /** Whether the node is gone or off, so that nothing runs there. */
+  private boolean isDead(String node) {
+    return machine(node).map(this::isOff).orElse(true);
   }
 
   /** Tainted as out of service, and silent: Kubernetes ignores the taint before. */
@@ -253,9 +228,9 @@ final class Kube {
 
   /** Nobody of the StatefulSet can run. Pods that are left over from deleted nodes cannot. */
   boolean rests() {
-    Predicate<String> dead = node -> machine(node).map(this::isOff).orElse(true);
+
     return window.replicas() == 0
-        && pods.values().stream().allMatch(pod -> pod.node.filter(dead).isPresent());
+        && pods.values().stream().allMatch(pod -> pod.node.filter(this::isDead).isPresent());
   }
 
   WorkloadView view() {
@@ -273,7 +248,7 @@ final class Kube {
         generation,
         calledOff,
         window,
-        armedFor,
+        template.armedFor(),
         template.forceFlag(),
         Storage.CLAIM_PER_MEMBER,
         Optional.of("v3.6.16"),
@@ -289,30 +264,26 @@ final class Kube {
   }
 
   private VolumeView volumeView(String member) {
-    String uid = claims.get(member).uid();
-    Volume volume = volumes.get(uid);
-    Fact<Reach> reach = fact(WorkloadPart.NODES, reachOf(uid));
+    Claim claim = claims.get(member);
+    Volume volume = claim.volume;
+    Fact<Reach> reach = fact(WorkloadPart.NODES, reachOf(volume));
+    // Where a node reports, its volumes are those of its pods.
+    Optional<String> silentNode =
+        volume.node.filter(node -> volume.isAttachable() && isSilent(node));
     return new VolumeView(
         "etcd-data-" + member,
         member,
-        uid,
+        claim.uid,
         true,
-        claims.get(member).terminating(),
+        claim.terminating,
         false,
         OptionalLong.empty(),
-        marksOf(uid),
-        Optional.of(new PersistentVolumeView(volume.name, reach, silentNode(volume))),
-        unwanted.contains(uid));
+        claim.marks,
+        Optional.of(new PersistentVolumeView(volume.name, reach, silentNode)),
+        claim.unwanted);
   }
 
-  /** Where a node reports, what it has is what its pods have. */
-  private Optional<String> silentNode(Volume volume) {
-    return volume.node.filter(
-        node -> volume.isAttachable() && machine(node).filter(one -> !reports(one)).isPresent());
-  }
-
-  Reach reachOf(String claimUid) {
-    Volume volume = volumes.get(claimUid);
+  Reach reachOf(Volume volume) {
     List<Machine> nodes =
         machines.stream().filter(one -> one.exists && volume.canBeOn(one)).toList();
     if (nodes.isEmpty() && !volume.isAttachable()) {
@@ -330,21 +301,22 @@ final class Kube {
     generation++;
   }
 
-  /** Somebody changes something in the template that is not the flag. */
+  /** Changes something in the template that is neither the flag nor the scheme. */
   void editTemplate(int number) {
-    template = new Pod.Template(template.forceFlag(), template.serving(), number);
-    generation++;
+    apply(new Pod.Template(template.armedFor(), template.serving(), number));
   }
 
   /** As the operator does it: the pods are to restart, and could do so before as well. */
   void serveOverTls() {
-    template = new Pod.Template(template.forceFlag(), Serving.TLS, template.number());
-    generation++;
+    apply(new Pod.Template(template.armedFor(), Serving.TLS, template.number()));
   }
 
-  void changeTemplate(boolean forceFlag, Optional<String> mark) {
-    template = new Pod.Template(forceFlag, template.serving(), template.number());
-    armedFor = mark;
+  void armFor(Optional<String> incident) {
+    apply(new Pod.Template(incident, template.serving(), template.number()));
+  }
+
+  private void apply(Pod.Template next) {
+    template = next;
     generation++;
   }
 }

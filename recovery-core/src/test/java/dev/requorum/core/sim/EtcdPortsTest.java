@@ -17,7 +17,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
 
 @DisplayName("The simulated etcd keeps the contracts of the ports")
-class EtcdTest {
+class EtcdPortsTest {
 
   @Nested
   class Probe extends MemberProbeContract {
@@ -39,7 +39,7 @@ class EtcdTest {
   private static final class Cluster implements ClusterUnderTest {
 
     private final World world = new World(Setup.quiet(1, Volume.Kind.LOCAL), 1, new Report(false));
-    private final AskedMembers asked = new AskedMembers(world, world.seats.get(0));
+    private final EtcdPorts asked = new EtcdPorts(world, world.operator(0));
 
     Cluster(int voters) {
       Map<String, URI> all = new TreeMap<>();
@@ -48,15 +48,16 @@ class EtcdTest {
       world.raft.second();
     }
 
-    private static Pod pod(String name) {
+    private Pod pod(String name) {
       int number = Integer.parseInt(name.substring(1));
-      return new Pod(name, number, "pod-" + number, name);
+      return new Pod(
+          name, number, "pod-" + number, world.kube.ensureClaim(name), Pod.Template.FIRST);
     }
 
     private void start(String name, InitialCluster.State state, Map<String, URI> told) {
       Machine machine = world.machine(pod(name).ordinal);
       machine.told = Optional.of(new InitialCluster(state, told));
-      world.members.start(pod(name), machine);
+      world.etcd.start(pod(name), machine);
       world.raft.second();
     }
 
@@ -64,7 +65,7 @@ class EtcdTest {
     public void start(String name) {
       Map<String, URI> ticket = new TreeMap<>(Map.of(name, peerUrl(name)));
       world.leaders().stream()
-          .flatMap(leader -> leader.store.members.stream())
+          .flatMap(leader -> leader.data.members.stream())
           .forEach(member -> ticket.putIfAbsent(member.podName(), member.peerUrls().get(0)));
       start(name, InitialCluster.State.EXISTING, ticket);
     }
@@ -86,12 +87,12 @@ class EtcdTest {
 
     @Override
     public void raise(Alarm alarm) {
-      world.members.alarms.add(alarm);
+      world.etcd.alarms.add(alarm);
     }
 
     @Override
     public void authenticate() {
-      world.members.denies = true;
+      world.etcd.denies = true;
     }
 
     @Override

@@ -12,19 +12,16 @@ import java.util.BitSet;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Checks each decision to rebuild: it waited long enough, is approved, and takes the latest data.
  */
-final class CommitmentGuard {
-
-  /** Whether the operators' clocks go with the world's seconds. */
-  boolean clocksGoWithTheWorld = true;
+final class DecisionChecks {
 
   long quorumLastThere;
   private long quorumLastSeen;
-  private Seat lastToLook;
+  private OperatorProcess lastToLook;
 
   /** How often the operators took turns to look since one of them saw a quorum. */
   private int handovers;
@@ -34,14 +31,14 @@ final class CommitmentGuard {
 
   private final World world;
 
-  CommitmentGuard(World world) {
+  DecisionChecks(World world) {
     this.world = world;
   }
 
-  void looks(Seat operator) {
+  void looks(OperatorProcess operator) {
     handovers += lastToLook != null && lastToLook != operator ? 1 : 0;
     lastToLook = operator;
-    if (world.leaders().stream().anyMatch(one -> Truth.isHeard(world, one, operator))) {
+    if (world.leaders().stream().anyMatch(one -> GroundTruth.isHeard(world, one, operator))) {
       quorumLastSeen = world.kube.second;
       handovers = 0;
     }
@@ -57,14 +54,15 @@ final class CommitmentGuard {
     approved = world.approved.equals(Optional.of(plan.hash()));
     boolean allowed = approved || world.mode == RecoveryWish.Mode.AUTOMATIC;
     world.forbid(!allowed, "committed to a rebuild that nobody approved");
-    for (Etcd one : world.members.running) {
+    for (Etcd one : world.etcd.running) {
       if (world.couldSurvive(one)
-          && world.seats.stream().allMatch(seat -> Truth.isHeard(world, one, seat))
-          && one.store.term >= survivor.raftTerm()
-          && one.store.revision > survivor.revision()) {
+          && world.operators.stream()
+              .allMatch(operator -> GroundTruth.isHeard(world, one, operator))
+          && one.data.term >= survivor.raftTerm()
+          && one.data.revision > survivor.revision()) {
         world.report.wrong(
             "chose %s at revision %d although %s answers with %d",
-            survivor.name(), survivor.revision(), one.name, one.store.revision);
+            survivor.name(), survivor.revision(), one.name, one.data.revision);
       }
     }
   }
@@ -80,7 +78,7 @@ final class CommitmentGuard {
     Duration window = down.isEmpty() ? Setup.POLICY.gracePeriod() : Setup.POLICY.downGracePeriod();
     long leaps = jumps == 0 ? 0 : jumps + (handovers + 1) / 2;
     long jumped = leaps * Setup.POLICY.longestCredit().toSeconds();
-    boolean early = clocksGoWithTheWorld && lostFor < window.toSeconds() - jumped - 1;
+    boolean early = !world.byHand && lostFor < window.toSeconds() - jumped - 1;
     String hope = down.map(pod -> ", while " + pod + " may come back").orElse("");
     world.forbid(
         early, "committed to a rebuild after %d seconds without a quorum%s", lostFor, hope);
@@ -90,13 +88,13 @@ final class CommitmentGuard {
   private Optional<String> merelyDown(Survivor survivor) {
     return world
         .currentData()
-        .filter(store -> store.id.equals(survivor.id()) && world.reachableData().contains(store))
-        .flatMap(store -> store.members.stream())
+        .filter(data -> data.id.equals(survivor.id()) && world.reachableData().contains(data))
+        .flatMap(data -> data.members.stream())
         .filter(member -> !member.learner() && !member.id().equals(survivor.id()))
         .filter(member -> world.running(member.id()).noneMatch(one -> one.serves && !one.hangs))
         .filter(member -> world.dataOf(member).isPresent())
         .map(Member::podName)
-        .filter(name -> world.kube.reachOf(world.kube.claims.get(name).uid()) != Reach.GONE)
+        .filter(name -> world.kube.reachOf(world.kube.claims.get(name).volume) != Reach.GONE)
         .findFirst();
   }
 
@@ -106,21 +104,20 @@ final class CommitmentGuard {
    */
   void startsFrom(Backup backup) {
     world.report.count("starts from a backup");
-    BitSet later = (BitSet) world.ledger.newest.required.clone();
+    BitSet later = (BitSet) world.durability.newest.required.clone();
     later.andNot(world.disks.backups.get(backup.name()).flushedWrites());
-    Set<String> volumes = approved ? volumesOfMembers() : world.kube.volumesLeft().keySet();
-    if (volumes.stream().flatMap(world.disks::on).anyMatch(one -> one.writes.intersects(later))) {
-      world.report.wrong("started %s although a volume has later writes", backup.name());
-    }
+    Stream<Claim> claims = approved ? volumesOfMembers() : world.kube.claimsWithVolume();
+    boolean left = claims.anyMatch(claim -> claim.holds(data -> data.writes.intersects(later)));
+    world.forbid(left, "started %s although a volume has later writes", backup.name());
   }
 
   /** The volumes that members were last seen with or that were passed over, if they are left. */
-  Set<String> volumesOfMembers() {
-    Set<String> claims = new HashSet<>(world.record().volumesToKeep());
-    world.record().lastKnown().members().forEach(one -> one.volumeUid().ifPresent(claims::add));
-    return claims.stream()
-        .flatMap(claim -> world.kube.sameVolume(claim).stream())
-        .filter(world.kube.volumesLeft()::containsKey)
-        .collect(Collectors.toSet());
+  Stream<Claim> volumesOfMembers() {
+    Set<String> uids = new HashSet<>(world.record().volumesToKeep());
+    world.record().lastKnown().members().forEach(one -> one.volumeUid().ifPresent(uids::add));
+    return world
+        .kube
+        .claimsWithVolume()
+        .filter(left -> world.kube.claimsOf(left.volume).anyMatch(one -> uids.contains(one.uid)));
   }
 }

@@ -16,43 +16,44 @@ import java.util.function.Predicate;
  *     operator
  * @param silenceNoticed the API server has noticed each member's node that is silent
  */
-record Truth(boolean majorityLives, boolean witnessesAllowIt, boolean silenceNoticed) {
+record GroundTruth(boolean majorityLives, boolean witnessesAllowIt, boolean silenceNoticed) {
 
-  static Truth of(World world, Seat operator) {
+  static GroundTruth of(World world, OperatorProcess operator) {
     Set<MemberId> alive = new HashSet<>();
     Set<MemberId> heard = new HashSet<>();
     boolean silenceNoticed = true;
-    for (Etcd one : world.members.running) {
-      boolean inTouch = world.net.talk(one.machine.place, Net.API);
+    for (Etcd one : world.etcd.running) {
+      boolean inTouch = world.net.talk(one.machine.place, Network.API);
       boolean reports = world.kube.reports(one.machine);
       silenceNoticed &= inTouch || !reports;
       // A kubelet that hears of a deletion ends the process, and the fence waits for that.
       boolean ending = inTouch && reports && (one.pod.terminating || !world.kube.has(one.pod));
-      if (world.isCurrent(one.store) && !ending) {
-        alive.add(one.store.id);
+      if (world.isCurrent(one.data) && !ending) {
+        alive.add(one.data.id);
       }
-      if (world.isCurrent(one.store) && isHeard(world, one, operator)) {
-        heard.add(one.store.id);
+      if (world.isCurrent(one.data) && isHeard(world, one, operator)) {
+        heard.add(one.data.id);
       }
     }
-    List<Store> all = world.currentData().filter(store -> store.base.isPresent()).toList();
+    List<DataDir> all = world.currentData().filter(data -> data.base.isPresent()).toList();
     Election election = new Election(all, world.reachableData(), world.removedMembers());
-    return new Truth(
+    return new GroundTruth(
         election.canBeWon(voter -> alive.contains(voter.id())),
         election.canBeWon(voter -> heard.contains(voter.id()) || mayRun(world, voter)),
         silenceNoticed);
   }
 
   /** The same for an operator that is shown what Kubernetes said at a former instant. */
-  Truth shownAs(Truth former) {
-    return new Truth(majorityLives, witnessesAllowIt && former.witnessesAllowIt, silenceNoticed);
+  GroundTruth shownAs(GroundTruth former) {
+    return new GroundTruth(
+        majorityLives, witnessesAllowIt && former.witnessesAllowIt, silenceNoticed);
   }
 
   /**
    * No voter elects a candidate whose log is behind its own. The vote of a member whose removal was
    * committed does not count: a leader that needs it loses its majority at once.
    */
-  private record Election(List<Store> all, Set<Store> reachable, Set<MemberId> removed) {
+  private record Election(List<DataDir> all, Set<DataDir> reachable, Set<MemberId> removed) {
 
     boolean canBeWon(Predicate<Member> present) {
       Predicate<Member> counts =
@@ -62,10 +63,10 @@ record Truth(boolean majorityLives, boolean witnessesAllowIt, boolean silenceNot
           .anyMatch(candidate -> 2 * votes(candidate, counts) > candidate.voters());
     }
 
-    private long votes(Store candidate, Predicate<Member> counts) {
+    private long votes(DataDir candidate, Predicate<Member> counts) {
       return candidate.members.stream()
           .filter(counts)
-          .map(voter -> all.stream().filter(store -> store.id.equals(voter.id())).toList())
+          .map(voter -> all.stream().filter(data -> data.id.equals(voter.id())).toList())
           .filter(logs -> logs.isEmpty() || logs.stream().anyMatch(candidate::isUpToDateFor))
           .count();
     }
@@ -75,7 +76,7 @@ record Truth(boolean majorityLives, boolean witnessesAllowIt, boolean silenceNot
    * Whether it answers this operator. Nobody has the address of a pod that was deleted by force,
    * and operators do not ask a process that its kubelet is about to end.
    */
-  static boolean isHeard(World world, Etcd one, Seat operator) {
+  static boolean isHeard(World world, Etcd one, OperatorProcess operator) {
     boolean ending = one.pod.terminating && world.kube.reports(one.machine);
     boolean reached = world.kube.has(one.pod) && world.net.talk(operator.place, one.machine.place);
     return reached && !ending && one.serves && !one.hangs;
@@ -83,16 +84,15 @@ record Truth(boolean majorityLives, boolean witnessesAllowIt, boolean silenceNot
 
   /** By what the API server stores: its pod or its data is on a silent node, or its pod runs. */
   private static boolean mayRun(World world, Member voter) {
-    MemberSlot slot = world.member(voter.podName());
-    Predicate<Store> its = store -> store.id.equals(voter.id());
+    Replica slot = world.member(voter.podName());
+    Predicate<DataDir> its = data -> data.id.equals(voter.id());
     Predicate<Machine> silent = one -> !world.kube.reports(one) && !one.outOfService;
     Optional<Machine> ofPod = slot.pod().flatMap(pod -> pod.node).flatMap(world.kube::machine);
     Optional<Machine> ofDisk = slot.volume().flatMap(one -> one.node).flatMap(world.kube::machine);
     Optional<Pod> runs = slot.pod().filter(pod -> pod.ready || (pod.running && !pod.terminating));
-    Optional<Store> runsOn = runs.flatMap(pod -> world.dataOn(pod.claimUid));
+    Optional<DataDir> runsOn = runs.flatMap(pod -> pod.claim.data(world.directory()));
     return ofPod.filter(silent).isPresent()
-        || (ofDisk.filter(silent).isPresent()
-            && world.disks.on(slot.claimUid().get()).anyMatch(its))
+        || (ofDisk.filter(silent).isPresent() && slot.claim().get().holds(its))
         || (ofPod.isPresent() && runsOn.filter(its).isPresent());
   }
 }

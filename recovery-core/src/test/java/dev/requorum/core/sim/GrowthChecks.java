@@ -6,7 +6,7 @@ import dev.requorum.ports.kubernetes.InitialCluster;
 import java.util.Optional;
 
 /** Checks each ticket, change of the membership and deletion of a claim before it takes effect. */
-record GrowthGuard(World world) {
+record GrowthChecks(World world) {
 
   void tells(InitialCluster content) {
     long joiners =
@@ -18,37 +18,37 @@ record GrowthGuard(World world) {
   /** Only etcd knows how far a learner is that serves no clients yet. */
   void promotes(MemberId learner) {
     world.report.count("promotions asked for");
-    long latest = world.leaders().stream().mapToLong(one -> one.store.revision).max().orElse(0);
+    long latest = world.leaders().stream().mapToLong(one -> one.data.revision).max().orElse(0);
     for (Etcd one : world.running(learner).toList()) {
-      boolean behind = one.serves && one.store.revision + 2 < 0.9 * latest;
-      world.forbid(behind, "promoted %s at revision %d of %d", learner, one.store.revision, latest);
+      boolean behind = one.serves && one.data.revision + 2 < 0.9 * latest;
+      world.forbid(behind, "promoted %s at revision %d of %d", learner, one.data.revision, latest);
     }
   }
 
   void removes(MemberId id) {
     world.report.count("removals");
     for (Etcd leader : world.leaders()) {
-      Optional<Member> needed = leader.store.listed(id).filter(one -> isNeeded(one, leader.store));
+      Optional<Member> needed = leader.data.listed(id).filter(one -> isNeeded(one, leader.data));
       needed.ifPresent(
           one -> world.report.wrong("removed %s, which has its volume", one.podName()));
     }
   }
 
-  private boolean isNeeded(Member member, Store led) {
+  private boolean isNeeded(Member member, DataDir led) {
     return !member.learner()
         && World.ordinal(member.podName()) < world.size
-        && world.dataOf(member).filter(store -> store.cluster.equals(led.cluster)).isPresent();
+        && world.dataOf(member).filter(data -> data.cluster.equals(led.cluster)).isPresent();
   }
 
-  void discards(String member, String claimUid) {
+  void discards(String member, Claim claim) {
     world.report.count("volumes discarded");
     boolean inUse =
         world.leaders().stream()
-            .flatMap(leader -> leader.store.members.stream())
+            .flatMap(leader -> leader.data.members.stream())
             .anyMatch(one -> one.podName().equals(member) && world.dataOf(one).isPresent());
     boolean toKeep =
-        world.record().volumesToKeep().contains(claimUid)
-            || world.kube.marksOf(claimUid).kept().stream()
+        world.record().volumesToKeep().contains(claim.uid)
+            || claim.marks.kept().stream()
                 .anyMatch(kept -> world.unacknowledged().anyMatch(kept.incident()::equals));
     String act = "discarded the volume of " + member;
     world.forbid(inUse, "%s, which is a member", act);

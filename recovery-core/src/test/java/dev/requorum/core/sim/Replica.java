@@ -10,22 +10,22 @@ import java.util.List;
 import java.util.Optional;
 
 /** The pod, claim, process and data that have a member's name now, and what can happen to them. */
-record MemberSlot(World world, String name) {
+record Replica(World world, String name) {
 
   Optional<Pod> pod() {
     return world.kube.pod(name);
   }
 
-  Optional<String> claimUid() {
-    return world.kube.claim(name).map(Kube.Claim::uid);
+  Optional<Claim> claim() {
+    return world.kube.claim(name);
   }
 
   Optional<Volume> volume() {
-    return claimUid().map(world.kube.volumes::get);
+    return claim().map(claim -> claim.volume);
   }
 
-  Optional<Store> data() {
-    return claimUid().flatMap(world::dataOn);
+  Optional<DataDir> data() {
+    return claim().flatMap(claim -> claim.data(world.directory()));
   }
 
   Optional<Etcd> process() {
@@ -34,49 +34,53 @@ record MemberSlot(World world, String name) {
 
   /** Whether it has the volume that this claim has or had. */
   boolean hasVolumeOf(String claimUid) {
-    return volume().equals(Optional.of(world.kube.volumes.get(claimUid)));
+    return volume().equals(Optional.of(world.kube.everyClaim.get(claimUid).volume));
   }
 
   void kill() {
-    process().ifPresent(one -> world.members.stop(one.pod, false));
+    process().ifPresent(world.etcd::kill);
   }
 
   /** Its etcd dies, and again at each start with this data. */
   void breakProcess() {
-    data().ifPresent(store -> store.crashes = true);
+    data().ifPresent(data -> data.crashes = true);
     kill();
   }
 
   void mend() {
-    data().ifPresent(store -> store.crashes = false);
+    data().ifPresent(data -> data.crashes = false);
+  }
+
+  void hang(boolean hangs) {
+    process().ifPresent(one -> one.hangs = hangs);
   }
 
   void corrupt() {
-    data().ifPresent(store -> store.corrupt = true);
-    data().ifPresent(store -> world.members.alarms.add(new Alarm(store.id, Alarm.Kind.CORRUPT)));
+    data().ifPresent(data -> data.corrupt = true);
+    data().ifPresent(data -> world.etcd.alarms.add(new Alarm(data.id, Alarm.Kind.CORRUPT)));
   }
 
   /** Replaces its data by that of another cluster, which is far ahead. Spares a survivor. */
   void makeForeign() {
-    if (claimUid().isEmpty() || world.isSurvivor(name)) {
+    if (claim().isEmpty() || world.isSurvivor(name)) {
       return;
     }
     kill();
     int ordinal = World.ordinal(name);
     MemberId id = new MemberId(0xf00 + ordinal);
     Member alone = new Member(id, name, List.of(world.goal().peerUrl(ordinal)), false);
-    Store.Base base = new Store.Base(100_000, List.of(alone), new BitSet());
-    Store store = new Store(id, new ClusterId(0xf0), base, new Epoch(-1, Optional.empty()));
-    store.term = 1000;
-    store.foreign = true;
-    world.disks.put(claimUid().get(), world.directory(), store);
+    DataDir.Base base = new DataDir.Base(100_000, List.of(alone), new BitSet());
+    DataDir data = new DataDir(id, new ClusterId(0xf0), base, new Epoch(-1, Optional.empty()));
+    data.term = 1000;
+    data.foreign = true;
+    claim().get().directories.put(world.directory().orElse(""), data);
   }
 
   /**
    * Is empty while the member is told to start alone, even with an empty disk. Stories delete
    * nothing of it then, because no operator could be fast enough.
    */
-  Optional<MemberSlot> unlessStartingAlone() {
+  Optional<Replica> unlessStartingAlone() {
     InitialCluster told = world.kube.initialCluster.orElseThrow();
     boolean alone = told.state() == InitialCluster.State.NEW && told.members().containsKey(name);
     return alone ? Optional.empty() : Optional.of(this);
@@ -96,7 +100,11 @@ record MemberSlot(World world, String name) {
     if (pod().isEmpty()) {
       loseVolume();
     }
-    claimUid().ifPresent(uid -> world.kube.claims.put(name, new Kube.Claim(uid, true)));
+    claim().ifPresent(claim -> claim.terminating = true);
+  }
+
+  void rejectVolume() {
+    claim().ifPresent(claim -> claim.unwanted = true);
   }
 
   void keepVolume() {
@@ -108,15 +116,19 @@ record MemberSlot(World world, String name) {
     world.record().lastKnown().members().stream()
         .filter(one -> one.name().equals(name))
         .flatMap(one -> one.volumeUid().stream())
-        .filter(claim -> !world.kube.volumes.get(claim).destroyed && !hasVolumeOf(claim))
+        .map(claim -> world.kube.everyClaim.get(claim).volume)
+        .filter(volume -> !volume.destroyed && !volume().equals(Optional.of(volume)))
         .findFirst()
         .ifPresent(this::bindAgain);
   }
 
-  private void bindAgain(String formerClaim) {
-    deletePodByForce();
-    List<String> before = world.kube.sameVolume(formerClaim);
-    String claim = world.kube.bind(name, world.kube.volumes.get(formerClaim));
-    before.forEach(former -> world.disks.move(former, claim));
+  private void bindAgain(Volume volume) {
+    loseVolume();
+    Claim claim = world.kube.ensureClaim(name);
+    for (Claim former : world.kube.claimsOf(volume).toList()) {
+      claim.directories.putAll(former.directories);
+      former.directories.clear();
+    }
+    claim.volume = volume;
   }
 }

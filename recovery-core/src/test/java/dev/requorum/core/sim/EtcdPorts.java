@@ -26,7 +26,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** etcd as it answers an operator at one place in the network. */
-record AskedMembers(World world, Seat seat) implements MemberProbe, Membership {
+record EtcdPorts(World world, OperatorProcess operator) implements MemberProbe, Membership {
 
   private static final String TIMEOUT = "etcdserver: request timed out";
   private static final Outcome NOT_FOUND = refused("etcdserver: member not found");
@@ -40,51 +40,50 @@ record AskedMembers(World world, Seat seat) implements MemberProbe, Membership {
     Map<String, MemberAnswer> answers = new TreeMap<>();
     endpoints.forEach(endpoint -> answers.put(endpoint.name(), answer(endpoint)));
     Fact<List<Member>> list =
-        leaderOf(answering(endpoints).filter(one -> one.store.isVoter()))
-            .map(AskedMembers::memberList)
+        leaderOf(answering(endpoints).filter(one -> one.data.isVoter()))
+            .map(EtcdPorts::memberList)
             .orElse(Fact.unknown("no member confirms the membership"));
-    return new EtcdView(answers, world.members.memberList.orElse(list));
+    return new EtcdView(answers, world.etcd.memberList.orElse(list));
   }
 
   private MemberAnswer answer(MemberEndpoint endpoint) {
     Optional<Etcd> listening = listening(endpoint);
-    boolean expired = listening.isPresent() && world.members.expired;
+    boolean expired = listening.isPresent() && world.etcd.expired;
     if (listening.isPresent() && listening.get().serves && !expired) {
       Etcd one = listening.get();
       Fact<List<Member>> list =
-          one.store.isVoter()
+          one.data.isVoter()
               ? memberList(one)
               : Fact.unknown("etcdserver: rpc not supported for learner");
       return new MemberAnswer(endpoint, Fact.known(status(one)), list);
     }
     String silence = endpoint.name() + " at " + endpoint.clientUrl() + ": no answer";
     // Until it has seen a leader, a member answers only at its port for peers.
-    Optional<ClusterId> peers =
-        expired ? Optional.empty() : listening.map(one -> one.store.cluster);
+    Optional<ClusterId> peers = expired ? Optional.empty() : listening.map(one -> one.data.cluster);
     Optional<String> tls = expired ? Optional.of("its certificate has expired") : Optional.empty();
     return new MemberAnswer(endpoint, Fact.unknown(silence), Fact.unknown(silence), peers, tls);
   }
 
   private static Fact<List<Member>> memberList(Etcd one) {
-    return Fact.known(one.store.members.stream().sorted().toList());
+    return Fact.known(one.data.members.stream().sorted().toList());
   }
 
   private MemberStatus status(Etcd process) {
-    Store store = process.store;
+    DataDir data = process.data;
     List<String> errors = new ArrayList<>();
     if (process.leader.isEmpty()) {
       errors.add("etcdserver: no leader");
     }
-    world.members.alarms.forEach(alarm -> errors.add(alarm.toString()));
+    world.etcd.alarms.forEach(alarm -> errors.add(alarm.toString()));
     return new MemberStatus(
-        store.id,
-        store.cluster,
+        data.id,
+        data.cluster,
         process.leader,
-        store.term,
-        store.raftIndex(),
-        store.raftIndex(),
-        store.revision,
-        !store.isVoter(),
+        data.term,
+        data.raftIndex(),
+        data.raftIndex(),
+        data.revision,
+        !data.isVoter(),
         "3.6.16",
         4096,
         errors);
@@ -94,41 +93,41 @@ record AskedMembers(World world, Seat seat) implements MemberProbe, Membership {
   public Outcome addLearner(List<MemberEndpoint> endpoints, URI peerUrl) {
     world.report.count("learners added");
     Etcd leader = leader(endpoints, "add a learner at " + peerUrl);
-    if (leader.store.peerUrls().contains(peerUrl)) {
+    if (leader.data.peerUrls().contains(peerUrl)) {
       return done();
     }
-    if (votersUp(leader) < leader.store.voters()) {
+    if (votersUp(leader) < leader.data.voters()) {
       return UNHEALTHY;
     }
-    if (leader.store.members.stream().anyMatch(Member::learner)) {
+    if (leader.data.members.stream().anyMatch(Member::learner)) {
       return refused("etcdserver: too many learner members in cluster");
     }
-    List<Member> list = new ArrayList<>(leader.store.members);
-    list.add(new Member(world.members.nextId(), "", List.of(peerUrl), true));
+    List<Member> list = new ArrayList<>(leader.data.members);
+    list.add(new Member(world.etcd.nextId(), "", List.of(peerUrl), true));
     return change(leader, list);
   }
 
   @Override
   public Outcome promote(List<MemberEndpoint> endpoints, MemberId id) {
-    world.growthGuard.promotes(id);
+    world.growthChecks.promotes(id);
     Etcd leader = leader(endpoints, "promote learner " + id);
-    Store led = leader.store;
+    DataDir led = leader.data;
     if (led.listed(id).isEmpty()) {
       return NOT_FOUND;
     }
     if (led.votes(id)) {
       return done();
     }
-    return reached(leader, id).anyMatch(one -> one.store.log.size() >= 0.9 * led.log.size())
+    return reached(leader, id).anyMatch(one -> one.data.log.size() >= 0.9 * led.log.size())
         ? change(leader, led.edited(id, was -> new Member(id, was.name(), was.peerUrls(), false)))
         : refused("etcdserver: can only promote a learner member which is in sync with leader");
   }
 
   @Override
   public Outcome remove(List<MemberEndpoint> endpoints, MemberId id) {
-    world.growthGuard.removes(id);
+    world.growthChecks.removes(id);
     Etcd leader = leader(endpoints, "remove member " + id);
-    Store led = leader.store;
+    DataDir led = leader.data;
     if (led.listed(id).isEmpty()) {
       return done();
     }
@@ -142,25 +141,25 @@ record AskedMembers(World world, Seat seat) implements MemberProbe, Membership {
   public Outcome updatePeerUrl(List<MemberEndpoint> endpoints, MemberId id, URI peerUrl) {
     world.report.count("peer URLs updated");
     Etcd leader = leader(endpoints, "update member " + id);
-    if (leader.store.listed(id).isEmpty()) {
+    if (leader.data.listed(id).isEmpty()) {
       return NOT_FOUND;
     }
     List<Member> list =
-        leader.store.edited(id, was -> new Member(id, was.name(), List.of(peerUrl), was.learner()));
-    return list.equals(leader.store.members) ? done() : change(leader, list);
+        leader.data.edited(id, was -> new Member(id, was.name(), List.of(peerUrl), was.learner()));
+    return list.equals(leader.data.members) ? done() : change(leader, list);
   }
 
   @Override
   public Fact<Optional<String>> denial(MemberEndpoint member) {
     Optional<String> why =
-        world.members.denies ? Optional.of("etcdserver: user name is empty") : Optional.empty();
+        world.etcd.denies ? Optional.of("etcdserver: user name is empty") : Optional.empty();
     return answer(member).status().isKnown() ? Fact.known(why) : Fact.unknown("no answer");
   }
 
   @Override
   public Outcome clearAlarm(List<MemberEndpoint> endpoints, Alarm alarm) {
     leader(endpoints, "take back " + alarm);
-    world.members.alarms.remove(alarm);
+    world.etcd.alarms.remove(alarm);
     return done();
   }
 
@@ -169,13 +168,13 @@ record AskedMembers(World world, Seat seat) implements MemberProbe, Membership {
     world.report.count("leaders moved");
     String what = "move the leadership to " + successor;
     Etcd leader = leader(List.of(endpoint), what);
-    if (leader.store.id.equals(successor)) {
+    if (leader.data.id.equals(successor)) {
       return done();
     }
     if (listening(endpoint).orElseThrow() != leader) {
       return refused("etcdserver: not leader");
     }
-    if (!leader.store.votes(successor)) {
+    if (!leader.data.votes(successor)) {
       return refused("etcdserver: bad leader transferee");
     }
     if (!world.raft.moveLeader(leader, successor)) {
@@ -185,8 +184,8 @@ record AskedMembers(World world, Seat seat) implements MemberProbe, Membership {
   }
 
   private Outcome change(Etcd leader, List<Member> list) {
-    if (!leader.store.changesMembership()) {
-      leader.store.propose(list);
+    if (!leader.data.changesMembership()) {
+      leader.data.propose(list);
       if (world.raft.commits(leader)) {
         return done();
       }
@@ -203,16 +202,16 @@ record AskedMembers(World world, Seat seat) implements MemberProbe, Membership {
   }
 
   private Optional<Etcd> listening(MemberEndpoint endpoint) {
-    return world.members.running.stream()
+    return world.etcd.running.stream()
         .filter(one -> one.pod.ip.equals(endpoint.clientUrl().getHost()))
         .findFirst()
-        .filter(one -> !one.hangs && world.net.talk(seat.place, one.machine.place));
+        .filter(one -> !one.hangs && world.net.talk(operator.place, one.machine.place));
   }
 
   private Stream<Etcd> answering(List<MemberEndpoint> endpoints) {
     return endpoints.stream()
         .flatMap(endpoint -> listening(endpoint).stream())
-        .filter(one -> one.serves && !world.members.expired);
+        .filter(one -> one.serves && !world.etcd.expired);
   }
 
   private Etcd leader(List<MemberEndpoint> endpoints, String what) {

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What clients were promised, in each life of the cluster. Only a rebuild may lose an acknowledged
- * write, and no former life may go on after it.
+ * Checks what clients were promised. Only a rebuild may lose an acknowledged write, and no former
+ * life of the cluster may go on after it.
  */
-final class Ledger {
+final class DurabilityChecks {
 
   /** The newest life that ever had a leader. */
   Epoch newest = new Epoch(0, Optional.empty());
@@ -17,7 +17,7 @@ final class Ledger {
   private final List<Epoch> epochs = new ArrayList<>(List.of(newest));
   private final World world;
 
-  Ledger(World world) {
+  DurabilityChecks(World world) {
     this.world = world;
   }
 
@@ -27,21 +27,26 @@ final class Ledger {
     return epoch;
   }
 
-  void acknowledged(Store store, int write) {
-    if (!store.foreign) {
+  /** Begins a life with the survivor's data, which had this revision in the parent. */
+  Epoch rebuild(Epoch parent, String incident, String survivor, long retained) {
+    return begin(Optional.of(new Epoch.Origin(parent, incident, survivor, retained)));
+  }
+
+  void acknowledged(DataDir data, int write) {
+    if (!data.foreign) {
       world.report.count("acknowledged writes");
-      store.epoch.required.set(write);
-      mustNotBeSuperseded(store.epoch, "took a write");
+      data.epoch.required.set(write);
+      mustNotBeSuperseded(data.epoch, "took a write");
     }
   }
 
   void elected(Etcd winner) {
-    Epoch epoch = winner.store.epoch;
-    if (winner.store.foreign) {
+    Epoch epoch = winner.data.epoch;
+    if (winner.data.foreign) {
       return;
     }
     if (!epoch.established) {
-      epoch.origin.ifPresent(origin -> inherit(epoch, origin, winner.store));
+      epoch.origin.ifPresent(origin -> inherit(epoch, origin, winner.data));
       epoch.established = true;
       newest = epoch.number > newest.number ? epoch : newest;
     }
@@ -49,13 +54,13 @@ final class Ledger {
     mustHaveAllWrites(winner);
   }
 
-  private void inherit(Epoch epoch, Epoch.Origin origin, Store store) {
+  private void inherit(Epoch epoch, Epoch.Origin origin, DataDir data) {
     boolean again = of(origin.incident()).isPresent();
     world.forbid(again, "the cluster was rebuilt twice for incident %s", origin.incident());
     Epoch parent = origin.parent();
     epoch.committedBefore = Math.max(parent.committed - parent.raised, parent.committedBefore);
     epoch.required.or(parent.required);
-    epoch.required.and(store.writes);
+    epoch.required.and(data.writes);
     epoch.lostWrites = parent.required.cardinality() - epoch.required.cardinality();
   }
 
@@ -67,9 +72,9 @@ final class Ledger {
   }
 
   void mustHaveAllWrites(Etcd leader) {
-    Epoch epoch = leader.store.epoch;
+    Epoch epoch = leader.data.epoch;
     BitSet missing = (BitSet) epoch.required.clone();
-    missing.andNot(leader.store.writes);
+    missing.andNot(leader.data.writes);
     int first = missing.nextSetBit(0);
     world.forbid(
         first >= 0, "%s leads %s without acknowledged write %d", leader.name, epoch, first);

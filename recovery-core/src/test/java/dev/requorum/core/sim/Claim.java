@@ -1,0 +1,44 @@
+package dev.requorum.core.sim;
+
+import dev.requorum.ports.kubernetes.VolumeMarks;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/** A PersistentVolumeClaim, with the data directories on its volume. */
+final class Claim {
+
+  final String uid;
+
+  /** By their names. The original data has an empty name. */
+  final Map<String, DataDir> directories = new TreeMap<>();
+
+  /** Directories in which a restore was killed. */
+  final Set<String> inPieces = new HashSet<>();
+
+  Volume volume;
+  VolumeMarks marks = VolumeMarks.none();
+  boolean terminating;
+
+  /** The owner of the cluster wants another volume. */
+  boolean unwanted;
+
+  /** The node where it was mounted last. */
+  Optional<String> lastNode = Optional.empty();
+
+  Claim(String uid, Volume.Kind kind) {
+    this.uid = uid;
+    this.volume = new Volume(kind, uid);
+  }
+
+  Optional<DataDir> data(Optional<String> directory) {
+    return Optional.ofNullable(directories.get(directory.orElse("")));
+  }
+
+  boolean holds(Predicate<DataDir> wanted) {
+    return directories.values().stream().anyMatch(wanted);
+  }
+}

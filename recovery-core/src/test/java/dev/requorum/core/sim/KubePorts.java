@@ -1,0 +1,249 @@
+package dev.requorum.core.sim;
+
+import static dev.requorum.ports.Outcome.done;
+import static dev.requorum.ports.Outcome.refused;
+import static java.util.stream.Collectors.toMap;
+
+import dev.requorum.ports.ClusterRef;
+import dev.requorum.ports.Fact;
+import dev.requorum.ports.Outcome;
+import dev.requorum.ports.kubernetes.InitialCluster;
+import dev.requorum.ports.kubernetes.OrdinalWindow;
+import dev.requorum.ports.kubernetes.PersistentVolumeView.Reach;
+import dev.requorum.ports.kubernetes.Remains;
+import dev.requorum.ports.kubernetes.Restoration;
+import dev.requorum.ports.kubernetes.RestoreOrder;
+import dev.requorum.ports.kubernetes.RestoreView;
+import dev.requorum.ports.kubernetes.StatefulSetView;
+import dev.requorum.ports.kubernetes.VolumeMark;
+import dev.requorum.ports.kubernetes.Workload;
+import dev.requorum.ports.kubernetes.WorkloadPart;
+import dev.requorum.ports.kubernetes.WorkloadView;
+import dev.requorum.ports.record.Backup;
+import dev.requorum.ports.record.Strategy;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** Kubernetes as it answers one operator. Each act checks its own precondition. */
+record KubePorts(World world, ControlPlane kube, OperatorProcess operator)
+    implements Workload, Restoration {
+
+  /** More of them in a row than any story has. */
+  private static final int OPERATORS_THAT_DIE = 5;
+
+  @Override
+  public WorkloadView observe(ClusterRef cluster) {
+    Optional<World.Look> former = operator.staleLook();
+    world.decisionChecks.looks(operator);
+    world.rebuildChecks.looks(operator, former.map(look -> look.truths().get(operator)));
+    return former.map(World.Look::view).orElseGet(kube::view);
+  }
+
+  @Override
+  public Outcome resize(ClusterRef cluster, StatefulSetView seen, OrdinalWindow window) {
+    if (kube.window.equals(window)) {
+      return done();
+    }
+    if (changedSince(seen)) {
+      return changed();
+    }
+    world.rebuildChecks.resizes(operator, window);
+    kube.window = window;
+    kube.generation++;
+    return done();
+  }
+
+  @Override
+  public Outcome arm(ClusterRef cluster, StatefulSetView seen, String survivor, String incident) {
+    OrdinalWindow alone = OrdinalWindow.only(cluster.ordinalOf(survivor).orElseThrow());
+    if (kube.template.armedFor().equals(Optional.of(incident)) && kube.window.equals(alone)) {
+      return done();
+    }
+    if (changedSince(seen)) {
+      return changed();
+    }
+    if (!kube.rests()) {
+      return refused("members run");
+    }
+    InitialCluster told = kube.initialCluster.orElse(InitialCluster.sealed());
+    if (told.state() != InitialCluster.State.NEW
+        || !told.members().keySet().equals(Set.of(survivor))
+        || told.directory().isEmpty()) {
+      return refused("the initial cluster is not the survivor alone");
+    }
+    world.rebuildChecks.arms(operator, survivor, incident);
+    kube.armFor(Optional.of(incident));
+    kube.window = alone;
+    return done();
+  }
+
+  @Override
+  public Outcome disarm(ClusterRef cluster, StatefulSetView seen) {
+    if (changedSince(seen)) {
+      return changed();
+    }
+    if (kube.statefulSet().armed()) {
+      kube.armFor(Optional.empty());
+    }
+    return done();
+  }
+
+  @Override
+  public Outcome callOff(ClusterRef cluster, StatefulSetView seen, String incident) {
+    Optional<String> mark = Optional.of(incident);
+    if (kube.calledOff.equals(mark)) {
+      return done();
+    }
+    if (changedSince(seen)) {
+      return changed();
+    }
+    kube.calledOff = mark;
+    return done();
+  }
+
+  @Override
+  public Outcome writeInitialCluster(
+      ClusterRef cluster, Optional<InitialCluster> seen, InitialCluster content) {
+    boolean written = kube.initialCluster.equals(Optional.of(content));
+    if (!written && !kube.initialCluster.equals(seen)) {
+      world.report.count("conflicting writes");
+      return replaced("the initial cluster");
+    }
+    world.growthChecks.tells(content);
+    kube.initialCluster = Optional.of(content);
+    return done();
+  }
+
+  @Override
+  public Outcome restartPod(ClusterRef cluster, String pod, String uid) {
+    Optional<Pod> found = kube.pod(pod);
+    if (found.filter(one -> !one.uid.equals(uid)).isPresent()) {
+      return replaced("pod " + pod);
+    }
+    world.rebuildChecks.restarts(operator, pod);
+    found.ifPresent(Pod::delete);
+    found.filter(one -> one.node.isPresent()).filter(this::hasNoKubelet).ifPresent(kube::remove);
+    return done();
+  }
+
+  @Override
+  public Outcome discardVolume(ClusterRef cluster, String member, String uid) {
+    Claim claim = kube.claims.get(member);
+    if (claim == null) {
+      return done();
+    }
+    if (!claim.uid.equals(uid)) {
+      return replaced("claim of " + member);
+    }
+    if (kube.pod(member).isPresent() || kube.window.contains(World.ordinal(member))) {
+      return refused("claim of " + member + " is in use");
+    }
+    world.growthChecks.discards(member, claim);
+    kube.claims.remove(member);
+    return done();
+  }
+
+  @Override
+  public Outcome replaceVolume(ClusterRef cluster, String member, String uid) {
+    Claim claim = kube.claims.get(member);
+    if (claim == null || !claim.uid.equals(uid)) {
+      return done();
+    }
+    if (kube.reachOf(claim.volume) == Reach.MOUNTABLE && !claim.unwanted) {
+      return refused("a node can mount the volume of " + member + " by now");
+    }
+    claim.volume.kept = true;
+    kube.claims.remove(member);
+    kube.pod(member).ifPresent(Pod::delete);
+    kube.pod(member).filter(this::hasNoKubelet).ifPresent(kube::remove);
+    return done();
+  }
+
+  @Override
+  public Fact<Optional<RestoreView>> find(ClusterRef cluster) {
+    return kube.fact(WorkloadPart.PODS, kube.restore.map(RestorePod::view));
+  }
+
+  @Override
+  public Fact<Remains> remains(ClusterRef cluster) {
+    Optional<Backup> newest = world.disks.newestBackup;
+    var left = kube.claimsWithVolume().collect(toMap(one -> one.uid, one -> one.volume.name));
+    return newest.isEmpty()
+        ? Fact.known(Remains.nothing())
+        : kube.fact(WorkloadPart.VOLUMES, new Remains(newest, left, left.keySet()));
+  }
+
+  @Override
+  public Fact<Optional<String>> rehearse(ClusterRef cluster, Strategy strategy) {
+    return Fact.known(kube.refusesPods ? Optional.of(ControlPlane.REFUSAL) : Optional.empty());
+  }
+
+  @Override
+  public Outcome restore(ClusterRef cluster, StatefulSetView seen, RestoreOrder order) {
+    if (kube.restore.isPresent()) {
+      boolean same = kube.restore.get().order.directory().equals(order.directory());
+      return same ? done() : refused("another restore is there");
+    }
+    if (changedSince(seen)) {
+      return refused("the StatefulSet changed meanwhile");
+    }
+    if (!kube.rests()) {
+      return refused("members run");
+    }
+    boolean toBeMade = order.backup().isPresent() && order.volumeUid().isEmpty();
+    Predicate<Claim> asSeen = claim -> claim.uid.equals(order.volumeUid()) && !claim.terminating;
+    if (!kube.claim(order.survivor()).map(asSeen::test).orElse(toBeMade)) {
+      return replaced("claim of " + order.survivor());
+    }
+    if (kube.refusesPods) {
+      return refused(ControlPlane.REFUSAL);
+    }
+    world.rebuildChecks.restores(operator, order.survivor());
+    String uid = kube.nextUid("uid");
+    kube.restore = Optional.of(new RestorePod(order, uid, kube.ensureClaim(order.survivor())));
+    return done();
+  }
+
+  @Override
+  public Outcome mark(ClusterRef cluster, List<VolumeMark> marks) {
+    for (VolumeMark mark : marks) {
+      Claim claim = kube.claims.get(mark.member());
+      if (claim == null || !mark.uid().equals(claim.uid)) {
+        return replaced("claim of " + mark.member());
+      }
+      claim.marks = mark.marks();
+    }
+    return done();
+  }
+
+  @Override
+  public Outcome discard(ClusterRef cluster, String uid) {
+    kube.restore.filter(pod -> pod.uid.equals(uid)).ifPresent(this::delete);
+    return done();
+  }
+
+  private void delete(RestorePod pod) {
+    pod.delete();
+    world.forbid(++pod.deletions > OPERATORS_THAT_DIE, "deleted a terminating pod again and again");
+  }
+
+  private static Outcome replaced(String what) {
+    return refused(what + " is another one by now");
+  }
+
+  /** Nobody would confirm its end. */
+  private boolean hasNoKubelet(Pod pod) {
+    return pod.node.flatMap(kube::machine).isEmpty();
+  }
+
+  private boolean changedSince(StatefulSetView seen) {
+    return !seen.isStill(kube.statefulSet());
+  }
+
+  private Outcome changed() {
+    world.report.count("conflicting writes");
+    return refused("the StatefulSet changed meanwhile");
+  }
+}

@@ -1,0 +1,224 @@
+package dev.requorum.core.sim;
+
+import dev.requorum.core.Decision;
+import dev.requorum.ports.Reason;
+import dev.requorum.ports.etcd.MemberId;
+import dev.requorum.ports.kubernetes.InitialCluster;
+import dev.requorum.ports.record.Incident;
+import dev.requorum.ports.record.KnownMember;
+import dev.requorum.ports.record.RecoveryRecord;
+import dev.requorum.ports.record.Survivor;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The end of each story: nothing more goes wrong, and a human does what the operator asks for. Then
+ * all members must come back, or the recovery must be blocked for a reason that is true.
+ */
+record LivenessChecks(World world) {
+
+  private static final int TURNS = 500;
+
+  /** One of so many looks shows why it is blocked: a container that crashes runs in between. */
+  private static final int LOOKS = 6;
+
+  void play() {
+    endAllFaults();
+    world.report.tell("nothing more goes wrong");
+    for (int turn = 0; turn < TURNS && !isOver(); turn++) {
+      doWhatIsAsked();
+      world.operator(turn / 100).step();
+      if (world.report.failed()) {
+        return;
+      }
+    }
+    if (isOver()) {
+      world.report.count("ended whole");
+    } else {
+      mustBeRightlyHeld(world.operator(0));
+    }
+    if (isOver() && world.record().history().size() < RecoveryRecord.HISTORY_LIMIT) {
+      world.durability.rebuilt().forEach(this::mustBeAccountedFor);
+    }
+  }
+
+  private void endAllFaults() {
+    world.net.healAll();
+    world.etcd.expired = false;
+    world.kube.unreadable.clear();
+    world.kube.refusesPods = false;
+    world.disks.restoresKilled = 0;
+    world.keepsLooks = false;
+    for (Machine machine : world.kube.machines) {
+      machine.powerOn();
+      machine.pace = Integer.MAX_VALUE;
+      machine.stuck = false;
+    }
+    world.running().forEach(one -> one.hangs = false);
+    if (world.setup.mended()) {
+      world.disks.all().forEach(data -> data.crashes = false);
+    }
+    for (OperatorProcess operator : world.operators) {
+      operator.interruption = Optional.empty();
+      operator.lookStale(0, 0);
+    }
+    if (world.kube.template.number() != 1) {
+      world.kube.editTemplate(1);
+    }
+  }
+
+  private void doWhatIsAsked() {
+    world.acknowledgeLoss();
+    if (world.record().ongoing().filter(one -> one.reason() == Reason.RESTORE_FAILED).isPresent()) {
+      world.kube.restore.ifPresent(Pod::delete);
+    }
+    // Volumes whose disk was replaced are deleted.
+    world.kube.everyClaim.values().forEach(claim -> claim.volume.kept &= !claim.volume.destroyed);
+    List.copyOf(world.kube.claims.keySet()).stream()
+        .flatMap(name -> world.member(name).unlessStartingAlone().stream())
+        .filter(member -> member.volume().orElseThrow().destroyed)
+        .forEach(Replica::loseVolume);
+    if (world.operator(0).last.reason() == Reason.FRESHER_VOLUME) {
+      world.record().lastKnown().members().forEach(this::clearWayForBackup);
+    }
+    world.approvePlan();
+  }
+
+  /** Brings back the volume of a voter, and deletes that of a learner. */
+  private void clearWayForBackup(KnownMember known) {
+    Optional<Replica> member = world.member(known.name()).unlessStartingAlone();
+    Optional<Volume> volume = known.volumeUid().map(uid -> world.kube.everyClaim.get(uid).volume);
+    if (known.learner()) {
+      volume.ifPresent(one -> one.kept = false);
+      member.ifPresent(Replica::loseVolume);
+    } else if (volume.filter(one -> one.kept).isPresent()) {
+      member.ifPresent(Replica::bringBack);
+    }
+  }
+
+  private boolean isOver() {
+    return world.isWhole()
+        && world.record().ongoing().isEmpty()
+        && world.kube.initialCluster.filter(InitialCluster::isSealed).isPresent()
+        && !world.kube.statefulSet().armed()
+        && world.kube.pods.values().stream().noneMatch(pod -> pod.template.forceFlag());
+  }
+
+  private void mustBeRightlyHeld(OperatorProcess operator) {
+    for (int look = 0; look < LOOKS; look++) {
+      if (isRightlyHeld(operator.last)) {
+        world.report.count("ended held, and rightly: " + operator.last.reason().word());
+        return;
+      }
+      operator.step();
+    }
+    Decision last = operator.last;
+    world.report.wrong("never ended well: %s: %s", last.reason().word(), last.message());
+    world.running().forEach(one -> world.report.tell("%s", one));
+  }
+
+  private void mustBeAccountedFor(Epoch epoch) {
+    Stream<Incident> its = world.record().incidents().filter(one -> epoch.isOf(one.id()));
+    boolean untold = its.noneMatch(one -> one.dataLoss().isPresent() || one.abandoned());
+    world.forbid(untold, "nobody was told what was lost in %s", epoch);
+  }
+
+  /** For each reason, what must be true of a cluster that never comes back. */
+  private boolean isRightlyHeld(Decision last) {
+    boolean foreign = world.claimedData().anyMatch(data -> data.foreign);
+    return switch (last.reason()) {
+      case QUORUM_UNDETERMINED, MEMBER_LIST_UNUSABLE -> foreign || majorityLivesByTheRecord();
+      case MEMBER_UNHEALTHY -> world.leaders().stream().anyMatch(this::hasUnusableMember);
+      case MEMBER_UNREACHABLE -> last.blocked() && foreign;
+      default -> last.blocked() && blocks(last.reason());
+    };
+  }
+
+  private boolean blocks(Reason reason) {
+    Optional<Survivor> survivor = world.record().incident().flatMap(Incident::survivor);
+    boolean gone =
+        survivor
+            .flatMap(one -> world.member(one.name()).data())
+            .map(data -> data.crashes)
+            .orElse(true);
+    ControlPlane kube = world.kube;
+    return switch (reason) {
+      case NO_SURVIVOR -> !anyCouldBeChosen() && !onlyAMuteVoterIsLeft() && !onlyABackupIsLeft();
+      case SURVIVOR_NOT_HEALTHY -> gone || isMute(survivor.orElseThrow());
+      case VERIFYING, VERIFYING_AGAIN -> gone;
+      case SINGLE_MEMBER -> (onlyOneVoted() || votersData().isEmpty()) && !onlyABackupIsLeft();
+      case SURVIVOR_VOLUME_DOOMED ->
+          kube.claims.values().stream().anyMatch(claim -> claim.terminating);
+      case TEMPLATE_CHANGED ->
+          kube.pods.values().stream().anyMatch(pod -> !pod.template.equals(kube.template));
+      default -> false;
+    };
+  }
+
+  /** This includes the data of a learner that was removed, which nobody may delete. */
+  private boolean hasUnusableMember(Etcd leader) {
+    Set<MemberId> removed = leader.data.removed;
+    return world
+        .claimedData()
+        .anyMatch(one -> one.foreign || one.crashes || removed.contains(one.id));
+  }
+
+  private boolean anyCouldBeChosen() {
+    return world.running().filter(world::couldSurvive).anyMatch(one -> one.data.canCampaign());
+  }
+
+  /** It was restarted before it could be copied, and serves nobody before it has seen a leader. */
+  private boolean isMute(Survivor survivor) {
+    return world.running(survivor.id()).anyMatch(one -> !one.serves);
+  }
+
+  private List<DataDir> votersData() {
+    return world.claimedData().filter(data -> world.isCurrent(data) && data.isVoter()).toList();
+  }
+
+  private boolean onlyABackupIsLeft() {
+    return world.disks.newestBackup.isPresent()
+        && world.decisionChecks.volumesOfMembers().findAny().isEmpty();
+  }
+
+  private boolean onlyOneVoted() {
+    return world.currentData().anyMatch(data -> data.voters() == 1)
+        || world.record().lastKnown().voters().size() == 1;
+  }
+
+  /**
+   * The last voter runs with its data and waits for a leader. No other voter has data, or a claim
+   * that may have some. Then it must become the survivor, although nobody could ask it.
+   */
+  private boolean onlyAMuteVoterIsLeft() {
+    if (votersData().size() != 1) {
+      return false;
+    }
+    DataDir last = votersData().get(0);
+    return last.voters() > 1
+        && !last.isRemoved()
+        && world.running().anyMatch(one -> one.data == last && !one.serves && world.hasClaim(one))
+        && world.record().lastKnown().members().stream()
+            .filter(other -> !other.id().equals(last.id))
+            .noneMatch(
+                other ->
+                    other.volumeUid().filter(world.member(other.name())::hasVolumeOf).isPresent());
+  }
+
+  /**
+   * Only a lost leader may have known of a removal or promotion. The members that are left are then
+   * a majority by the record, but elect nobody: one of them is mute, or counts other voters.
+   */
+  private boolean majorityLivesByTheRecord() {
+    List<MemberId> voters =
+        world.record().lastKnown().voters().stream().map(KnownMember::id).toList();
+    List<Etcd> alive = voters.stream().flatMap(world::running).toList();
+    Predicate<DataDir> agrees =
+        data -> data.voters() == voters.size() && voters.stream().allMatch(data::votes);
+    return 2 * alive.size() > voters.size()
+        && alive.stream().anyMatch(one -> !one.serves || !agrees.test(one.data));
+  }
+}

@@ -1,0 +1,124 @@
+package dev.requorum.core.sim;
+
+import dev.requorum.core.sim.Event.Kind;
+import dev.requorum.ports.RecoveryWish;
+import dev.requorum.ports.record.Step;
+import dev.requorum.ports.record.Strategy;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+
+/** Makes a story of a seed: calm, faults that cost the quorum, and more while it comes back. */
+final class StoryGenerator {
+
+  private static final int[] SIZES = {1, 2, 3, 3, 3, 3, 3, 3, 4, 5, 5, 5};
+
+  private StoryGenerator() {}
+
+  static Story of(long seed) {
+    SplittableRandom chance = new SplittableRandom(seed);
+    StoryBuilder story = new StoryBuilder(chance, setup(chance), new ArrayList<>());
+    // Backups have their own chance, so that they do not change the rest of a seed's story.
+    StoryBuilder backups =
+        new StoryBuilder(new SplittableRandom(~seed), story.setup(), story.events());
+    if (backups.onceIn(2)) {
+      backups.event(Kind.BACK_UP);
+    }
+    for (int acts = 1 + story.below(3); acts > 0; acts--) {
+      act(story);
+    }
+    if (backups.onceIn(4)) {
+      loseAllVolumes(backups);
+    }
+    return new Story(seed, story.setup(), story.events());
+  }
+
+  private static Setup setup(SplittableRandom chance) {
+    int size = SIZES[chance.nextInt(SIZES.length)];
+    int nodes = new int[] {3, Math.max(2, size), size + 2, Network.MACHINES}[chance.nextInt(4)];
+    return new Setup(
+        size,
+        Event.pick(Strategy.values(), chance.nextInt(2)),
+        chance.nextInt(10) == 0 ? RecoveryWish.Mode.APPROVE : RecoveryWish.Mode.AUTOMATIC,
+        chance.nextBoolean(),
+        new int[] {5, 40, 100}[chance.nextInt(3)],
+        chance.nextInt(4) > 0,
+        nodes,
+        chance.nextInt(nodes),
+        Event.pick(Volume.Kind.values(), chance.nextInt(3)));
+  }
+
+  private static void act(StoryBuilder story) {
+
+    story.turns(story.below(6), 20);
+    if (story.setup().size() > 1 && story.onceIn(3)) {
+      new FaultScenarios(story).play();
+    } else {
+      loseMajority(story);
+    }
+    if (story.onceIn(3)) {
+      new FaultScenarios(story).ambush();
+    }
+    story.turns(10 + story.below(50), story.onceIn(3) ? 0 : 10);
+    if (story.chance().nextBoolean()) {
+      story.event(Kind.HEAL_ALL);
+    }
+    story.turns(story.below(40), 10);
+  }
+
+  /** A majority is lost or cut off. */
+  private static void loseMajority(StoryBuilder story) {
+    List<Integer> victims = story.victims();
+    if (story.onceIn(5)) {
+      int api = story.onceIn(4) ? 1 << Network.API : 0;
+      int operator = story.onceIn(4) ? 1 << story.setup().place(1) : 0;
+      story.event(Kind.PARTITION, Network.set(victims) | api | operator);
+      return;
+    }
+    if (story.onceIn(3)) { // One member misses the last writes.
+      story.event(Kind.PARTITION, 1 << story.member());
+      story.turns(2 + story.below(8), 5);
+      story.event(Kind.HEAL_ALL);
+    }
+    if (story.onceIn(4)) {
+      int way = story.below(StoryBuilder.WAYS);
+      victims.forEach(victim -> story.harm(victim, way));
+      return;
+    }
+    for (int victim : victims) {
+      story.harm(victim);
+      story.turns(story.below(3), 0);
+    }
+  }
+
+  private static void loseAllVolumes(StoryBuilder story) {
+    story.event(Kind.HEAL_ALL);
+    story.turns(20 + story.below(60), 1);
+    if (!story.onceIn(8)) {
+      story.event(Kind.BACK_UP);
+    }
+    story.turns(story.below(20), 3);
+    boolean someAreKept = story.onceIn(3);
+    for (int member : story.everybody()) {
+      if (someAreKept && story.onceIn(2)) {
+        story.event(Kind.KEEP_VOLUME, member);
+      }
+      if (story.onceIn(6)) {
+        story.event(story.oneOf(Kind.DELETE_NODE, Kind.WIPE, Kind.BURN), story.machine(member));
+      } else {
+        story.event(Kind.LOSE_VOLUME, member);
+      }
+      story.turns(story.below(2), 0);
+    }
+    if (story.onceIn(2)) { // Something more happens in the middle of the rebuild.
+      story.event(Kind.UNTIL, story.operator(), story.below(Step.values().length + 1), 60);
+      switch (story.below(4)) {
+        case 0 -> story.each(Kind.LOSE_VOLUME, story.everybody());
+        case 1 -> story.event(Kind.BRING_BACK, story.member());
+        case 2 -> story.event(Kind.POWER_ON, story.member());
+        default -> story.event(Kind.LOSE_VOLUME, 0);
+      }
+    }
+    story.turns(20 + story.below(40), 8);
+  }
+}
