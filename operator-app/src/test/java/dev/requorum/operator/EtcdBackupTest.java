@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.requorum.jetcd.TlsIdentities;
 import dev.requorum.operator.api.BackupStatus;
 import dev.requorum.operator.api.EtcdBackup;
-import dev.requorum.operator.api.EtcdBackupStatus;
 import dev.requorum.operator.backup.Backups;
 import dev.requorum.operator.fleet.PlayedBackup;
 import dev.requorum.operator.fleet.PlayedMembers;
@@ -109,7 +108,7 @@ class EtcdBackupTest {
     eventually(
         PlayedBackup.PROMPTLY,
         () -> {
-          EtcdBackupStatus now = find(name).getStatus();
+          EtcdBackup.Status now = find(name).getStatus();
           assertThat(now == null ? "" : now.phase + ": " + now.message).startsWith(expected);
         });
   }

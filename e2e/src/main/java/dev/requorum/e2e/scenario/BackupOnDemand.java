@@ -2,7 +2,6 @@ package dev.requorum.e2e.scenario;
 
 import dev.requorum.fabric8.controlplane.Await;
 import dev.requorum.operator.api.EtcdBackup;
-import dev.requorum.operator.api.EtcdBackupStatus;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.Optional;
 
@@ -42,7 +41,7 @@ public record BackupOnDemand(TestCluster cluster) {
   }
 
   /** Creates the EtcdBackup, and waits for this phase of it. */
-  public EtcdBackupStatus request(String phase) {
+  public EtcdBackup.Status request(String phase) {
     cluster.await("the operator has read the spec", () -> cluster.status().backup != null);
     cluster.site().apply(cluster.namespace(), BACKUP.formatted(cluster.name()));
     var backup = cluster.client().resources(EtcdBackup.class).withName(cluster.name());

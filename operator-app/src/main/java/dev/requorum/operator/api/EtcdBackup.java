@@ -3,7 +3,11 @@ package dev.requorum.operator.api;
 import static io.fabric8.crd.generator.annotation.AdditionalPrinterColumn.Type.DATE;
 import static io.fabric8.crd.generator.annotation.AdditionalPrinterColumn.Type.INTEGER;
 
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
+import io.fabric8.generator.annotation.Pattern;
+import io.fabric8.generator.annotation.Required;
+import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.api.model.Namespaced;
 import io.fabric8.kubernetes.client.CustomResource;
@@ -27,8 +31,39 @@ import io.fabric8.kubernetes.model.annotation.Version;
     priority = 1)
 @AdditionalPrinterColumn(name = "File", jsonPath = ".status.stored.file", priority = 1)
 @ValidationRule(value = "has(self.spec)", message = "spec is required, such as {clusterRef: demo}")
-public class EtcdBackup extends CustomResource<EtcdBackupSpec, EtcdBackupStatus>
+public class EtcdBackup extends CustomResource<EtcdBackup.Spec, EtcdBackup.Status>
     implements Namespaced, SparseJson {
 
   private static final long serialVersionUID = 1L;
+
+  @ValidationRule(
+      value = "self.clusterRef == oldSelf.clusterRef",
+      message = "spec.clusterRef is immutable: create another EtcdBackup")
+  public static class Spec implements SparseJson {
+
+    @JsonPropertyDescription("The name of an EtcdCluster in the same namespace. Immutable.")
+    @Required
+    @Pattern("^[a-z]([-a-z0-9]*[a-z0-9])?$")
+    @Size(max = 50)
+    public String clusterRef;
+  }
+
+  public static class Status implements SparseJson {
+
+    /** The values of {@link #phase}. */
+    public static final String PENDING = "Pending";
+
+    public static final String RUNNING = "Running";
+    public static final String SUCCEEDED = "Succeeded";
+    public static final String FAILED = "Failed";
+
+    @JsonPropertyDescription("Pending, Running, Succeeded or Failed. The last two are final.")
+    public String phase;
+
+    @JsonPropertyDescription("What it waits for or does, what was stored, or why it failed.")
+    public String message;
+
+    @JsonPropertyDescription("The backup.")
+    public BackupStatus.Stored stored;
+  }
 }

@@ -2,6 +2,7 @@ package dev.requorum.operator.api;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.requorum.fabric8.status.RecoveryStatus;
+import io.fabric8.generator.annotation.Required;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.List;
 
@@ -41,4 +42,27 @@ public class EtcdClusterStatus implements SparseJson {
 
   @JsonPropertyDescription("The recovery from a lost quorum.")
   public RecoveryStatus recovery;
+
+  public static class EtcdMemberStatus implements SparseJson {
+
+    @JsonPropertyDescription("The name of the member and of its pod.")
+    public String name;
+
+    @JsonPropertyDescription("The member id, in hexadecimal.")
+    @Required
+    public String id;
+
+    @JsonPropertyDescription("The version of etcd that the member runs.")
+    public String version;
+
+    @JsonPropertyDescription("Whether the member answers and reports no error.")
+    @Required
+    public Boolean isHealthy;
+
+    @JsonPropertyDescription("Whether the member is a learner, which has no vote.")
+    public Boolean isLearner;
+
+    @JsonPropertyDescription("Whether the member is the leader.")
+    public Boolean isLeader;
+  }
 }

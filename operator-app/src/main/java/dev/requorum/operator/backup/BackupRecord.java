@@ -5,13 +5,13 @@ import dev.requorum.backup.Json;
 import dev.requorum.backup.MakeBackupCommand;
 import dev.requorum.operator.api.BackupStatus;
 import dev.requorum.operator.api.EtcdCluster;
+import dev.requorum.operator.spec.Times;
 import dev.requorum.operator.status.Finding;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.record.Backup;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.Objects;
 import java.util.Optional;
@@ -38,11 +38,11 @@ record BackupRecord(BackupStatus status) {
   }
 
   Optional<Instant> takenAt() {
-    return status.latest == null ? Optional.empty() : time(status.latest.takenAt);
+    return status.latest == null ? Optional.empty() : Times.instant(status.latest.takenAt);
   }
 
   Optional<Instant> nextAt() {
-    return time(status.nextAt);
+    return Times.instant(status.nextAt);
   }
 
   boolean isDue(Instant now) {
@@ -97,13 +97,5 @@ record BackupRecord(BackupStatus status) {
     String since = status.latest == null ? "" : "Since then ";
     String tries = failures() == 1 ? "1 try" : failures() + " tries";
     return last + since + tries + " failed: " + status.failure + ". Next try at " + status.nextAt;
-  }
-
-  private static Optional<Instant> time(String text) {
-    try {
-      return Optional.ofNullable(text).map(Instant::parse);
-    } catch (DateTimeParseException e) {
-      return Optional.empty();
-    }
   }
 }

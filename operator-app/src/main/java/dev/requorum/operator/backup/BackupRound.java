@@ -1,8 +1,8 @@
 package dev.requorum.operator.backup;
 
-import static dev.requorum.operator.api.EtcdBackupStatus.FAILED;
-import static dev.requorum.operator.api.EtcdBackupStatus.PENDING;
-import static dev.requorum.operator.api.EtcdBackupStatus.RUNNING;
+import static dev.requorum.operator.api.EtcdBackup.Status.FAILED;
+import static dev.requorum.operator.api.EtcdBackup.Status.PENDING;
+import static dev.requorum.operator.api.EtcdBackup.Status.RUNNING;
 
 import com.google.common.collect.Multimaps;
 import dev.requorum.core.engine.Turn;

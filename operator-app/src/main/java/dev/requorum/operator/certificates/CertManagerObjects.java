@@ -96,7 +96,7 @@ record CertManagerObjects(Round round) {
     wanted.setMetadata(Ownership.metadata(round.cluster(), name));
     wanted.setAdditionalProperty("spec", spec);
     return find(kind, name)
-        .map(live -> Ownership.owned(round.cluster(), live))
+        .map(live -> Ownership.requireOwned(round.cluster(), live))
         .orElseGet(() -> all(kind).resource(wanted).create());
   }
 

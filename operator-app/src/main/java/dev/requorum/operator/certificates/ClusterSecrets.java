@@ -52,7 +52,8 @@ final class ClusterSecrets {
     this.round = round;
     this.cluster = round.cluster();
     for (Use use : uses) {
-      find(use.secret(cluster)).ifPresent(found -> live.put(use, Ownership.owned(cluster, found)));
+      find(use.secret(cluster))
+          .ifPresent(found -> live.put(use, Ownership.requireOwned(cluster, found)));
     }
     this.bundle = round.asked().caBundleSecret().map(this::bundle).orElse(Optional.of(""));
   }

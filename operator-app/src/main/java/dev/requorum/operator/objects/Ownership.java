@@ -70,7 +70,7 @@ public final class Ownership {
   }
 
   /** Returns the object if the cluster owns it. Throws {@link NotWrittenException} otherwise. */
-  public static <T extends HasMetadata> T owned(EtcdCluster cluster, T object) {
+  public static <T extends HasMetadata> T requireOwned(EtcdCluster cluster, T object) {
     if (!isOwned(cluster, object)) {
       throw new NotWrittenException(nameRefused(object));
     }

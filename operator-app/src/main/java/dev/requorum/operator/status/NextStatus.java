@@ -7,7 +7,7 @@ import dev.requorum.core.engine.Turn;
 import dev.requorum.core.internal.EtcdRelease;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.api.EtcdClusterStatus;
-import dev.requorum.operator.api.EtcdMemberStatus;
+import dev.requorum.operator.api.EtcdClusterStatus.EtcdMemberStatus;
 import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.ports.etcd.MemberStatus;
 import dev.requorum.ports.kubernetes.PodView;

@@ -3,7 +3,7 @@ package dev.requorum.operator.status;
 import static dev.requorum.operator.world.OperatorWorld.read;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.requorum.operator.api.EtcdBackupSpec;
+import dev.requorum.operator.api.EtcdBackup;
 import dev.requorum.operator.api.EtcdClusterSpec;
 import dev.requorum.operator.api.PodTemplate;
 import dev.requorum.operator.api.RecoverySpec;
@@ -48,7 +48,7 @@ class ReferenceTest {
   @ParameterizedTest
   @ValueSource(
       classes = {
-        EtcdBackupSpec.class,
+        EtcdBackup.Spec.class,
         EtcdClusterSpec.class,
         StorageSpec.class,
         UpkeepSpec.class,
