@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -51,29 +50,19 @@ class EtcdErrorsTest {
     assertThat(read.value().map(Optional::isPresent)).isEqualTo(Optional.ofNullable(denied));
   }
 
-  @Test
+  @ParameterizedTest
+  @CsvSource({
+    "UNAVAILABLE, etcdserver: no leader,, etcdserver: no leader",
+    "UNAVAILABLE, io exception, Connection refused, io exception: Connection refused",
+    "INTERNAL,,, INTERNAL",
+    "DEADLINE_EXCEEDED, after 1.999s and 17 ns,, no answer within 2000 ms"
+  })
   @DisplayName(
-      "The sentence is etcd's own, or the root of the trouble, without a stack of wrappers")
-  void describe() {
-    assertThat(describe(Status.UNAVAILABLE.withDescription("etcdserver: no leader")))
-        .isEqualTo("etcdserver: no leader");
-    assertThat(
-            describe(
-                Status.UNAVAILABLE
-                    .withDescription("io exception")
-                    .withCause(new IOException(new IOException("Connection refused")))))
-        .isEqualTo("io exception: Connection refused");
-    assertThat(describe(Status.INTERNAL)).isEqualTo("INTERNAL");
-  }
+      "The sentence is etcd's own, the root of the trouble, or the limit: the same each time")
+  void describe(Status.Code code, String said, String root, String sentence) {
+    Throwable cause = root == null ? null : new IOException(new IOException(root));
+    var error = code.toStatus().withDescription(said).withCause(cause).asRuntimeException();
 
-  @Test
-  @DisplayName("Of a deadline it says the limit alone, so that the sentence is the same each time")
-  void deadline() {
-    assertThat(describe(Status.DEADLINE_EXCEEDED.withDescription("after 1.999s, buffered 17 ns")))
-        .isEqualTo("no answer within 2000 ms");
-  }
-
-  private static String describe(Status status) {
-    return EtcdErrors.describe(new CompletionException(status.asRuntimeException()), LIMIT);
+    assertThat(EtcdErrors.describe(new CompletionException(error), LIMIT)).isEqualTo(sentence);
   }
 }

@@ -28,23 +28,32 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
-/** A healthy cluster of real etcd processes {@code m0}, {@code m1} and so on, with the adapter. */
+/**
+ * A healthy cluster of real etcd processes {@code m0}, {@code m1} and so on, with the adapter. They
+ * run {@code $REQUORUM_BIN/etcd-$REQUORUM_ETCD_VERSION} on loopback.
+ */
 final class LocalCluster implements ClusterUnderTest {
 
   static final ProbeLimits LIMITS = new ProbeLimits(Duration.ofSeconds(5), Duration.ofSeconds(5));
   static final Duration WAIT_MAX = Duration.ofSeconds(60);
 
+  /** The input closes with this JVM, however that ends, and etcd is killed then. */
+  private static final String UNTIL_INPUT_ENDS = "\"$@\" >>\"$0\" 2>&1 & cat; kill -9 $!; wait";
+
+  private static final AtomicInteger ADDRESSES_USED = new AtomicInteger();
+
   final EtcdChannels channels = new EtcdChannels();
-  private final Map<String, EtcdProcess> members = new TreeMap<>();
+  private final Map<String, String> addresses = new TreeMap<>();
+  private final Map<String, Process> shells = new TreeMap<>();
   private final Set<String> started = new TreeSet<>();
   private final Path directory = assertDoesNotThrow(() -> Files.createTempDirectory("requorum-"));
   private final List<String> options;
@@ -82,22 +91,29 @@ final class LocalCluster implements ClusterUnderTest {
 
   @Override
   public MemberEndpoint endpoint(String name) {
-    return new MemberEndpoint(name, member(name).clientUrl, Optional.of(peerUrl(name)));
+    return new MemberEndpoint(name, url(name, 2379), Optional.of(peerUrl(name)));
   }
 
   @Override
   public URI peerUrl(String name) {
-    return member(name).peerUrl;
+    return url(name, 2380);
   }
 
   @Override
   public void kill(String name) {
-    member(name).kill();
+    assertDoesNotThrow(shells.get(name).getOutputStream()::close);
+    assertThat(shells.get(name).onExit()).succeedsWithin(Duration.ofSeconds(10));
   }
 
   @Override
   public void hang(String name) {
-    member(name).hang();
+    var etcd =
+        shells
+            .get(name)
+            .children()
+            .filter(one -> one.info().command().orElse("").contains("/etcd-"));
+    var stop = new ProcessBuilder("kill", "-STOP", "" + etcd.findFirst().orElseThrow().pid());
+    assertThat(assertDoesNotThrow(() -> stop.start().waitFor())).isZero();
   }
 
   @Override
@@ -107,11 +123,29 @@ final class LocalCluster implements ClusterUnderTest {
   }
 
   private void start(String name, String state) {
+    String version = System.getenv().getOrDefault("REQUORUM_ETCD_VERSION", "3.6.16");
+    Path etcd = Path.of(System.getenv().getOrDefault("REQUORUM_BIN", ""), "etcd-" + version);
+    assertThat(etcd).as("etcd in $REQUORUM_BIN").isExecutable();
     List<String> peers = started.stream().map(one -> one + "=" + peerUrl(one)).toList();
-    List<String> all = new ArrayList<>(options);
-    all.add("--initial-cluster=" + String.join(",", peers));
-    all.add("--initial-cluster-state=" + state);
-    member(name).start(name, directory, all);
+    var launch =
+        new ProcessBuilder(
+            "sh",
+            "-c",
+            UNTIL_INPUT_ENDS,
+            directory.resolve("log").toString(),
+            etcd.toString(),
+            "--name=" + name,
+            "--data-dir=" + directory.resolve(name),
+            "--listen-client-urls=" + url(name, 2379),
+            "--advertise-client-urls=" + url(name, 2379),
+            "--listen-peer-urls=" + peerUrl(name),
+            "--initial-advertise-peer-urls=" + peerUrl(name),
+            "--initial-cluster=" + String.join(",", peers),
+            "--initial-cluster-state=" + state,
+            "--unsafe-no-fsync",
+            "--log-level=warn");
+    launch.command().addAll(options);
+    shells.put(name, assertDoesNotThrow(launch::start));
   }
 
   @Override
@@ -142,11 +176,22 @@ final class LocalCluster implements ClusterUnderTest {
   @Override
   public void close() {
     channels.close();
-    members.values().forEach(EtcdProcess::kill);
+    shells.keySet().forEach(this::kill);
     assertDoesNotThrow(() -> MoreFiles.deleteRecursively(directory));
   }
 
-  private EtcdProcess member(String name) {
-    return members.computeIfAbsent(name, missing -> new EtcdProcess());
+  private URI url(String name, int port) {
+    return URI.create(
+        "http://" + addresses.computeIfAbsent(name, any -> unusedAddress()) + ":" + port);
+  }
+
+  /**
+   * A loopback address that no other process uses. A free port of 127.0.0.1 could be taken before
+   * etcd listens on it, by any connection that another member opens.
+   */
+  private static String unusedAddress() {
+    int number = ADDRESSES_USED.getAndIncrement();
+    return "127.%d.%d.%d"
+        .formatted(1 + ProcessHandle.current().pid() % 254, number / 254, 1 + number % 254);
   }
 }
