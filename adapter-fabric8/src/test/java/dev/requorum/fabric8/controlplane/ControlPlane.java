@@ -38,12 +38,8 @@ public final class ControlPlane {
 
   private ControlPlane() {
     try {
-      server =
-          new ControlPlaneLauncher(
-              "127.0.0.1",
-              List.of(),
-              Optional.empty(),
-              "--disable-admission-plugins=ServiceAccount");
+      String flag = "--disable-admission-plugins=ServiceAccount";
+      server = new ControlPlaneLauncher("127.0.0.1", List.of(), Optional.empty(), flag);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -54,11 +50,8 @@ public final class ControlPlane {
     admin.load(ControlPlane.class.getResourceAsStream("/etcdcluster-crd.yaml")).create();
     admin.load(ControlPlane.class.getResourceAsStream("/adapter-role.yaml")).create();
     bind(OPERATOR, ROLE);
-    Await.until(
-        "EtcdClusters are served",
-        Duration.ofMinutes(2),
-        () -> admin.raw("/apis/operator.etcd.io/v1alpha1/etcdclusters") != null,
-        () -> "404");
+    String path = "/apis/operator.etcd.io/v1alpha1/etcdclusters";
+    Await.until(path, Duration.ofMinutes(2), () -> admin.raw(path) != null, () -> "404");
   }
 
   /** A client with all rights. */

@@ -11,11 +11,8 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.KeyPairGenerator;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -28,6 +25,10 @@ import java.util.function.Supplier;
 public final class ControlPlaneLauncher {
   private final Path directory = Files.createTempDirectory("requorum-control-plane");
   private final Path certificate = directory.resolve("apiserver.crt");
+
+  /** The server makes it at its start, after its certificate. It also signs tokens with it. */
+  private final Path key = directory.resolve("apiserver.key");
+
   private final String adminToken = UUID.randomUUID().toString();
   private final List<String> wrapper;
   private final Path logs;
@@ -56,13 +57,9 @@ public final class ControlPlaneLauncher {
     Daemon server = start("kube-apiserver", serverFlags(address, port, etcdUrl), flags);
     Supplier<String> log = () -> etcd.lastWords() + "\n" + server.lastWords();
     Duration limit = Duration.ofMinutes(2);
-    // The server writes its key after its certificate.
-    Await.until(
-        "a certificate", limit, () -> Files.exists(directory.resolve("apiserver.key")), log);
-    try (KubernetesClient client =
-        new KubernetesClientBuilder()
-            .withConfig(admin().withRequestRetryBackoffLimit(0).build())
-            .build()) {
+    Await.until("a certificate", limit, () -> Files.exists(key), log);
+    Config once = admin().withRequestRetryBackoffLimit(0).build();
+    try (KubernetesClient client = new KubernetesClientBuilder().withConfig(once).build()) {
       Await.until("kube-apiserver is ready", limit, () -> isReady(client), log);
     }
   }
@@ -80,7 +77,6 @@ public final class ControlPlaneLauncher {
   private List<String> serverFlags(String address, int port, String etcdUrl) throws IOException {
     Path tokens =
         Files.writeString(directory.resolve("tokens"), adminToken + ",admin,1,system:masters\n");
-    Path key = Files.writeString(directory.resolve("service-accounts.key"), newKey());
     return List.of(
         "--etcd-servers=" + etcdUrl,
         "--bind-address=" + address,
@@ -95,18 +91,6 @@ public final class ControlPlaneLauncher {
         "--service-account-issuer=https://kubernetes.default.svc",
         "--service-account-key-file=" + key,
         "--service-account-signing-key-file=" + key);
-  }
-
-  private static String newKey() {
-    try {
-      KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
-      generator.initialize(2048);
-      byte[] key = generator.generateKeyPair().getPrivate().getEncoded();
-      return "-----BEGIN PRIVATE KEY-----\n%s\n-----END PRIVATE KEY-----\n"
-          .formatted(Base64.getMimeEncoder().encodeToString(key));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java platform has RSA", e);
-    }
   }
 
   private static boolean isReady(KubernetesClient client) {
