@@ -4,6 +4,8 @@ import dev.requorum.fabric8.controlplane.ControlPlane;
 import dev.requorum.fabric8.controlplane.ControlPlaneRestorationWorld;
 import dev.requorum.fabric8.controlplane.ControlPlaneWorld;
 import dev.requorum.ports.kubernetes.ArmingContract;
+import dev.requorum.ports.kubernetes.EvictionWorld;
+import dev.requorum.ports.kubernetes.PodEvictionContract;
 import dev.requorum.ports.kubernetes.RestorationContract;
 import dev.requorum.ports.kubernetes.RestorationWorld;
 import dev.requorum.ports.kubernetes.VolumeReplacementContract;
@@ -36,6 +38,14 @@ class Fabric8ContractsTest {
   class VolumeReplacements extends VolumeReplacementContract {
     @Override
     protected WorkloadWorld world() {
+      return new ControlPlaneWorld();
+    }
+  }
+
+  @Nested
+  class Evictions extends PodEvictionContract {
+    @Override
+    protected EvictionWorld world() {
       return new ControlPlaneWorld();
     }
   }

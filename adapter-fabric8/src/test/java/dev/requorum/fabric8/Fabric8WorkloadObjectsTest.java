@@ -9,6 +9,7 @@ import dev.requorum.fabric8.controlplane.ControlPlane;
 import dev.requorum.fabric8.controlplane.ControlPlaneWorld;
 import dev.requorum.fabric8.controlplane.Kubectl;
 import dev.requorum.ports.ClusterRef;
+import dev.requorum.ports.Outcome;
 import dev.requorum.ports.kubernetes.InitialCluster;
 import dev.requorum.ports.kubernetes.PersistentVolumeView.Reach;
 import dev.requorum.ports.kubernetes.StatefulSetView;
@@ -17,7 +18,6 @@ import dev.requorum.ports.kubernetes.VolumeView;
 import dev.requorum.ports.kubernetes.Workload;
 import dev.requorum.ports.kubernetes.WorkloadPart;
 import dev.requorum.ports.kubernetes.WorkloadView;
-import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.LimitRange;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Volume;
@@ -64,12 +64,9 @@ class Fabric8WorkloadObjectsTest {
     VolumeView before = volume();
     assertThat(before.is(Reach.MOUNTABLE)).isTrue();
 
-    String event =
-        """
-        reason: FailedMount, involvedObject: {kind: Pod, namespace: %s, uid: %s}, message:
-          'MountVolume.NewMounter initialization failed for volume "a" : path "/a" does not exist'
-        """;
-    kubectl.draft(Event.class, "demo-0.1", event, cluster.namespace(), podUid()).create();
+    String message =
+        "MountVolume.NewMounter initialization failed for volume \"a\" : path \"/a\" does not exist";
+    kubectl.warn("demo-0", "FailedMount", message);
 
     assertThat(volume().is(Reach.NOT_FOUND)).isTrue();
     assertThat(workload.replaceVolume(cluster, "demo-0", before.uid()).isDone()).isTrue();
@@ -154,6 +151,29 @@ class Fabric8WorkloadObjectsTest {
 
     assertThat(set(look()).armed()).isFalse();
     assertThat(world.restOfSpec(cluster).toString()).doesNotContain("force-new-cluster");
+  }
+
+  @Test
+  @DisplayName(
+      "A budget refuses an eviction and another volume. A pod with two budgets is restarted")
+  void budgets() {
+    kubectl.addBudget("demo", 2);
+    var refused = (Outcome.Refused) workload.evictPod(cluster, "demo-0", podUid());
+    assertThat(refused.why()).contains("budget demo needs 2 healthy pods");
+    world.askForAnotherVolume(cluster, "demo-0");
+    assertThat(workload.replaceVolume(cluster, "demo-0", volume().uid())).isEqualTo(refused);
+
+    kubectl.addBudget("of-a-user", 2);
+    assertThat(workload.evictPod(cluster, "demo-0", podUid()).isDone()).isTrue();
+  }
+
+  @Test
+  @DisplayName("A pod is restarted without the right to evict, which earlier releases lack")
+  void formerRoles() {
+    kubectl.addBudget("demo", 2);
+    Workload former = new Fabric8Workload(ControlPlane.shared().operatorWithout("pods/eviction"));
+
+    assertThat(former.evictPod(cluster, "demo-0", podUid()).isDone()).isTrue();
   }
 
   private ClusterRef clusterOn(String source) {

@@ -17,7 +17,7 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.Optional;
 
 /** The world of the restoration's contract on a real control plane. */
-public final class ControlPlaneRestorationWorld implements RestorationWorld {
+public final class ControlPlaneRestorationWorld implements RestorationWorld, BackupSource {
 
   /** The operator's image. */
   public static final String OPERATOR = "requorum/operator:test";
@@ -26,28 +26,25 @@ public final class ControlPlaneRestorationWorld implements RestorationWorld {
   private final ControlPlaneWorld workloads = new ControlPlaneWorld();
   private Optional<Backup> newest = Optional.empty();
 
-  private final BackupSource backups =
-      new BackupSource() {
-        @Override
-        public Optional<Backup> newest(ClusterRef cluster) {
-          return newest;
-        }
+  @Override
+  public Optional<Backup> newest(ClusterRef cluster) {
+    return newest;
+  }
 
-        @Override
-        public PodSpec fetching(ClusterRef cluster, String backup, PodSpec pod) {
-          return pod;
-        }
-      };
+  @Override
+  public PodSpec fetching(ClusterRef cluster, String backup, PodSpec pod) {
+    return pod;
+  }
 
   @Override
   public Restoration restoration() {
-    return new Fabric8Restoration(plane.operator(), OPERATOR, backups);
+    return new Fabric8Restoration(plane.operator(), OPERATOR, this);
   }
 
   @Override
   public Restoration restorationBlindTo(WorkloadPart part) {
     String resource = part == WorkloadPart.VOLUMES ? "persistentvolumes" : "pods";
-    return new Fabric8Restoration(plane.operatorWithout(resource), OPERATOR, backups);
+    return new Fabric8Restoration(plane.operatorWithout(resource), OPERATOR, this);
   }
 
   @Override

@@ -5,6 +5,7 @@ import static dev.requorum.fabric8.controlplane.Kubectl.patch;
 import dev.requorum.fabric8.Fabric8Workload;
 import dev.requorum.fabric8.internal.EtcdContainer;
 import dev.requorum.ports.ClusterRef;
+import dev.requorum.ports.kubernetes.EvictionWorld;
 import dev.requorum.ports.kubernetes.Workload;
 import dev.requorum.ports.kubernetes.WorkloadPart;
 import dev.requorum.ports.kubernetes.WorkloadWorld;
@@ -16,7 +17,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /** The world of the workload's contract on a real control plane: a namespace for each cluster. */
-public final class ControlPlaneWorld implements WorkloadWorld {
+public final class ControlPlaneWorld implements WorkloadWorld, EvictionWorld {
 
   private final ControlPlane plane = ControlPlane.shared();
 
@@ -24,6 +25,16 @@ public final class ControlPlaneWorld implements WorkloadWorld {
   public ControlPlaneWorld() {
     plane.admin().nodes().delete();
     addNode("spare");
+  }
+
+  @Override
+  public WorkloadWorld workloads() {
+    return this;
+  }
+
+  @Override
+  public void protect(ClusterRef cluster, int members) {
+    new Kubectl(cluster).addBudget("demo", members);
   }
 
   @Override
@@ -52,7 +63,7 @@ public final class ControlPlaneWorld implements WorkloadWorld {
   /** A new cluster whose StatefulSet has this change. */
   public ClusterRef cluster(int size, Consumer<StatefulSetSpec> change) {
     ClusterRef cluster = Kubectl.newCluster();
-    StatefulSet set =
+    var set =
         Serialization.unmarshal(
             getClass().getResourceAsStream("/statefulset.yaml"), StatefulSet.class);
     set.getSpec().setReplicas(size);

@@ -1,17 +1,21 @@
 package dev.requorum.fabric8.controlplane;
 
 import static dev.requorum.fabric8.controlplane.Manifests.parse;
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.requorum.ports.ClusterRef;
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -32,7 +36,7 @@ public record Kubectl(ClusterRef cluster) {
   /** Creates the EtcdCluster {@code demo} in a new namespace. */
   public static ClusterRef newCluster() {
     ClusterRef cluster = new ClusterRef("w" + NAMESPACES.incrementAndGet(), "demo");
-    Manifests.createNamespace(ADMIN, cluster.namespace());
+    ADMIN.resource(parse(Namespace.class, "metadata: {name: %s}", cluster.namespace())).create();
     new Kubectl(cluster).etcdCluster().create();
     return cluster;
   }
@@ -83,6 +87,23 @@ public record Kubectl(ClusterRef cluster) {
       Class<T> kind, String name, String fields, Object... values) {
     String metadata = "metadata: {namespace: %s, name: %s}, ".formatted(cluster.namespace(), name);
     return ADMIN.resource(parse(kind, metadata + fields, values));
+  }
+
+  /** Creates a budget for the members, and waits until it has counted them. */
+  public void addBudget(String name, int minAvailable) {
+    String spec = "spec: {minAvailable: %d, selector: {matchLabels: {app: demo}}}";
+    var budget = draft(PodDisruptionBudget.class, name, spec, minAvailable);
+    budget.create();
+    int pods = set().get().getSpec().getReplicas();
+    budget.waitUntilCondition(now -> now.getStatus().getCurrentHealthy() == pods, 2, MINUTES);
+  }
+
+  /** The pod gets a warning. */
+  public void warn(String pod, String reason, String message) {
+    String fields =
+        "type: Warning, reason: %s, message: '%s', involvedObject: {kind: Pod, namespace: %s, uid: %s}";
+    String uid = pod(pod).require().getMetadata().getUid();
+    draft(Event.class, pod, fields, reason, message, cluster.namespace(), uid).create();
   }
 
   /** Merges the fields into the object, or into its status if they begin with that. */

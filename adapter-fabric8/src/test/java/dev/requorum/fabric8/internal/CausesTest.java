@@ -117,6 +117,32 @@ class CausesTest {
     assertThat(causes("demo-0").get("demo-0")).isEqualTo(cause);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "parse https://root:hunter2@etcd:2379: no host, parse https://***@etcd:2379: no host",
+    "bad --discovery-password=hunter2 given, bad --discovery-password=*** given",
+    "mount -o user=a;PASSWORD=hunter2 failed, mount -o user=a;PASSWORD=*** failed",
+    "header Authorization: Bearer hunter2, header Authorization: Bearer ***",
+    "token eyJhbGciOi.hunter2.x refused, token *** refused",
+    "bad key -----BEGIN PRIVATE KEY----- hunter2 -----END PRIVATE KEY----- here, bad key -----BEGIN *** here",
+    "bad key -----BEGIN PRIVATE KEY----- hunter2, bad key -----BEGIN ***",
+    "volume \"server-secret\" : secret \"tls\" not found, volume \"server-secret\" : secret \"tls\" not found",
+    "exceeded quota: a; used: limits.cpu=3, exceeded quota: a; used: limits.cpu=3"
+  })
+  @DisplayName("is quoted without secrets, and otherwise unchanged")
+  void secrets(String said, String told) {
+    assertThat(Causes.quote(said)).isEqualTo(told);
+  }
+
+  @Test
+  @DisplayName("is quoted in one line that a terminal only prints, and in 250 characters at most")
+  void oneLine() {
+    assertThat(Causes.quote("\u001b[2Jfirst\n\tsecond\u202e \u0000third\r\n"))
+        .isEqualTo("[2Jfirst second third");
+    assertThat(Causes.quote("x".repeat(250))).doesNotContain("…");
+    assertThat(Causes.quote("x".repeat(251))).hasSize(250).endsWith("x…");
+  }
+
   private Map<String, String> causes(String... wanted) {
     return new Causes(new StatefulSet(), object -> events).of(Set.of(wanted), pods, claims);
   }

@@ -32,23 +32,15 @@ class ClaimAnnotationsTest {
           "operator.etcd.io/kept-directories", "i-1=.,i-2=i-1-1");
 
   @Test
-  @DisplayName("They are words that kubectl describe shows, and come back as they were")
+  @DisplayName("They are words that kubectl describe shows, and leave other annotations alone")
   void roundTrip() {
-    assertThat(ClaimAnnotations.with(Map.of(), MARKS)).isEqualTo(WRITTEN);
-    assertThat(read(WRITTEN)).isEqualTo(MARKS);
-    assertThat(ClaimAnnotations.readable(read(WRITTEN))).isTrue();
-  }
-
-  @Test
-  @DisplayName("No marks are no annotations; those of others stay")
-  void none() {
     Map<String, String> others = Map.of("example.org/note", "keep me");
-
-    assertThat(read(null)).isEqualTo(VolumeMarks.none());
-    assertThat(read(others)).isEqualTo(VolumeMarks.none());
     Map<String, String> marked = ClaimAnnotations.with(others, MARKS);
-    assertThat(marked).containsAllEntriesOf(others).containsAllEntriesOf(WRITTEN);
+
+    assertThat(marked).hasSize(4).containsAllEntriesOf(others).containsAllEntriesOf(WRITTEN);
+    assertThat(read(marked)).isEqualTo(MARKS).matches(ClaimAnnotations::readable);
     assertThat(ClaimAnnotations.with(marked, VolumeMarks.none())).isEqualTo(others);
+    assertThat(read(others)).isEqualTo(VolumeMarks.none()).isEqualTo(read(null));
   }
 
   @Test

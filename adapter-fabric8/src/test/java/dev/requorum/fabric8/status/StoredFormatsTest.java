@@ -7,13 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.requorum.ports.record.Incident;
-import dev.requorum.ports.record.Phase;
-import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.Step;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -52,15 +49,20 @@ class StoredFormatsTest {
 
   @ParameterizedTest(name = "format {0}: {1}")
   @MethodSource("records")
-  @DisplayName("is read, and nothing of its account is lost when it is stored again")
+  @DisplayName("is stored again without a loss, and so that releases of format 1 can read it")
   void nothingIsLost(int format, String name, JsonNode stored) {
     Map<String, String> before = values(stored);
-    Map<String, String> after = values(write(read(stored)));
+    JsonNode written = write(read(stored));
+    Map<String, String> after = values(written);
 
     before.keySet().removeIf(path -> format == 1 && DROPPED.matcher(path).matches());
     assertThat(after.keySet()).containsAll(before.keySet());
     before.keySet().removeIf(path -> format == 1 && REPLACED.matcher(path).matches());
     assertThat(after).containsAllEntriesOf(before);
+
+    assertThat(written.has("survivor")).isEqualTo(!after.get("/phase").equals("Detecting"));
+    assertThat(written.get("armedAt")).isEqualTo(written.get("noReturnAt"));
+    assertThat(after.containsKey("/restore/since")).isEqualTo(after.containsKey("/restore/number"));
   }
 
   @ParameterizedTest(name = "format {0}: {1}")
@@ -77,20 +79,6 @@ class StoredFormatsTest {
     assertThat(incident.forcedInPlace())
         .isEqualTo(
             format == 1 && incident.noReturnAt().isPresent() && name.startsWith("ForceNewCluster"));
-  }
-
-  @ParameterizedTest(name = "format {0}: {1}")
-  @MethodSource("records")
-  @DisplayName("can be read by releases of format 1 after it is stored here")
-  void former(int format, String name, JsonNode stored) {
-    RecoveryRecord record = read(stored);
-    JsonNode written = write(record);
-
-    boolean committed = record.incident().orElseThrow().phase() != Phase.DETECTING;
-    Set<String> fields = values(written).keySet();
-    assertThat(written.has("survivor")).isEqualTo(committed);
-    assertThat(written.get("armedAt")).isEqualTo(written.get("noReturnAt"));
-    assertThat(fields.contains("/restore/since")).isEqualTo(fields.contains("/restore/number"));
   }
 
   /** Each value by its path, such as {@code /plan/survivor/name}. */

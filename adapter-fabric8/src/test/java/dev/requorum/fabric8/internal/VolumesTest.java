@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("A PersistentVolume")
-class RemainingVolumesTest {
+class VolumesTest {
 
   private static final Backup AT_NOON =
       new Backup("demo/1", Instant.parse("2026-01-31T12:00:00Z"), 7);

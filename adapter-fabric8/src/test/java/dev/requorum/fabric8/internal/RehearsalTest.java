@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("A quota without room for another pod")
-class QuotaExcessTest {
+class RehearsalTest {
 
   private static final String NEEDS = "resources: {requests: {memory: 128Mi}, limits: {cpu: 500m}}";
   private static final Pod MEMBER = parse(Pod.class, "spec: {containers: [{%s}]}", NEEDS);
