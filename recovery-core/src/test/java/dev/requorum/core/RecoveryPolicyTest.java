@@ -1,83 +1,66 @@
 package dev.requorum.core;
 
+import static dev.requorum.ports.Copy.with;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.requorum.ports.Copy;
 import dev.requorum.ports.etcd.ProbeLimits;
+import java.lang.reflect.RecordComponent;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("S22")
 @DisplayName("S22: a policy bounds each wait, and refuses what is no bound, by name")
 class RecoveryPolicyTest {
 
-  private static final List<String> WAITS =
-      List.of(
-          "gracePeriod",
-          "downGracePeriod",
-          "incidentInterval",
-          "calmInterval",
-          "longestCredit",
-          "lastKnownInterval",
-          "announcementAge",
-          "stepLimit");
+  private static final RecoveryPolicy DEFAULTS = RecoveryPolicy.defaults();
 
   @ParameterizedTest(name = "{0} s")
   @ValueSource(longs = {0, -1})
   @DisplayName("no wait is zero, or less")
   void positive(long seconds) {
-    for (String name : WAITS) {
-      assertThatThrownBy(
-              () -> Copy.with(RecoveryPolicy.defaults(), name, Duration.ofSeconds(seconds)))
-          .rootCause()
-          .isInstanceOf(IllegalArgumentException.class)
-          .hasMessageStartingWith(name + " must be longer than zero");
+    for (Record limits : List.of(DEFAULTS, DEFAULTS.attempts())) {
+      Stream.of(limits.getClass().getRecordComponents())
+          .filter(component -> component.getType() == Duration.class)
+          .map(RecordComponent::getName)
+          .forEach(
+              name -> assertRefused(limits, name, Duration.ofSeconds(seconds), "longer than zero"));
     }
   }
 
   @Test
   @DisplayName("what may come back is waited for at least as long as what cannot")
   void longerForTheDown() {
-    Duration minute = Duration.ofMinutes(1);
-    RecoveryPolicy equal = RecoveryPolicy.defaults().withWindows(minute, minute);
-    assertThat(equal.gracePeriod()).isEqualTo(minute);
-    assertThat(equal.downGracePeriod()).isEqualTo(minute);
-    assertThatThrownBy(() -> equal.withWindows(minute, minute.minusMillis(1)))
-        .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("downGracePeriod must not be shorter than gracePeriod");
+    Duration minute = Duration.ofMinutes(2);
+    RecoveryPolicy equal = DEFAULTS.withWindows(minute, minute);
+
+    assertThat(List.of(equal.gracePeriod(), equal.downGracePeriod())).containsOnly(minute);
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> equal.withWindows(minute, minute.minusMillis(1)))
+        .withMessageContaining("downGracePeriod must not be shorter than gracePeriod");
   }
 
   @Test
   @DisplayName("a restore raises the revision by one at least")
   void bump() {
-    RecoveryPolicy policy = RecoveryPolicy.defaults();
-    assertThat(policy.withLimits(policy.attempts(), 1).revisionBump()).isEqualTo(1);
-    assertThatThrownBy(() -> policy.withLimits(policy.attempts(), 0))
-        .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("revisionBump must be 1 or more");
+    assertThat(DEFAULTS.withLimits(DEFAULTS.attempts(), 1).revisionBump()).isOne();
+    assertRefused(DEFAULTS, "revisionBump", 0, "1 or more");
   }
 
-  @Test
+  @ParameterizedTest
+  @CsvSource({"1, 0", "10, 11"})
   @DisplayName("from one rebuild within the window to as many as are remembered")
-  void attempts() {
-    Duration hour = Duration.ofHours(1);
-    assertThat(new AttemptLimits(1, hour, hour).maxAttempts()).isEqualTo(1);
-    assertThat(new AttemptLimits(AttemptLimits.MOST, hour, hour).maxAttempts()).isEqualTo(10);
-    for (int wrong : new int[] {0, AttemptLimits.MOST + 1}) {
-      assertThatThrownBy(() -> new AttemptLimits(wrong, hour, hour))
-          .isInstanceOf(IllegalArgumentException.class)
-          .hasMessageContaining("maxAttempts must be from 1 to 10, not " + wrong);
-    }
-    assertThatThrownBy(() -> new AttemptLimits(1, Duration.ZERO, hour))
-        .hasMessageStartingWith("window must be longer");
-    assertThatThrownBy(() -> new AttemptLimits(1, hour, Duration.ZERO))
-        .hasMessageStartingWith("coolDown must be longer");
+  void attempts(int allowed, int refused) {
+    assertThat(with(DEFAULTS.attempts(), "maxAttempts", allowed).maxAttempts()).isEqualTo(allowed);
+    assertRefused(DEFAULTS.attempts(), "maxAttempts", refused, "from 1 to 10, not " + refused);
   }
 
   @Test
@@ -117,5 +100,12 @@ class RecoveryPolicyTest {
                 7));
     assertThat(built.toBuilder().build()).isEqualTo(built);
     assertThat(RecoveryPolicy.builder().build()).isEqualTo(RecoveryPolicy.defaults());
+  }
+
+  private static void assertRefused(Record limits, String name, Object value, String rule) {
+    assertThatThrownBy(() -> with(limits, name, value))
+        .rootCause()
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageStartingWith(name + " must be " + rule);
   }
 }

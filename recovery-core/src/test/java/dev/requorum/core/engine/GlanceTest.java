@@ -1,83 +1,95 @@
 package dev.requorum.core.engine;
 
+import static dev.requorum.core.model.Expected.assertStep;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 
 import dev.requorum.core.Decision;
-import dev.requorum.core.Observation;
 import dev.requorum.core.model.Operator;
 import dev.requorum.core.sim.Interceptor;
 import dev.requorum.core.sim.Sandbox;
+import dev.requorum.ports.Reason;
 import dev.requorum.ports.etcd.MemberProbe;
-import dev.requorum.ports.record.RecoveryRecord;
+import dev.requorum.ports.record.KnownMember;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.BeforeEach;
+import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A glance at a calm cluster")
+@DisplayName("A look at a cluster that takes no turn")
 class GlanceTest {
 
-  private final Sandbox world = Sandbox.of(3);
-  private Turn calm;
-
-  @BeforeEach
-  void untilCalm() {
-    Operator operator = new Operator(world);
-    operator.untilSteady();
-    calm = operator.turn().orElseThrow();
-    assertThat(calm.isCalm()).isTrue();
-  }
+  private final Operator operator = Operator.ofSteady(3);
+  private final Sandbox world = operator.world();
+  private final Turn calm = operator.turn().orElseThrow();
 
   @Test
-  @DisplayName("asks the members alone, and knows their revisions of now")
+  @DisplayName("a glance asks the members alone, and knows their revisions of now")
   void revisions() {
     world.write();
     world.advance(Duration.ofMinutes(1));
 
-    Turn now = blind().glance(calm, Operator.POLICY).orElseThrow();
+    Turn now = glance().orElseThrow();
 
-    assertThat(now.isCalm()).isTrue();
+    assertThat(List.of(calm, now)).allMatch(Turn::isCalm);
     assertThat(now.record().lastKnown().members())
+        .map(KnownMember::revision)
         .hasSize(3)
-        .allMatch(member -> member.revision() == world.revision().orElseThrow());
+        .containsOnly(world.revision().orElseThrow());
     assertThat(now.record()).isNotEqualTo(world.record());
     assertThat(now.recheckAfter()).isEqualTo(Operator.POLICY.calmInterval());
   }
 
   @Test
-  @DisplayName("reaches the listener, and so does a look at a paused cluster")
-  void told() {
-    List<Decision> told = new ArrayList<>();
-    TurnListener listener =
-        new TurnListener() {
-          @Override
-          public void decided(Observation seen, RecoveryRecord before, Decision decision) {
-            told.add(decision);
-          }
-        };
-    RecoveryEngine engine = new RecoveryEngine(world.ports(), listener);
-    Turn glance = engine.glance(calm, Operator.POLICY).orElseThrow();
-    Turn paused = engine.paused(world.goal(), Operator.POLICY, world.record());
-    assertThat(told).containsExactly(glance.decision(), paused.decision());
-  }
-
-  @Test
-  @DisplayName("leaves everything to a turn when a member does not answer")
+  @DisplayName("a glance leaves everything to a turn when a member does not answer")
   void memberDown() {
     world.mute(1);
 
-    assertThat(blind().glance(calm, Operator.POLICY)).isEmpty();
+    assertThat(glance()).isEmpty();
   }
 
-  /** An engine that can reach nobody but the members. */
-  private RecoveryEngine blind() {
+  @Test
+  @DisplayName("a paused cluster does not grow, and says that it would")
+  void wouldGrow() {
+    world.askForSize(4);
+
+    assertPaused("wait", "The cluster is paused...Adding demo-3 as a learner");
+  }
+
+  @Test
+  @DisplayName("a paused cluster needs a human when its quorum is lost")
+  void lost() {
+    List.of(0, 1).forEach(world::loseVolume);
+
+    assertPaused("block", null);
+  }
+
+  @Test
+  @DisplayName("both reach the listener")
+  void told() {
+    List<Decision> told = new ArrayList<>();
+    RecoveryEngine engine = operator.watchedBy((point, one) -> told.add(one)).engine();
+
+    Turn glance = engine.glance(calm, Operator.POLICY).orElseThrow();
+    Turn paused = engine.paused(world.goal(), Operator.POLICY, world.record());
+
+    assertThat(told).containsExactly(glance.decision(), paused.decision());
+  }
+
+  private Optional<Turn> glance() {
     Interceptor onlyProbes =
-        call -> {
-          assertThat(call.port()).isEqualTo(MemberProbe.class);
-          return call.proceed();
-        };
-    return new RecoveryEngine(Interceptor.around(world.ports(), onlyProbes), TurnListener.none());
+        call -> call.port() == MemberProbe.class ? call.proceed() : fail(call.name());
+    return operator.through(onlyProbes).engine().glance(calm, Operator.POLICY);
+  }
+
+  private void assertPaused(String act, String message) {
+    List<Object> before = List.of(world.acts(), world.record(), world.announcements());
+
+    Turn turn = operator.engine().paused(world.goal(), Operator.POLICY, world.record());
+
+    assertThat(List.of(world.acts(), world.record(), world.announcements())).isEqualTo(before);
+    assertStep(turn.decision(), act, Reason.PAUSED, message);
   }
 }

@@ -3,16 +3,16 @@ package dev.requorum.core.engine;
 import static dev.requorum.ports.Copy.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.requorum.core.RecoveryPolicy;
-import dev.requorum.core.sim.Interceptor;
+import dev.requorum.core.model.Loss;
+import dev.requorum.core.model.Operator;
 import dev.requorum.core.sim.Sandbox;
 import dev.requorum.ports.Announcement;
-import dev.requorum.ports.ClusterGoal;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.RecoveryWish;
 import dev.requorum.ports.Vocabulary;
 import dev.requorum.ports.kubernetes.WorkloadView;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,51 +21,40 @@ import org.junit.jupiter.params.provider.CsvSource;
 @DisplayName("In another operator, the engine")
 class OtherOperatorsTest {
 
-  private final Sandbox world = Sandbox.of(3);
+  private final Operator operator = Operator.ofSteady(3);
+  private final Sandbox world = operator.world();
 
   @Test
   @DisplayName("warns once of each risk while the cluster is healthy")
   void warns() {
-    Ports ports = Interceptor.around(world.ports(), call -> atRisk(call.proceed()));
+    List<String> risks = List.of("no probe", "no TLS");
+    Operator atRisk =
+        operator.through(
+            call ->
+                call.name().equals("observe")
+                    ? with((WorkloadView) call.proceed(), "risks", risks)
+                    : call.proceed());
 
-    Turn last = turns(ports, world.goal());
+    atRisk.steps(80);
 
-    assertThat(last.isCalm()).isTrue();
-    assertThat(last.risks()).containsExactly("no probe", "no TLS");
+    assertThat(atRisk.step()).matches(Turn::isCalm).returns(risks, Turn::risks);
     assertThat(world.announcements())
         .allMatch(one -> one.warning() && one.reason() == Reason.RECOVERY_AT_RISK)
         .map(Announcement::message)
-        .isEqualTo(last.risks());
+        .isEqualTo(risks);
   }
 
   @ParameterizedTest
   @CsvSource({"APPROVE, set spec.approve to", "NEVER, spec.repair.mode is Never"})
   @DisplayName("speaks in that operator's words")
   void words(RecoveryWish.Mode mode, String words) {
+    Vocabulary own = new Vocabulary("Store", "set spec.approve to ", "spec.repair.");
     world.askFor(mode);
-    ClusterGoal goal =
-        world
-            .goal()
-            .withVocabulary(new Vocabulary("Store", "set spec.approve to ", "spec.repair."));
-    turns(world.ports(), goal);
-    world.loseVolume(0);
-    world.loseVolume(1);
+    Loss.TWO_VOLUMES.hit(world);
+    operator.steps(20);
 
-    assertThat(turns(world.ports(), goal).decision().message()).contains(words);
-  }
+    Optional<Turn> turn = operator.engine().turn(world.goal().withVocabulary(own), Operator.POLICY);
 
-  private Turn turns(Ports ports, ClusterGoal goal) {
-    RecoveryEngine engine = new RecoveryEngine(ports, TurnListener.none());
-    for (int turn = 0; turn < 80; turn++) {
-      world.advance(engine.turn(goal, RecoveryPolicy.defaults()).orElseThrow().recheckAfter());
-      world.tick();
-    }
-    return engine.turn(goal, RecoveryPolicy.defaults()).orElseThrow();
-  }
-
-  private static Object atRisk(Object answer) {
-    return answer instanceof WorkloadView view
-        ? with(view, "risks", List.of("no probe", "no TLS"))
-        : answer;
+    assertThat(turn.orElseThrow().decision().message()).contains(words);
   }
 }

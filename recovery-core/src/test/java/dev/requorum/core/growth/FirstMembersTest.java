@@ -4,17 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.core.model.Look;
 import dev.requorum.core.model.Recorded;
+import dev.requorum.core.model.Table;
 import dev.requorum.ports.ClusterGoal;
-import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.kubernetes.InitialCluster;
 import dev.requorum.ports.kubernetes.OrdinalWindow;
-import dev.requorum.ports.record.KnownMember;
-import dev.requorum.ports.record.LastKnown;
 import dev.requorum.ports.record.RecoveryRecord;
-import dev.requorum.ports.record.SampleRecords;
 import dev.requorum.ports.record.Step;
 import dev.requorum.ports.record.Strategy;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
@@ -23,65 +19,40 @@ import org.junit.jupiter.api.Test;
 @DisplayName("The first members")
 class FirstMembersTest {
 
-  private static final Optional<String> TOP = Optional.empty();
-  private static final ClusterGoal GOAL =
-      new ClusterGoal(new ClusterRef("test", "demo"), 3, ClusterGoal.Scheme.HTTP, Optional.empty());
+  private static final ClusterGoal GOAL = Look.of("3 voters").seen().goal();
 
   @Test
   @DisplayName("of a new cluster all start at once")
   void created() {
-    FirstMembers first = new FirstMembers(GOAL, RecoveryRecord.empty(), Set.of(), TOP);
+    FirstMembers first = new FirstMembers(GOAL, RecoveryRecord.empty(), Set.of(), Optional.empty());
 
+    InitialCluster told = first.initialCluster(first.window());
     assertThat(first.window()).isEqualTo(new OrdinalWindow(0, 3));
-    assertThat(first.initialCluster(first.window()).state()).isEqualTo(InitialCluster.State.NEW);
-    assertThat(first.initialCluster(first.window()).members())
-        .containsOnlyKeys("demo-0", "demo-1", "demo-2");
+    assertThat(told.state()).isEqualTo(InitialCluster.State.NEW);
+    assertThat(told.members()).containsOnlyKeys("demo-0", "demo-1", "demo-2");
   }
 
-  @Test
-  @DisplayName("of a cluster over the volumes of a former one start only on those volumes")
-  void madeAgain() {
-    FirstMembers first =
-        new FirstMembers(GOAL, RecoveryRecord.empty(), Set.of(1, 4), Optional.of("restored"));
-
-    assertThat(first.window()).isEqualTo(new OrdinalWindow(0, 5));
-    assertThat(first.initialCluster(first.window()))
-        .isEqualTo(InitialCluster.sealed().in(Optional.of("restored")));
-  }
-
-  @Test
-  @DisplayName("of a cluster that has lived are those that it had, in the directory on record")
-  void lived() {
-    List<KnownMember> known = Look.of("5 voters; 0 1 3 not a member").knownNow().members();
+  @Table(
+      """
+      # over the volumes of a former cluster, in the directory that is found there
+      nothing on record                                                 |         | [0, 5) | found
+      # those that the cluster had, in the directory on record
+      5 voters; 0 1 3 not a member; on record; directory on record: old |         | [2, 5) | old
+      # in a rebuild, in the new directory once the survivor may run in it
+      lost; directory on record: old                                    | RESTORE | [0, 3) | old
+      lost; directory on record: old                                    | ADOPT   | [0, 3) | i-1-1
+      """)
+  @DisplayName("of any other cluster start sealed; demo-1 and demo-4 have volumes")
+  void sealed(Look look, Step step, String window, String directory) {
     RecoveryRecord record =
-        RecoveryRecord.empty()
-            .withLastKnown(new LastKnown(true, Optional.empty(), known, Optional.of("recorded")));
-    FirstMembers first = new FirstMembers(GOAL, record, Set.of(0), TOP);
+        step == null
+            ? look.record()
+            : Recorded.rebuilding(look, step, Recorded.plan(Strategy.RESTORE, 2), 1);
 
-    assertThat(first.window()).isEqualTo(new OrdinalWindow(2, 3));
+    FirstMembers first = new FirstMembers(GOAL, record, Set.of(1, 4), Optional.of("found"));
+
+    assertThat(first.window()).hasToString(window);
     assertThat(first.initialCluster(first.window()))
-        .isEqualTo(InitialCluster.sealed().in(Optional.of("recorded")));
-  }
-
-  @Test
-  @DisplayName("of a cluster in a rebuild use the new directory once the survivor may run in it")
-  void rebuilding() {
-    RecoveryRecord record = SampleRecords.rebuilding();
-    FirstMembers first = new FirstMembers(GOAL, record, Set.of(), TOP);
-
-    assertThat(first.initialCluster(first.window()).directory())
-        .isEqualTo(record.incident().orElseThrow().newDirectory());
-  }
-
-  @Test
-  @DisplayName("of a cluster in a rebuild use the former directory before that")
-  void rebuildingBeforeNoReturn() {
-    RecoveryRecord record =
-        Recorded.rebuilding(Look.lost(), Step.RESTORE, Recorded.plan(Strategy.RESTORE, 2), 1);
-    FirstMembers first = new FirstMembers(GOAL, record, Set.of(), TOP);
-
-    assertThat(record.incident().orElseThrow().newDirectory()).isPresent();
-    assertThat(first.initialCluster(first.window()).directory())
-        .isEqualTo(record.lastKnown().dataDirectory());
+        .isEqualTo(InitialCluster.sealed().in(Optional.of(directory)));
   }
 }

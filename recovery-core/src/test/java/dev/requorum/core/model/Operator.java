@@ -4,16 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.core.AttemptLimits;
 import dev.requorum.core.RecoveryPolicy;
+import dev.requorum.core.engine.Ports;
 import dev.requorum.core.engine.RecoveryEngine;
 import dev.requorum.core.engine.Turn;
 import dev.requorum.core.engine.TurnListener;
 import dev.requorum.core.internal.account.Words;
+import dev.requorum.core.sim.Interceptor;
 import dev.requorum.core.sim.Sandbox;
-import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.Phase;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 
 /** An engine at work on a world: it turns, waits as long as it wants to, and the world moves on. */
 public record Operator(Sandbox world, RecoveryPolicy policy, RecoveryEngine engine) {
@@ -27,11 +29,25 @@ public record Operator(Sandbox world, RecoveryPolicy policy, RecoveryEngine engi
   private static final int TURNS_AT_MOST = 600;
 
   public Operator(Sandbox world) {
-    this(world, TurnListener.none());
+    this(world, POLICY, new RecoveryEngine(world.ports(), TurnListener.none()));
   }
 
-  public Operator(Sandbox world, TurnListener listener) {
-    this(world, POLICY, new RecoveryEngine(world.ports(), listener));
+  /** The operator of a healthy cluster in which nothing is left to do. */
+  public static Operator ofSteady(int size) {
+    Operator operator = new Operator(Sandbox.of(size));
+    operator.untilSteady();
+    return operator;
+  }
+
+  /** Another operator of the same world, whose calls of ports are intercepted. */
+  public Operator through(Interceptor interceptor) {
+    Ports ports = Interceptor.around(world.ports(), interceptor);
+    return new Operator(world, policy, new RecoveryEngine(ports, TurnListener.none()));
+  }
+
+  /** Another operator of the same world, which tells the watcher how far a turn is. */
+  public Operator watchedBy(Watcher watcher) {
+    return new Operator(world, policy, new RecoveryEngine(world.ports(), watcher));
   }
 
   /** One turn; the world and its clock stand still. */
@@ -49,9 +65,7 @@ public record Operator(Sandbox world, RecoveryPolicy policy, RecoveryEngine engi
   }
 
   public void steps(int count) {
-    for (int i = 0; i < count; i++) {
-      step();
-    }
+    IntStream.range(0, count).forEach(turn -> step());
   }
 
   /** Goes on until it holds; an error that shows the record where it never does. */
@@ -82,7 +96,7 @@ public record Operator(Sandbox world, RecoveryPolicy policy, RecoveryEngine engi
 
   public void untilPhase(Phase phase) {
     until(
-        "phase " + phase,
-        () -> world.record().incident().map(Incident::phase).equals(Optional.of(phase)));
+        phase.word(),
+        () -> world.record().incident().filter(in -> in.phase() == phase).isPresent());
   }
 }

@@ -3,182 +3,184 @@ package dev.requorum.core.model;
 import static dev.requorum.ports.Copy.with;
 
 import dev.requorum.ports.Fact;
-import dev.requorum.ports.etcd.Alarm;
-import dev.requorum.ports.etcd.ClusterId;
+import dev.requorum.ports.RecoveryWish;
 import dev.requorum.ports.etcd.MemberId;
-import dev.requorum.ports.etcd.MemberStatus;
 import dev.requorum.ports.kubernetes.InitialCluster;
-import dev.requorum.ports.kubernetes.PersistentVolumeView;
-import dev.requorum.ports.kubernetes.PersistentVolumeView.Reach;
+import dev.requorum.ports.kubernetes.OrdinalWindow;
+import dev.requorum.ports.kubernetes.RestoreView;
+import dev.requorum.ports.kubernetes.RestoreView.State;
 import dev.requorum.ports.kubernetes.Serving;
 import dev.requorum.ports.kubernetes.Storage;
-import dev.requorum.ports.kubernetes.VolumeMarks;
-import dev.requorum.ports.kubernetes.VolumeView;
 import dev.requorum.ports.kubernetes.WorkloadPart;
+import dev.requorum.ports.record.Incident;
+import dev.requorum.ports.record.RecoveryRecord;
+import dev.requorum.ports.record.Strategy;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
-import java.util.regex.Matcher;
+import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
- * What can be said of a {@link Look} in a table. A phrase that begins with ordinals is about these
- * members: {@code 0 1 gone}.
+ * What can be said of a {@link Look}. Below, {@code #} stands for a number in a phrase, and a colon
+ * for the text after it. A phrase that begins with ordinals is about these members: {@code 0 1
+ * gone}. {@link MemberPhrases} has those.
  */
 final class Phrases {
 
-  private static final Pattern PHRASE = Pattern.compile("((?:\\d+ )*)(.+)");
+  private static final Pattern PHRASE = Pattern.compile("((?:\\d+ )*)([^:]+:?) ?(.*)");
+  private static final Pattern NUMBER = Pattern.compile("(?<!\\w)-?\\d+");
 
-  private static final Pattern FRESHNESS = Pattern.compile("at (\\d+)/(\\d+)/(\\d+)");
+  /** A phrase without its ordinals, taken apart. */
+  record Phrase(String form, List<Integer> numbers, String text) {
 
-  private static final Pattern PODS = Pattern.compile("pods (\\d+) to (\\d+)");
-
-  private static final VolumeMarks KEEPING =
-      new VolumeMarks(
-          Optional.empty(),
-          Optional.empty(),
-          List.of(new VolumeMarks.KeptDirectory("i-0", Optional.empty())));
+    int number() {
+      return numbers.get(0);
+    }
+  }
 
   private Phrases() {}
 
-  static Look apply(Look look, String phrases) {
-    for (String phrase : phrases.split("; *")) {
-      Matcher parts = PHRASE.matcher(phrase);
-      if (parts.matches() && parts.group(1).isEmpty()) {
-        ofAll(look, phrase);
-      } else if (parts.matches()) {
-        for (String ordinal : parts.group(1).split(" ")) {
-          ofMember(look, Integer.parseInt(ordinal), parts.group(2));
-        }
+  static void apply(Look look, String words) {
+    MatchResult parts = PHRASE.matcher(words).results().findFirst().orElseThrow();
+    List<Integer> numbers =
+        NUMBER.matcher(parts.group(2)).results().map(one -> Integer.valueOf(one.group())).toList();
+    Phrase phrase =
+        new Phrase(NUMBER.matcher(parts.group(2)).replaceAll("#"), numbers, parts.group(3));
+    if (parts.group(1).isEmpty()) {
+      ofEtcd(look, phrase);
+    } else {
+      Stream.of(parts.group(1).split(" "))
+          .forEach(one -> new MemberPhrases(look, Integer.parseInt(one), phrase).apply());
+    }
+  }
+
+  private static void ofEtcd(Look look, Phrase phrase) {
+    switch (phrase.form()) {
+      case "lost" -> look.but("no leader; 0 1 gone");
+      case "no leader" -> {
+        lead(look, Optional.empty());
+        look.otherMemberList = Optional.of(Fact.unknown("no leader"));
       }
+      case "member list fails" -> look.otherMemberList = Optional.of(Fact.unknown("timed out"));
+      case "member list empty" -> look.otherMemberList = Optional.of(Fact.known(List.of()));
+      case "member list confirmed" -> look.otherMemberList = Optional.empty();
+      case "after # s" -> look.at = Look.AT.plusSeconds(phrase.number());
+      case "after # ms" -> look.at = Look.AT.plusMillis(phrase.number());
+      default -> ofKubernetes(look, phrase);
     }
-    return look;
   }
 
-  private static Look ofAll(Look look, String phrase) {
-    Matcher pods = PODS.matcher(phrase);
-    if (pods.matches()) {
-      return look.window(Integer.parseInt(pods.group(1)), Integer.parseInt(pods.group(2)) + 1);
+  static void lead(Look look, Optional<MemberId> leader) {
+    look.leader = leader;
+    look.answers.keySet().forEach(ordinal -> look.follows(ordinal, leader));
+  }
+
+  private static void ofKubernetes(Look look, Phrase phrase) {
+    switch (phrase.form()) {
+      case "STATEFUL_SET hidden",
+          "PODS hidden",
+          "VOLUMES hidden",
+          "NODES hidden",
+          "INITIAL_CLUSTER hidden" ->
+          look.unreadable.add(WorkloadPart.valueOf(phrase.form().replace(" hidden", "")));
+      case "no StatefulSet" -> look.statefulSet = Optional.empty();
+      case "pods # to #" ->
+          look.set(
+              "window",
+              new OrdinalWindow(phrase.number(), phrase.numbers().get(1) + 1 - phrase.number()));
+      case "data in the pods" -> look.set("storage", Storage.EPHEMERAL);
+      case "one claim for all" -> look.set("storage", Storage.SHARED_CLAIM);
+      case "over TLS" -> look.set("serving", Serving.TLS);
+      case "image:" -> look.set("imageTag", Optional.of(phrase.text()));
+      case "no image tag" -> look.set("imageTag", Optional.empty());
+      case "flag set" -> look.set("armedFor", Optional.of("i-0")).set("forceFlag", true);
+      case "flag set now" -> look.but("flag set").set("armedFor", Optional.of(Recorded.INCIDENT));
+      case "flag only marked" -> look.but("flag set").set("forceFlag", false);
+      case "flag not marked" -> look.but("flag set").set("armedFor", Optional.empty());
+      case "no flag" -> look.but("flag not marked").set("forceFlag", false);
+      case "called off" -> look.set("calledOff", Optional.of(Recorded.INCIDENT));
+      case "new pods refused" -> look.refusal = Fact.known(Optional.of("exceeded quota"));
+      case "new pods not tried" -> look.refusal = Fact.unknown("timed out");
+      case "unsealed" -> look.initialCluster = Optional.empty();
+      case "sealed" -> look.initialCluster = Optional.of(InitialCluster.sealed());
+      case "first start" ->
+          look.initialCluster = Optional.of(new InitialCluster(InitialCluster.State.NEW, Map.of()));
+      case "members use:" ->
+          look.initialCluster =
+              look.initialCluster.map(told -> told.in(Optional.of(phrase.text())));
+      default -> ofRestore(look, phrase);
     }
-    if (phrase.startsWith("size ")) {
-      return look.size(Integer.parseInt(phrase.substring("size ".length())));
+  }
+
+  private static void ofRestore(Look look, Phrase phrase) {
+    switch (phrase.form()) {
+      case "restoring" -> {
+        Optional<String> node = Optional.of("node-2");
+        look.restore =
+            Fact.known(
+                Optional.of(
+                    new RestoreView(
+                        "demo-2-restore", "uid", "i-1-1", State.UNDER_WAY, node, false, "")));
+      }
+      case "restored" -> restore(look.but("restoring"), "state", State.SUCCEEDED);
+      case "restore stalls" -> restore(look.but("restoring"), "state", State.STALLED);
+      case "restore failed" -> restore(look.but("restoring"), "state", State.FAILED);
+      case "into:" -> restore(look, "directory", phrase.text());
+      case "it says:" -> restore(look, "detail", phrase.text());
+      case "restore pod ends" -> restore(look, "terminating", true);
+      case "restore unknown" -> look.restore = Fact.unknown("timed out");
+      case "backup # min old" ->
+          remains(look, "backup", Optional.of(Recorded.backup(phrase.number())));
+      case "left:" -> remains(look, "volumes", Map.of(phrase.text(), "pv-1"));
+      case "left, used since:" ->
+          remains(look.but("left: " + phrase.text()), "usedSince", Set.of(phrase.text()));
+      case "remains unknown" -> look.remains = Fact.unknown("timed out");
+      default -> ofGoalAndRecord(look, phrase);
     }
-    if (phrase.endsWith(" hidden")) {
-      return look.hidden(WorkloadPart.valueOf(phrase.replace(" hidden", "")));
-    }
-    return switch (phrase) {
-      case "no leader" -> look.leaderless();
-      case "member list fails" -> look.memberList(Fact.unknown("timed out"));
-      case "member list empty" -> look.memberList(Fact.known(List.of()));
-      case "no StatefulSet" -> look.noStatefulSet();
-      case "data in the pods" -> look.storage(Storage.EPHEMERAL);
-      case "one claim for all" -> look.storage(Storage.SHARED_CLAIM);
-      case "copied" -> look.copied();
-      case "flag set" -> look.armed(Optional.of("i-0"), true);
-      case "flag only marked" -> look.armed(Optional.of("i-0"), false);
-      case "no flag" -> look.armed(Optional.empty(), false);
-      case "called off" -> look.calledOff(Recorded.INCIDENT);
-      case "new pods refused" -> look.refusal(Fact.known(Optional.of("exceeded quota")));
-      case "new pods not tried" -> look.refusal(Fact.unknown("timed out"));
-      case "unsealed" -> look.initialCluster(Optional.empty());
-      case "sealed" -> look.initialCluster(Optional.of(InitialCluster.sealed()));
+  }
+
+  private static void ofGoalAndRecord(Look look, Phrase phrase) {
+    switch (phrase.form()) {
+      case "size #" -> look.goal = with(look.goal, "size", phrase.number());
+      case "mode:" -> wish(look, "mode", RecoveryWish.Mode.valueOf(phrase.text()));
+      case "by force" -> wish(look, "strategy", Optional.of(Strategy.FORCE_NEW_CLUSTER));
+      case "approved:" -> wish(look, "approvedPlan", Optional.of(phrase.text()));
+      case "acknowledged:" ->
+          look.goal = with(look.goal, "acknowledgedIncident", Optional.of(phrase.text()));
+      // A quorum confirmed what was said so far.
+      case "on record" -> look.record = look.record.withLastKnown(look.knownNow());
+      case "nothing on record" -> look.record = RecoveryRecord.empty();
+      case "never healthy" -> known(look, "bootstrapped", false);
+      case "directory on record:" -> known(look, "dataDirectory", Optional.of(phrase.text()));
+      case "rebuilt # s ago" ->
+          earlier(look, Recorded.begun(Recorded.INCIDENT, Look.AT.minusSeconds(phrase.number())));
+      case "passed over:" -> earlier(look, with(Recorded.passingOver(phrase.text()), "id", "i-2"));
       default -> throw new IllegalArgumentException("no phrase: " + phrase);
-    };
-  }
-
-  private static Look ofMember(Look look, int member, String phrase) {
-    Matcher at = FRESHNESS.matcher(phrase);
-    if (at.matches()) {
-      return look.answer(
-          member,
-          Answers.freshness(
-              Long.parseLong(at.group(1)),
-              Long.parseLong(at.group(2)),
-              Long.parseLong(at.group(3))));
     }
-    return switch (phrase) {
-      case "gone" -> look.gone(member);
-      case "down" -> look.down(member);
-      case "unreachable" -> look.unreachable(member);
-      case "silent" -> look.silent(member);
-      case "runs" -> look.runs(member);
-      case "restarted" -> look.restarted(member);
-      case "restarted on other data" -> look.restarted(member, new ClusterId(9));
-      case "stranded" -> look.stranded(member);
-      case "in an empty zone" -> look.inEmptyZone(member);
-      case "alone" -> look.alone(member);
-      // The membership, and who answers.
-      case "leads" -> look.led(member);
-      case "a member" -> look.member(member, false);
-      case "not a member" -> look.notAMember(member);
-      case "a learner" -> look.member(member, true).runs(member);
-      case "a new learner" -> look.newLearner(member);
-      case "admitted" -> look.ticket(member);
-      case "votes elsewhere" -> look.stranger(member, false);
-      case "learns elsewhere" -> look.stranger(member, true);
-      case "knows no leader" -> look.answer(member, Answers.leader(Optional.empty()));
-      case "answers as member 9" -> look.answer(member, Answers.as(new MemberId(9)));
-      case "answers as of cluster 9" -> look.answer(member, Answers.ofCluster(new ClusterId(9)));
-      case "is corrupt" -> look.answer(member, alarm(Look.id(member), Alarm.Kind.CORRUPT));
-      case "certificate expired" -> look.certificateExpired(member);
-      case "has no space" -> look.answer(member, alarm(Look.id(member), Alarm.Kind.NOSPACE));
-      case "lists 1 as corrupt" -> look.answer(member, alarm(Look.id(1), Alarm.Kind.CORRUPT));
-      case "lists 9 as corrupt" -> look.answer(member, alarm(new MemberId(9), Alarm.Kind.CORRUPT));
-      default -> inKubernetes(look, member, phrase);
-    };
   }
 
-  private static UnaryOperator<MemberStatus> alarm(MemberId of, Alarm.Kind kind) {
-    return Answers.complaining(new Alarm(of, kind).toString());
+  private static void restore(Look look, String component, Object value) {
+    look.restore = look.restore.map(found -> found.map(pod -> with(pod, component, value)));
   }
 
-  private static Look inKubernetes(Look look, int member, String phrase) {
-    return switch (phrase) {
-      case "no pod" -> look.noPod(member);
-      case "pod waits" -> look.pod(member, false, false);
-      case "pod runs" -> look.pod(member, true, false);
-      case "pod Ready" -> look.pod(member, true, true);
-      case "pod ends" -> look.pod(member, Pods.terminating());
-      case "pod outdated" -> look.pod(member, Pods.outdated());
-      case "pod 59 s old" -> look.pod(member, Pods.made(Look.AT.minusSeconds(59)));
-      case "pod 60 s old" -> look.pod(member, Pods.made(Look.AT.minusSeconds(60)));
-      case "ImagePullBackOff", "Unschedulable", "OOMKilled" ->
-          look.pod(member, Pods.detail(phrase));
-      case "to restart" -> look.toRestart(member);
-      case "pod forced" -> look.pod(member, Pods.forced());
-      case "serves over TLS" -> look.pod(member, pod -> with(pod, "serving", Serving.TLS));
-      case "pod on node-2" -> look.pod(member, Pods.on("node-2"));
-      case "pod unbound" -> look.pod(member, pod -> with(pod, "node", Optional.empty()));
-      case "crashed once" -> look.pod(member, Pods.crashed(1));
-      case "crashed twice" -> look.pod(member, Pods.crashed(2));
-      case "no node" -> look.noNode(member);
-      case "node back" -> look.node(member, true, false);
-      case "node silent" -> look.node(member, false, false);
-      case "node off" -> look.node(member, false, true);
-      case "no volume" -> look.noVolume(member);
-      case "own volume" -> look.volume(member, "claim-" + member);
-      case "new volume" -> look.volume(member, "new");
-      case "volume bound again" ->
-          look.volume(member, "new")
-              .volume(member, claim -> claim.boundTo(mountable("pvc-claim-" + member)));
-      case "claim doomed" -> look.volume(member, claim -> with(claim, "terminating", true));
-      case "claim younger" -> look.volume(member, claim -> with(claim, "youngerThanSet", true));
-      case "unwanted" -> look.volume(member, volume -> with(volume, "unwanted", true));
-      case "keeps data" -> look.volume(member, volume -> volume.marked(KEEPING));
-      case "cordoned" -> look.reach(member, Fact.known(Reach.CORDONED));
-      case "attached to node-0" -> look.volume(member, Phrases::onNode0);
-      case "volume not found" -> look.reach(member, Fact.known(Reach.NOT_FOUND));
-      case "reach unknown" -> look.reach(member, Fact.unknown("forbidden"));
-      default -> throw new IllegalArgumentException("no phrase: " + phrase);
-    };
+  private static void remains(Look look, String component, Object value) {
+    look.remains = look.remains.map(remains -> with(remains, component, value));
   }
 
-  private static PersistentVolumeView mountable(String name) {
-    return new PersistentVolumeView(name, Fact.known(Reach.MOUNTABLE));
+  private static void wish(Look look, String component, Object value) {
+    look.goal = with(look.goal, "recovery", with(look.goal.recovery(), component, value));
   }
 
-  private static VolumeView onNode0(VolumeView claim) {
-    return claim.boundTo(
-        new PersistentVolumeView("pv", Fact.known(Reach.MOUNTABLE), Optional.of("node-0")));
+  static void known(Look look, String component, Object value) {
+    look.record = look.record.withLastKnown(with(look.lastKnown(), component, value));
+  }
+
+  private static void earlier(Look look, Incident incident) {
+    look.record =
+        look.record.withHistory(
+            Stream.concat(look.record.history().stream(), Stream.of(incident)).toList());
   }
 }

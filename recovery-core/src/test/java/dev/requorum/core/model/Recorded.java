@@ -1,7 +1,9 @@
 package dev.requorum.core.model;
 
-import dev.requorum.ports.Copy;
+import static dev.requorum.ports.Copy.with;
+
 import dev.requorum.ports.Reason;
+import dev.requorum.ports.record.Backup;
 import dev.requorum.ports.record.Commitment;
 import dev.requorum.ports.record.DataLoss;
 import dev.requorum.ports.record.Incident;
@@ -26,37 +28,31 @@ public final class Recorded {
 
   public static final String INCIDENT = "i-1";
 
-  /** How long before the look the incident was detected. */
-  public static final Duration AGO = Duration.ofSeconds(60);
-
   /** By how much a restore raises the revision. */
   public static final long BUMP = 1000;
 
-  /** How large the survivor's database was when the rebuild was planned. */
-  public static final long DATABASE_BYTES = 25_165_824;
-
-  private static final LossEvidence LOOKED_AT_ONCE =
-      new LossEvidence(AGO, Look.AT.minusSeconds(1), 50, List.of());
-
   private Recorded() {}
 
-  public static RecoveryRecord noIncident(Look look) {
-    return RecoveryRecord.empty().withLastKnown(look.lastKnown());
-  }
-
-  /** A loss that was last seen a second before the look. */
+  /** A loss that was detected a minute before the look, and last seen a second before it. */
   public static RecoveryRecord detecting(Look look, Duration observed, long raftIndex) {
     LossEvidence evidence =
         new LossEvidence(observed, Look.AT.minusSeconds(1), raftIndex, List.of());
-    return noIncident(look)
-        .withIncident(
-            Optional.of(
-                incident(
-                    Phase.DETECTING,
-                    Optional.empty(),
-                    evidence,
-                    Optional.empty(),
-                    Optional.empty())));
+    Incident incident =
+        new Incident(
+            INCIDENT,
+            Look.AT.minusSeconds(60),
+            progress(Phase.DETECTING, Optional.empty()),
+            evidence,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty());
+    return look.record().withIncident(Optional.of(incident));
+  }
+
+  /** A loss that has outlasted every grace period. */
+  public static RecoveryRecord overdue(Look look) {
+    return detecting(look, Duration.ofMinutes(20), 50);
   }
 
   /** A rebuild by restore in which no directory was made yet. */
@@ -66,74 +62,70 @@ public final class Recorded {
 
   /** A rebuild at this try to make a directory; 0 for none yet. */
   public static RecoveryRecord rebuilding(Look look, Step step, RecoveryPlan plan, int number) {
-    Optional<RestoreTry> tried =
-        Optional.of(number)
-            .filter(n -> n > 0)
-            .map(n -> new RestoreTry(n, OptionalLong.empty(), false));
-    return committed(look, Phase.REBUILDING, Optional.of(step), plan, tried);
+    return committed(look, Phase.REBUILDING, Optional.of(step), plan, number);
   }
 
   public static RecoveryRecord in(Look look, Phase phase, int survivor) {
-    return committed(
-        look, phase, Optional.empty(), plan(Strategy.RESTORE, survivor), Optional.empty());
+    return committed(look, phase, Optional.empty(), plan(Strategy.RESTORE, survivor), 0);
   }
 
-  public static RecoveryPlan plan(Strategy strategy, int survivor) {
-    return new RecoveryPlan(
-        strategy,
-        "",
-        new Survivor(Look.id(survivor), Look.name(survivor), survivor, 3, 50, 40),
-        strategy == Strategy.RESTORE ? BUMP : 0,
-        List.of(),
-        OptionalLong.of(DATABASE_BYTES),
-        "0a1b2c");
+  /** The same record, with another value in its incident. */
+  public static RecoveryRecord but(RecoveryRecord record, String component, Object value) {
+    return record.withIncident(record.incident().map(incident -> with(incident, component, value)));
+  }
+
+  public static RecoveryPlan plan(Strategy strategy, int ordinal) {
+    Survivor survivor = new Survivor(Look.id(ordinal), Look.name(ordinal), ordinal, 3, 50, 40);
+    long bump = strategy == Strategy.RESTORE ? BUMP : 0;
+    return new RecoveryPlan(strategy, "", survivor, bump, List.of(), OptionalLong.of(1), "0a1b2c");
+  }
+
+  public static Backup backup(long minutesOld) {
+    return new Backup("demo/1", Look.AT.minus(Duration.ofMinutes(minutesOld)), 33);
   }
 
   /** A completed incident that passed over this claim of demo-1. */
   public static Incident passingOver(String claim) {
     List<PassedOver> later = List.of(new PassedOver(Look.id(1), "demo-1", claim, 44));
-    RecoveryPlan plan = Copy.with(plan(Strategy.RESTORE, 2), "passedOver", later);
-    return Copy.with(completed(), "plan", Optional.of(plan));
+    RecoveryPlan plan = with(plan(Strategy.RESTORE, 2), "passedOver", later);
+    return with(begun(INCIDENT, Look.AT.minusSeconds(5)), "plan", Optional.of(plan));
   }
 
-  public static Incident completed() {
-    return in(Look.lost(), Phase.COMPLETED, 2).incident().orElseThrow();
+  /** A completed incident whose rebuild began at that time. */
+  public static Incident begun(String id, Instant at) {
+    Incident completed = in(Look.of("lost"), Phase.COMPLETED, 2).incident().orElseThrow();
+    return with(with(completed, "id", id), "commitment", Optional.of(Commitment.begunAt(at)));
   }
 
   private static RecoveryRecord committed(
-      Look look, Phase phase, Optional<Step> step, RecoveryPlan plan, Optional<RestoreTry> tried) {
-    return noIncident(look)
-        .withIncident(Optional.of(incident(phase, step, LOOKED_AT_ONCE, Optional.of(plan), tried)))
-        .withOneMoreAttempt();
+      Look look, Phase phase, Optional<Step> step, RecoveryPlan plan, int number) {
+    Instant moment = Look.AT.minusSeconds(3);
+    boolean started = step.map(at -> at.compareTo(Step.ADOPT) >= 0).orElse(true);
+    boolean accounted = step.map(at -> at.compareTo(Step.VERIFY) > 0).orElse(true);
+    Commitment commitment =
+        new Commitment(
+            Look.AT.minusSeconds(5),
+            number == 0
+                ? Optional.empty()
+                : Optional.of(new RestoreTry(number, OptionalLong.empty(), false)),
+            started ? Optional.of(moment) : Optional.empty(),
+            step.equals(Optional.of(Step.ABANDON)) ? Optional.of(moment) : Optional.empty());
+    DataLoss loss = new DataLoss(plan.survivor().id(), 40, 50, moment, "lost");
+    Incident detected = detecting(look, Duration.ofSeconds(60), 50).incident().orElseThrow();
+    Incident incident =
+        new Incident(
+            INCIDENT,
+            detected.detectedAt(),
+            progress(phase, step),
+            detected.evidence(),
+            Optional.of(plan),
+            Optional.of(commitment),
+            accounted ? Optional.of(loss) : Optional.empty(),
+            Optional.empty());
+    return look.record().withIncident(Optional.of(incident)).withOneMoreAttempt();
   }
 
-  private static Incident incident(
-      Phase phase,
-      Optional<Step> step,
-      LossEvidence evidence,
-      Optional<RecoveryPlan> plan,
-      Optional<RestoreTry> tried) {
-    boolean rebuilt = phase == Phase.SCALING_OUT || phase == Phase.COMPLETED;
-    boolean started = rebuilt || step.filter(s -> s.compareTo(Step.ADOPT) >= 0).isPresent();
-    boolean accounted = rebuilt || step.filter(s -> s.compareTo(Step.VERIFY) > 0).isPresent();
-    Instant moment = Look.AT.minusSeconds(3);
-    boolean abandoned = step.equals(Optional.of(Step.ABANDON));
-    return new Incident(
-        INCIDENT,
-        Look.AT.minus(AGO),
-        new Progress(phase, step, Look.AT.minusSeconds(2), Reason.QUORUM_LOST, ""),
-        evidence,
-        plan,
-        plan.map(
-            any ->
-                new Commitment(
-                    Look.AT.minusSeconds(5),
-                    tried,
-                    started ? Optional.of(moment) : Optional.empty(),
-                    abandoned ? Optional.of(moment) : Optional.empty())),
-        accounted
-            ? plan.map(of -> new DataLoss(of.survivor().id(), 40, 50, moment, "lost"))
-            : Optional.empty(),
-        Optional.empty());
+  private static Progress progress(Phase phase, Optional<Step> step) {
+    return new Progress(phase, step, Look.AT.minusSeconds(2), Reason.QUORUM_LOST, "");
   }
 }

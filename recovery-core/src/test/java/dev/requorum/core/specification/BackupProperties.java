@@ -2,6 +2,7 @@ package dev.requorum.core.specification;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.requorum.core.model.Watcher.Point;
 import dev.requorum.ports.record.Step;
 import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
@@ -22,7 +23,7 @@ class BackupProperties extends OperatedCluster {
   void fromTheNewestBackup(
       @ForAll @IntRange(min = 1, max = 5) int size,
       @ForAll @IntRange(min = 1, max = 30) int turn,
-      @ForAll Pause.Point point) {
+      @ForAll Point point) {
     long latest = givenOneWriteAfterABackup(size);
     IntStream.range(0, size).forEach(world::loseVolume);
     operatorDies(turn, point);

@@ -3,7 +3,8 @@ package dev.requorum.core.specification;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.core.model.Loss;
-import dev.requorum.core.model.Operator;
+import dev.requorum.core.model.Watcher;
+import dev.requorum.core.model.Watcher.Point;
 import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Label;
@@ -23,10 +24,10 @@ class ConcurrencyProperties extends OperatedCluster {
   void staleActs(
       @ForAll("losses") Loss loss,
       @ForAll @IntRange(min = 1, max = 45) int turn,
-      @ForAll Pause.Point point,
+      @ForAll Point point,
       @ForAll @IntRange(min = 1, max = 60) int turnsOfTheOther) {
     given(loss);
-    new Operator(world, new Pause(turn, point, () -> operator.steps(turnsOfTheOther))).steps(turn);
+    operator.watchedBy(Watcher.at(turn, point, () -> operator.steps(turnsOfTheOther))).steps(turn);
     endsWellAfterAttempts(1);
   }
 

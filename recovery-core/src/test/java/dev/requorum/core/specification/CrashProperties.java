@@ -2,12 +2,10 @@ package dev.requorum.core.specification;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.requorum.core.engine.RecoveryEngine;
-import dev.requorum.core.engine.TurnListener;
-import dev.requorum.core.model.FlakyPorts;
+import dev.requorum.core.model.Fault;
 import dev.requorum.core.model.Loss;
-import dev.requorum.core.model.Losses;
 import dev.requorum.core.model.Operator;
+import dev.requorum.core.model.Watcher.Point;
 import dev.requorum.ports.Announcement;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.record.DataLoss;
@@ -41,7 +39,7 @@ class CrashProperties extends OperatedCluster {
     }
     List<Object> undisturbed = result();
 
-    for (Pause.Point point : Pause.Point.values()) {
+    for (Point point : Point.values()) {
       for (int turn = 1; turn <= turns; turn++) {
         given(loss).by(strategy);
         operatorDies(turn, point);
@@ -54,7 +52,7 @@ class CrashProperties extends OperatedCluster {
 
   @Provide
   Arbitrary<Loss> oneForEachSurvivor() {
-    return Arbitraries.of(0, 3, 4).map(Losses.ofTwoOutOfThree()::get);
+    return Arbitraries.of(0, 3, 4).map(Loss.ofTwoOutOfThree()::get);
   }
 
   /** What the recovery comes to, without the times. */
@@ -75,7 +73,7 @@ class CrashProperties extends OperatedCluster {
       @ForAll("losses") Loss loss,
       @ForAll Strategy strategy,
       @ForAll @Size(min = 2, max = 12) List<@IntRange(min = 1, max = 9) Integer> lives,
-      @ForAll Pause.Point point) {
+      @ForAll Point point) {
     given(loss).by(strategy);
     lives.forEach(turns -> operatorDies(turns, point));
     endsWellAfterAttempts(1);
@@ -89,12 +87,12 @@ class CrashProperties extends OperatedCluster {
   void failingCalls(
       @ForAll("losses") Loss loss,
       @ForAll Strategy strategy,
-      @ForAll @Size(min = 20, max = 120) List<FlakyPorts.Fault> faults) {
+      @ForAll @Size(min = 20, max = 120) List<Fault> faults) {
     given(loss).by(strategy);
-    RecoveryEngine flaky = new RecoveryEngine(FlakyPorts.of(world, faults), TurnListener.none());
+    Operator flaky = operator.through(Fault.inOrder(faults));
     for (int turn = 0; turn < faults.size(); turn++) {
       try {
-        flaky.turn(world.goal(), Operator.POLICY);
+        flaky.turn();
       } catch (PortFailure failure) {
         assertThat(failure.getMessage()).containsAnyOf("connection", "quota");
       }

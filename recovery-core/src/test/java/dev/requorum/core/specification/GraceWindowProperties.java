@@ -22,7 +22,6 @@ import net.jqwik.api.constraints.Size;
 class GraceWindowProperties extends OperatedCluster {
 
   private static final RecoveryPolicy POLICY = Operator.POLICY;
-  private static final Loss TWO_CRASH = new Loss(3, Set.of(), Set.of(1, 2), Set.of());
 
   @Property(tries = 100)
   @Tag("S01")
@@ -74,7 +73,7 @@ class GraceWindowProperties extends OperatedCluster {
   void healingStartsFromZero(@ForAll @IntRange(min = 1, max = 8) int secondsLost) {
     givenHealthy(3);
     for (int time = 0; time < 3; time++) {
-      TWO_CRASH.hit(world);
+      Loss.TWO_PROCESSES.hit(world);
       doesNothingFor(secondsLost + 1);
       assertThat(observedLost()).isEqualTo(Duration.ofSeconds(secondsLost));
       for (int member : List.of(1, 2)) {
@@ -93,7 +92,7 @@ class GraceWindowProperties extends OperatedCluster {
           + " starts again")
   void unseenQuorum(
       @ForAll @IntRange(min = 2, max = 9) int turns, @ForAll boolean seenUndetermined) {
-    given(TWO_CRASH);
+    given(Loss.TWO_PROCESSES);
     operator.steps(turns);
     world.mendProcess(1);
     pass(6);
@@ -105,7 +104,7 @@ class GraceWindowProperties extends OperatedCluster {
       world.memberListFails(false);
       world.unmute(1);
     }
-    TWO_CRASH.hit(world);
+    Loss.TWO_PROCESSES.hit(world);
     operator.turn();
 
     assertThat(observedLost()).isLessThanOrEqualTo(Duration.ofSeconds(1));

@@ -2,14 +2,13 @@ package dev.requorum.core.specification;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.requorum.core.internal.plan.SurvivorChoice;
-import dev.requorum.core.internal.quorum.QuorumAssessor;
-import dev.requorum.core.model.Answers;
 import dev.requorum.core.model.Look;
+import dev.requorum.core.model.Recorded;
 import dev.requorum.core.quorum.Assessment;
-import dev.requorum.core.quorum.Verdict;
+import dev.requorum.ports.record.Incident;
+import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.Survivor;
-import java.util.Optional;
+import java.util.stream.IntStream;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Label;
@@ -27,20 +26,12 @@ class LearnerProperties extends OperatedCluster {
       @ForAll @IntRange(min = 1, max = 7) int voters,
       @ForAll @IntRange(max = 7) int missing,
       @ForAll @IntRange(min = 1, max = 5) int learners) {
-    Look without = Look.healthy(voters);
-    Look with = Look.healthy(voters);
-    for (int i = 0; i < learners; i++) {
-      with.member(voters + i, true).runs(voters + i);
-    }
-    for (Look look : new Look[] {without, with}) {
-      look.leaderless();
-      for (int i = 0; i < Math.min(voters, missing); i++) {
-        look.gone(i);
-      }
-    }
+    Look look = Look.of(voters + " voters; no leader");
+    IntStream.range(0, Math.min(voters, missing)).forEach(one -> look.but(one + " gone"));
+    Assessment plain = look.but("on record").assess();
 
-    Assessment plain = QuorumAssessor.assess(without.seen(), without.knownNow());
-    Assessment crowded = QuorumAssessor.assess(with.seen(), with.knownNow());
+    IntStream.range(voters, voters + learners).forEach(one -> look.but(one + " a learner"));
+    Assessment crowded = look.but("on record").assess();
 
     assertThat(crowded.verdict()).isEqualTo(plain.verdict());
     assertThat(crowded.voters()).isEqualTo(plain.voters());
@@ -69,14 +60,12 @@ class LearnerProperties extends OperatedCluster {
   @Tag("S04")
   @Label("A learner is never the survivor, however late its revision is")
   void neverTheSurvivor(@ForAll @IntRange(max = 9) int ahead) {
-    Look look = Look.healthy(2).member(2, true).runs(2);
-    look.leaderless().gone(0).answer(2, Answers.freshness(3 + ahead, 50 + ahead, 40 + ahead));
+    Look look = Look.of("2 voters; 2 a learner; on record; no leader; 0 gone");
+    look.but("2 at %d/%d/%d".formatted(3 + ahead, 50 + ahead, 40 + ahead));
 
-    Assessment loss = QuorumAssessor.assess(look.seen(), look.knownNow());
-    Optional<Survivor> survivor =
-        SurvivorChoice.choose(Look.CLUSTER, loss, look.knownNow(), look.seen().workload());
+    RecoveryRecord decided = look.decide(Recorded.overdue(look)).next();
 
-    assertThat(loss.verdict()).isEqualTo(Verdict.LOST);
-    assertThat(survivor.map(Survivor::name)).contains("demo-1");
+    assertThat(decided.incident().flatMap(Incident::survivor).map(Survivor::name))
+        .contains("demo-1");
   }
 }

@@ -3,6 +3,7 @@ package dev.requorum.core.specification;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.core.model.Loss;
+import dev.requorum.core.model.Watcher.Point;
 import dev.requorum.ports.record.Step;
 import java.util.Set;
 import net.jqwik.api.ForAll;
@@ -26,7 +27,7 @@ class LostSurvivorProperties extends OperatedCluster {
   void anotherTakesItsPlace(
       @ForAll("beforeTheStart") Step step,
       @ForAll @IntRange(min = 1, max = 30) int turn,
-      @ForAll Pause.Point point) {
+      @ForAll Point point) {
     givenRebuildAt(step, Set.of());
     world.loseVolume(SURVIVOR);
     pass(1);
@@ -75,7 +76,7 @@ class LostSurvivorProperties extends OperatedCluster {
       @ForAll boolean losesItsVolume,
       @ForAll @IntRange(max = 4) int turnsAfter,
       @ForAll @IntRange(min = 1, max = 10) int turn,
-      @ForAll Pause.Point point) {
+      @ForAll Point point) {
     givenRebuildAt(Step.RESTORE, Set.of());
     until("the point of no return", incident -> incident.noReturnAt().isPresent());
     operator.steps(turnsAfter);

@@ -3,6 +3,7 @@ package dev.requorum.core.specification;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.core.model.Loss;
+import dev.requorum.core.model.Operator;
 import dev.requorum.core.sim.Sandbox;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.etcd.MemberId;
@@ -45,7 +46,7 @@ class MembershipProperties extends OperatedCluster {
   @Label("The size can change before the first members are all healthy")
   void sizeChangedEarly(
       @ForAll @IntRange(min = 1, max = 5) int from, @ForAll @IntRange(min = 1, max = 5) int to) {
-    given(Sandbox.of(from)).askForSize(to);
+    given(new Operator(Sandbox.of(from))).askForSize(to);
     endsWellAfterAttempts(0);
   }
 

@@ -3,6 +3,7 @@ package dev.requorum.core.specification;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.core.Decision;
+import dev.requorum.core.model.Operator;
 import dev.requorum.core.sim.Sandbox;
 import dev.requorum.ports.Reason;
 import java.util.stream.IntStream;
@@ -35,7 +36,7 @@ class NeverTriggersProperties extends OperatedCluster {
   @Tag("S03")
   @Label("A cluster whose members were never all healthy, whatever it loses (2 to 9 members)")
   void neverBootstrapped(@ForAll @IntRange(min = 2, max = 9) int size) {
-    given(Sandbox.of(size)).breakProcess(0);
+    given(new Operator(Sandbox.of(size))).breakProcess(0);
     pass(1);
     doesNothingFor(5);
     IntStream.range(1, size).forEach(world::breakProcess);

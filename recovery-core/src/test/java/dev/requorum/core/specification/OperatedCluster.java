@@ -9,8 +9,9 @@ import dev.requorum.core.RecoveryPolicy;
 import dev.requorum.core.engine.RecoveryEngine;
 import dev.requorum.core.engine.TurnListener;
 import dev.requorum.core.model.Loss;
-import dev.requorum.core.model.Losses;
 import dev.requorum.core.model.Operator;
+import dev.requorum.core.model.Watcher;
+import dev.requorum.core.model.Watcher.Point;
 import dev.requorum.core.sim.Sandbox;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.record.DataLoss;
@@ -21,11 +22,13 @@ import dev.requorum.ports.record.Step;
 import dev.requorum.ports.record.Survivor;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Combinators;
 import net.jqwik.api.PropertyDefaults;
 import net.jqwik.api.Provide;
 import net.jqwik.api.lifecycle.AfterTry;
@@ -41,10 +44,10 @@ abstract class OperatedCluster {
   Operator operator;
   boolean harmIsPossible;
 
-  Sandbox given(Sandbox cluster) {
-    world = cluster;
+  Sandbox given(Operator ofCluster) {
+    operator = ofCluster;
+    world = operator.world();
     harmIsPossible = false;
-    operator = new Operator(world);
     return world;
   }
 
@@ -53,9 +56,7 @@ abstract class OperatedCluster {
   }
 
   Sandbox givenHealthy(int size) {
-    given(Sandbox.of(size));
-    operator.untilSteady();
-    return world;
+    return given(Operator.ofSteady(size));
   }
 
   void use(RecoveryPolicy policy) {
@@ -87,8 +88,8 @@ abstract class OperatedCluster {
   }
 
   /** Another operator works until it dies at this point of this turn. */
-  void operatorDies(int turn, Pause.Point point) {
-    Operator doomed = new Operator(world, new Pause(turn, point, () -> fail("killed")));
+  void operatorDies(int turn, Point point) {
+    Operator doomed = operator.watchedBy(Watcher.at(turn, point, () -> fail("killed")));
     assertThatThrownBy(() -> doomed.steps(turn)).hasMessage("killed");
     pass(1);
   }
@@ -142,7 +143,7 @@ abstract class OperatedCluster {
 
   @Provide
   Arbitrary<Loss> losses() {
-    return Arbitraries.of(Losses.ofTwoOutOfThree());
+    return Arbitraries.of(Loss.ofTwoOutOfThree());
   }
 
   @Provide
@@ -150,9 +151,28 @@ abstract class OperatedCluster {
     return losses().filter(loss -> loss.gone().isEmpty());
   }
 
+  /** Losses of a majority of 2 to 9 members, with at least one survivor. */
   @Provide
   Arbitrary<Loss> anySize() {
-    return Arbitraries.integers().between(2, 9).flatMap(Losses::ofSize);
+    return Arbitraries.integers()
+        .between(2, 9)
+        .flatMap(
+            size ->
+                Combinators.combine(
+                        Arbitraries.shuffle(IntStream.range(0, size).boxed().toList()),
+                        Arbitraries.integers().between(size - size / 2, size - 1),
+                        Arbitraries.integers().between(0, size),
+                        Arbitraries.of(true, false))
+                    .as(OperatedCluster::loss));
+  }
+
+  private static Loss loss(List<Integer> order, int lost, int goneAtMost, boolean oneIsBehind) {
+    int gone = Math.min(lost, goneAtMost);
+    return new Loss(
+        order.size(),
+        Set.copyOf(order.subList(0, gone)),
+        Set.copyOf(order.subList(gone, lost)),
+        oneIsBehind && order.size() - lost > 1 ? Set.of(order.get(lost)) : Set.of());
   }
 
   @Provide

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.core.model.Loss;
 import dev.requorum.core.model.Operator;
+import dev.requorum.core.model.Watcher.Point;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.etcd.ClusterId;
 import dev.requorum.ports.record.Incident;
@@ -50,7 +51,7 @@ class RestoreProperties extends OperatedCluster {
       @ForAll Strategy strategy,
       @ForAll @IntRange(min = 1, max = 2) int times,
       @ForAll @IntRange(min = 1, max = 25) int turn,
-      @ForAll Pause.Point point) {
+      @ForAll Point point) {
     given(loss).by(strategy).killRestores(times);
     operatorDies(turn, point);
     endsWellAfterAttempts(1);

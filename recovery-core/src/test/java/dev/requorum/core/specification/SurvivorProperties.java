@@ -3,12 +3,8 @@ package dev.requorum.core.specification;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.core.internal.plan.SurvivorChoice;
-import dev.requorum.core.internal.quorum.QuorumAssessor;
-import dev.requorum.core.model.Answers;
 import dev.requorum.core.model.Look;
 import dev.requorum.core.model.Loss;
-import dev.requorum.ports.etcd.Alarm;
-import dev.requorum.ports.etcd.ClusterId;
 import dev.requorum.ports.record.Survivor;
 import java.util.Comparator;
 import java.util.List;
@@ -26,19 +22,10 @@ import net.jqwik.api.Tag;
 @Label("The survivor")
 class SurvivorProperties extends OperatedCluster {
 
-  private static final int SIZE = 7;
-  private static final int SURVIVORS = 3;
+  private static final String SOUND = "runs";
 
-  /** What may disqualify a voter that answers. */
-  private enum Flaw {
-    NONE,
-    OTHER_CLUSTER,
-    EMPTY,
-    REPLACED_VOLUME,
-    CORRUPT
-  }
-
-  private record Candidate(long term, long index, long revision, Flaw flaw) {}
+  /** A voter that answers, and what may disqualify it. */
+  private record Candidate(int term, int index, int revision, String flaw) {}
 
   @Property(tries = 1000)
   @Tag("S12")
@@ -47,16 +34,16 @@ class SurvivorProperties extends OperatedCluster {
           + " lowest ordinal among equals. It is never a member of another cluster, or one whose"
           + " data is empty, corrupt or on a new volume")
   void freshestQualifiedVoter(@ForAll("candidates") List<Candidate> candidates) {
-    Look look = Look.healthy(SIZE).leaderless();
-    IntStream.range(SURVIVORS, SIZE).forEach(look::gone);
-    IntStream.range(0, SURVIVORS).forEach(one -> show(look, one, candidates.get(one)));
+    Look look = Look.of("7 voters; no leader; 3 4 5 6 gone");
+    for (int ordinal = 0; ordinal < candidates.size(); ordinal++) {
+      Candidate one = candidates.get(ordinal);
+      look.but("%d at %d/%d/%d".formatted(ordinal, one.term, one.index, one.revision));
+      look.but(ordinal + " " + one.flaw);
+    }
 
     Optional<Survivor> chosen =
         SurvivorChoice.choose(
-            Look.CLUSTER,
-            QuorumAssessor.assess(look.seen(), look.lastKnown()),
-            look.lastKnown(),
-            look.seen().workload());
+            Look.CLUSTER, look.assess(), look.lastKnown(), look.seen().workload());
 
     assertThat(chosen.map(Survivor::ordinal)).isEqualTo(best(candidates));
   }
@@ -80,29 +67,18 @@ class SurvivorProperties extends OperatedCluster {
 
   @Provide
   Arbitrary<List<Candidate>> candidates() {
-    Arbitrary<Long> few = Arbitraries.longs().between(1, 3);
-    Arbitrary<Flaw> flaws =
-        Arbitraries.oneOf(Arbitraries.just(Flaw.NONE), Arbitraries.of(Flaw.class));
-    return Combinators.combine(few, few, few, flaws).as(Candidate::new).list().ofSize(SURVIVORS);
-  }
-
-  private static void show(Look look, int ordinal, Candidate candidate) {
-    look.answer(ordinal, Answers.freshness(candidate.term, candidate.index, candidate.revision));
-    switch (candidate.flaw) {
-      case NONE -> {}
-      case OTHER_CLUSTER -> look.answer(ordinal, Answers.ofCluster(new ClusterId(0xbad)));
-      case EMPTY -> look.answer(ordinal, Answers.freshness(candidate.term, 0, 0));
-      case REPLACED_VOLUME -> look.volume(ordinal, "another-claim");
-      case CORRUPT ->
-          look.answer(
-              ordinal,
-              Answers.complaining(new Alarm(Look.id(ordinal), Alarm.Kind.CORRUPT).toString()));
-    }
+    Arbitrary<Integer> few = Arbitraries.integers().between(1, 3);
+    Arbitrary<String> flaws =
+        Arbitraries.of("answers as of cluster 9", "at 3/0/0", "new volume", "is corrupt");
+    return Combinators.combine(few, few, few, Arbitraries.oneOf(Arbitraries.just(SOUND), flaws))
+        .as(Candidate::new)
+        .list()
+        .ofSize(3);
   }
 
   private static Optional<Integer> best(List<Candidate> candidates) {
     return candidates.stream()
-        .filter(one -> one.flaw == Flaw.NONE)
+        .filter(one -> one.flaw.equals(SOUND))
         .max(Comparator.comparing(one -> 100 * one.term + 10 * one.index + one.revision))
         .map(candidates::indexOf);
   }

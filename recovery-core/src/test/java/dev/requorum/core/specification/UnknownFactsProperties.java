@@ -3,8 +3,6 @@ package dev.requorum.core.specification;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.core.RecoveryPolicy;
-import dev.requorum.core.internal.quorum.QuorumAssessor;
-import dev.requorum.core.model.Answers;
 import dev.requorum.core.model.Look;
 import dev.requorum.core.model.Loss;
 import dev.requorum.core.quorum.Verdict;
@@ -13,7 +11,6 @@ import dev.requorum.ports.kubernetes.WorkloadPart;
 import dev.requorum.ports.record.Phase;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
@@ -114,16 +111,14 @@ class UnknownFactsProperties extends OperatedCluster {
       @ForAll @IntRange(min = 3, max = 9) int size,
       @ForAll @IntRange(max = 8) int believers,
       @ForAll boolean otherTerm) {
-    Look look = Look.healthy(size).leaderless();
+    Look look = Look.of(size + " voters; no leader");
     int believing = otherTerm ? size : Math.min(believers, size / 2);
     for (int ordinal = 0; ordinal < believing; ordinal++) {
       long term = otherTerm && ordinal > 0 ? 4 : 3;
-      look.answer(ordinal, Answers.freshness(term, 50, 40));
-      look.answer(ordinal, Answers.leader(Optional.of(Look.id(0))));
+      look.but("%d at %d/50/40; %1$d follows 0".formatted(ordinal, term));
     }
 
-    assertThat(QuorumAssessor.assess(look.seen(), look.lastKnown()).verdict())
-        .isEqualTo(Verdict.UNDETERMINED);
+    assertThat(look.assess().verdict()).isEqualTo(Verdict.UNDETERMINED);
   }
 
   @Example

@@ -1,123 +1,97 @@
 package dev.requorum.core.internal.account;
 
-import static dev.requorum.core.model.Look.healthy;
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.core.internal.NextStep;
-import dev.requorum.core.internal.incident.Incidents;
 import dev.requorum.core.model.Look;
 import dev.requorum.core.model.Recorded;
+import dev.requorum.core.model.Table;
 import dev.requorum.ports.Announcement;
-import dev.requorum.ports.Copy;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.Phase;
-import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.Step;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("S09")
 @DisplayName("S09: what is told of an incident, whoever comes to tell it")
 class AnnouncementsTest {
 
   private static final Duration AGE = Duration.ofMinutes(10);
-  private static final Look LOOK = healthy(3);
+  private static final Look LOOK = Look.of("3 voters");
+  private static final RecoveryRecord COMPLETED = Recorded.in(LOOK, Phase.COMPLETED, 2);
 
   @Test
   @DisplayName("each phase adds its announcements to the earlier ones")
   void phases() {
-    assertThat(reasons(Recorded.noIncident(LOOK))).isEmpty();
-    assertThat(reasons(Recorded.detecting(LOOK, Duration.ZERO, 50))).isEqualTo("QuorumLost");
+    String accounted = "QuorumLost RecoveryStarted PossibleDataLoss";
+
+    assertThat(reasons(LOOK.record())).isEmpty();
+    assertThat(reasons(Recorded.overdue(LOOK))).isEqualTo("QuorumLost");
     assertThat(reasons(Recorded.rebuilding(LOOK, Step.FENCE, 2)))
         .isEqualTo("QuorumLost RecoveryStarted");
-    String accounted = "QuorumLost RecoveryStarted PossibleDataLoss";
     assertThat(reasons(Recorded.rebuilding(LOOK, Step.DISARM, 2))).isEqualTo(accounted);
     assertThat(reasons(Recorded.in(LOOK, Phase.SCALING_OUT, 2)))
         .isEqualTo(accounted + " RecoveryScalingOut");
-    assertThat(reasons(Recorded.in(LOOK, Phase.COMPLETED, 2)))
-        .isEqualTo(accounted + " RecoveryScalingOut RecoveryCompleted");
+    assertThat(reasons(COMPLETED)).isEqualTo(accounted + " RecoveryScalingOut RecoveryCompleted");
   }
 
-  private static String reasons(RecoveryRecord record) {
-    return Announcements.of(record, Look.AT, AGE).stream()
-        .map(one -> one.reason().word())
-        .collect(Collectors.joining(" "));
-  }
-
-  @Test
+  @ParameterizedTest(name = "after {0} s: {1}")
+  @CsvSource({"594, 4", "598, 1", "600, 0"})
   @DisplayName("what came to be longer ago than the limit is told no more")
-  void old() {
-    RecoveryRecord record = Recorded.in(LOOK, Phase.COMPLETED, 2);
-    assertThat(Announcements.of(record, Look.AT.plus(AGE).minusSeconds(6), AGE)).hasSize(4);
-    assertThat(Announcements.of(record, Look.AT.plus(AGE).minusSeconds(2), AGE)).hasSize(1);
-    assertThat(Announcements.of(record, Look.AT.plus(AGE), AGE)).isEmpty();
+  void old(int seconds, int told) {
+    assertThat(Announcements.of(COMPLETED, Look.AT.plusSeconds(seconds), AGE)).hasSize(told);
   }
 
   @Test
   @Tag("S21")
-  @DisplayName("S21: an acknowledgement is told")
+  @DisplayName("S21: an acknowledgement is told, also of an incident in the history")
   void acknowledged() {
-    RecoveryRecord record =
-        Incidents.acknowledge(
-            Recorded.in(LOOK, Phase.COMPLETED, 2), Optional.of(Recorded.INCIDENT), Look.AT);
-    assertThat(Announcements.of(record, Look.AT, AGE))
-        .extracting(Announcement::reason)
-        .contains(Reason.DATA_LOSS_ACKNOWLEDGED);
-    RecoveryRecord later =
-        record.withHistory(List.of(record.incident().orElseThrow())).withIncident(Optional.empty());
-    assertThat(Announcements.of(later, Look.AT, AGE))
-        .extracting(Announcement::key)
-        .containsExactly("i-1-acknowledged");
+    RecoveryRecord record = Recorded.but(COMPLETED, "acknowledgedAt", Optional.of(Look.AT));
+    RecoveryRecord later = LOOK.record().withHistory(record.incidents().toList());
+
+    assertThat(reasons(record)).endsWith("DataLossAcknowledged");
+    assertThat(told(later)).map(Announcement::key).containsExactly("i-1-acknowledged");
   }
 
   @Test
   @DisplayName(
-      "the start warns of data loss and counts the attempt; the loss and its account are warnings")
+      "the start warns of data loss and counts the attempt; all before writes are warnings")
   void wording() {
-    List<Announcement> all =
-        Announcements.of(Recorded.in(LOOK, Phase.SCALING_OUT, 2), Look.AT, AGE);
+    List<Announcement> all = told(Recorded.in(LOOK, Phase.SCALING_OUT, 2));
+
     assertThat(all.get(1).message()).contains("Attempt 1", "demo-2", "DATA LOSS IS POSSIBLE");
-    assertThat(all).extracting(Announcement::warning).containsExactly(true, true, true, false);
-    assertThat(all).extracting(Announcement::key).allMatch(key -> key.startsWith("i-1-"));
+    assertThat(all).map(Announcement::warning).containsExactly(true, true, true, false);
+    assertThat(all).map(Announcement::key).allMatch(key -> key.startsWith("i-1-"));
   }
 
-  @Test
-  @DisplayName("each reason for which a recovery is held is told once")
-  void blocked() {
-    RecoveryRecord record = Recorded.detecting(LOOK, Duration.ZERO, 50);
-    Announcement told =
-        Announcements.blocked(
-            record.incident().orElseThrow(),
-            NextStep.block(Reason.MEMBER_UNREACHABLE, "why"),
-            Look.AT);
-    assertThat(told.key()).isEqualTo("i-1-blocked-member-unreachable");
-    assertThat(told.reason()).isEqualTo(Reason.RECOVERY_BLOCKED);
-    assertThat(told.warning()).isTrue();
+  @Table(
+      """
+      MEMBER_UNREACHABLE | why            | i-1-blocked-member-unreachable
+      AWAITING_APPROVAL  | Approve 0a1b2c | i-1-blocked-awaiting-approval-0a1b2c
+      """)
+  @DisplayName("each reason for which a recovery is held is told once, and each plan to approve")
+  void blocked(Reason reason, String message, String key) {
+    Incident incident = COMPLETED.incident().orElseThrow();
+
+    assertThat(Announcements.blocked(incident, NextStep.block(reason, message), Look.AT))
+        .isEqualTo(new Announcement(key, true, Reason.RECOVERY_BLOCKED, message, Look.AT));
   }
 
-  @Test
-  @DisplayName("a plan that waits for approval is told once, and so is the next plan")
-  void nextPlan() {
-    Incident incident = Recorded.in(LOOK, Phase.SCALING_OUT, 2).incident().orElseThrow();
-    RecoveryPlan plan = incident.plan().orElseThrow();
-    RecoveryPlan next = Copy.with(plan, "hash", "fedcba9876543210");
-
-    assertThat(toApprove(incident, plan)).isEqualTo(toApprove(incident, plan));
-    assertThat(toApprove(incident, next)).isNotEqualTo(toApprove(incident, plan));
+  private static List<Announcement> told(RecoveryRecord record) {
+    return Announcements.of(record, Look.AT, AGE);
   }
 
-  private static String toApprove(Incident incident, RecoveryPlan plan) {
-    return Announcements.blocked(
-            Copy.with(incident, "plan", Optional.of(plan)),
-            NextStep.block(Reason.AWAITING_APPROVAL, "Approve " + plan.hash()),
-            Look.AT)
-        .key();
+  private static String reasons(RecoveryRecord record) {
+    return told(record).stream().map(one -> one.reason().word()).collect(joining(" "));
   }
 }

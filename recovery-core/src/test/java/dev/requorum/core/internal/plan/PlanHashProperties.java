@@ -25,7 +25,7 @@ class PlanHashProperties {
   private StrategyChoice choice = new StrategyChoice(Optional.of(Strategy.RESTORE), "");
   private Survivor survivor = ANSWERED;
   private List<PassedOver> passedOver = List.of(FIRST, SECOND);
-  private final Look look = Look.lost();
+  private final Look look = Look.of("lost");
 
   @Example
   @Tag("S06")

@@ -1,118 +1,142 @@
 package dev.requorum.core.internal.plan;
 
-import static dev.requorum.core.model.Look.healthy;
-import static dev.requorum.core.model.Look.lost;
-import static dev.requorum.ports.Copy.with;
+import static dev.requorum.core.model.Expected.assertSays;
+import static dev.requorum.core.model.Expected.assertStep;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.requorum.core.Decision;
 import dev.requorum.core.RecoveryPolicy;
-import dev.requorum.core.internal.NextStep;
+import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.internal.incident.Situation;
-import dev.requorum.core.internal.quorum.QuorumAssessor;
 import dev.requorum.core.model.Look;
 import dev.requorum.core.model.Recorded;
-import dev.requorum.core.quorum.Assessment;
+import dev.requorum.core.model.Table;
 import dev.requorum.ports.Reason;
-import dev.requorum.ports.record.Missing;
+import dev.requorum.ports.record.Incident;
+import dev.requorum.ports.record.PassedOver;
+import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.RecoveryRecord;
+import dev.requorum.ports.record.Strategy;
 import java.time.Duration;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("S12")
 @Tag("S15")
+@Tag("S23")
 @Tag("S26")
-@DisplayName("S15, S26: what stands in the way of acting on a loss that lasted long enough")
+@DisplayName("S12, S15, S23, S26: the plan for a loss that lasted long enough")
 class PlanTest {
 
   private static final RecoveryPolicy POLICY = RecoveryPolicy.defaults();
 
-  @ParameterizedTest(name = "{0}: {1}")
-  @CsvSource(
-      delimiter = '|',
-      textBlock =
-          """
-          3 voters; 0 1 gone                           | RECOVERY_STARTED
-          3 voters; 0 1 gone; STATEFUL_SET hidden      | EVIDENCE_INCOMPLETE
-          3 voters; 0 1 gone; INITIAL_CLUSTER hidden   | EVIDENCE_INCOMPLETE
-          3 voters; 0 1 gone; PODS hidden              | MEMBER_UNREACHABLE
-          3 voters; 0 1 gone; no StatefulSet           | WORKLOAD_MISSING
-          3 voters; 0 1 gone; data in the pods         | STORAGE_NOT_RECOVERABLE
-          3 voters; 0 1 gone; one claim for all        | STORAGE_NOT_RECOVERABLE
-          5 voters; 0 1 2 gone; 3 unreachable          | MEMBER_UNREACHABLE
-          3 voters; 0 1 2 gone                         | NO_SURVIVOR
-          3 voters; 0 1 gone; 2 new volume             | NO_SURVIVOR
-          3 voters; 0 1 gone; 2 pod ends               | SURVIVOR_POD_MISSING
-          3 voters; 0 1 gone; 2 claim doomed           | SURVIVOR_VOLUME_DOOMED
-          3 voters; 0 1 gone; 2 cordoned               | SURVIVOR_CORDONED
-          3 voters; 0 1 gone; 2 pod outdated           | TEMPLATE_CHANGED
-          # its template is that of a flag that was left
-          3 voters; 0 1 gone; 2 pod outdated; flag set | RECOVERY_STARTED
-          """)
-  void plan(Look look, Reason reason) {
-    look.leaderless();
-    Assessment loss = look.assess();
-    Plan plan = Plan.of(new Situation(look.seen(), loss, record(look), POLICY));
-    assertThat(plan.hold().map(NextStep::reason).orElse(Reason.RECOVERY_STARTED)).isEqualTo(reason);
-    assertThat(plan.hold().stream()).allMatch(NextStep::blocked);
-    assertThat(plan.plan().isPresent()).isEqualTo(plan.hold().isEmpty());
+  @Table(
+      """
+      lost; STATEFUL_SET hidden    | EVIDENCE_INCOMPLETE
+      lost; INITIAL_CLUSTER hidden | EVIDENCE_INCOMPLETE
+      lost; PODS hidden            | MEMBER_UNREACHABLE
+      lost; no StatefulSet         | WORKLOAD_MISSING
+      lost; data in the pods       | STORAGE_NOT_RECOVERABLE
+      lost; one claim for all      | STORAGE_NOT_RECOVERABLE
+      lost; 2 gone                 | NO_SURVIVOR
+      lost; 2 new volume           | NO_SURVIVOR
+      lost; 2 down                 | NO_SURVIVOR | No member that answers has the cluster's data...
+      lost; 2 pod ends             | SURVIVOR_POD_MISSING
+      lost; 2 claim doomed         | SURVIVOR_VOLUME_DOOMED
+      lost; 2 cordoned             | SURVIVOR_CORDONED
+      lost; 2 pod outdated         | TEMPLATE_CHANGED
+      # all that may be alive are named, and a silent node explains only the member that was on it
+      5 voters; lost; 2 gone; 3 unreachable                | MEMBER_UNREACHABLE
+      5 voters; lost; 2 gone; 3 4 unreachable              | MEMBER_UNREACHABLE | ...demo-3, demo-4 may be alive: nodes node-3, node-4 do not report...
+      5 voters; lost; 2 gone; 3 4 unreachable; 3 node back | MEMBER_UNREACHABLE | ...demo-3, demo-4 may be alive: it does not answer, but its container runs...
+      # the survivor cannot be asked, so the image of the template tells its version
+      lost; 2 restarted; image: v3.5.9  | VERSION_UNSAFE   | ...etcd v3.5.9 cannot raise the revision...
+      lost; 2 restarted; image: latest  | VERSION_UNSAFE   | ..."latest" is not an etcd release...
+      lost; 2 restarted; no image tag   | VERSION_UNSAFE   | ...is not an etcd release...
+      lost; 2 restarted; 2 pod outdated | TEMPLATE_CHANGED | ...demo-2...
+      no leader; 0 gone; 1 2 restarted  | NO_SURVIVOR      | demo-1, demo-2 cannot tell...Start more members...
+      """)
+  @DisplayName("there is none while something stands in the way")
+  void obstacle(Look look, Reason reason, String message) {
+    assertThat(plan(look).plan()).isEmpty();
+    assertStep(plan(look).hold().orElseThrow(), "block", reason, message);
   }
 
-  @ParameterizedTest(name = "{0}: {1}")
-  @CsvSource({
-    "new pods refused, ACT_REFUSED, exceeded quota",
-    "new pods not tried, EVIDENCE_INCOMPLETE, timed out"
-  })
-  @DisplayName("a plan is not carried out if Kubernetes refuses its pods, or nobody knows")
-  void refused(String tried, Reason reason, String inWords) {
-    Look look = lost().leaderless().but(tried);
-    Assessment loss = look.assess();
-    Plan plan = Plan.of(new Situation(look.seen(), loss, record(look), POLICY));
+  @Table(
+      """
+      lost                        | Restore from demo-2 at revision 40
+      lost; 2 restarted           | Restore from demo-2, last seen at revision 40
+      lost; 2 restarted; by force | ForceNewCluster from demo-2, last seen at revision 40
+      # its template is that of a flag that was left
+      lost; 2 pod outdated; flag set | Restore from...
+      # a learner counts if a member that answers knows of it, or if it is on record
+      lost; by force; 2 runs etcd: 3.6.5                                             | ForceNewCluster from...
+      lost; by force; 2 runs etcd: 3.6.5; 9 learns elsewhere                         | Restore from... | ...keeps learners...
+      3 a new learner; on record; 3 not a member; lost; by force; 2 runs etcd: 3.6.5 | Restore from... | ...keeps learners...
+      # members that are down with later data are passed over, the latest first
+      5 voters; lost; 2 gone; 3 at 3/45/35; 4 restarted                  | Restore from demo-3 at revision 35, passing over demo-4 (revision 40)
+      5 voters; lost; 2 at 3/50/39; 3 4 down; 4 last seen at revision 45 | ...passing over demo-4 (revision 45), demo-3 (revision 40)
+      """)
+  void planned(Look look, String words, String why) {
+    RecoveryPlan plan = plan(look).plan().orElseThrow();
 
-    assertThat(plan.plan()).isPresent();
-    assertThat(plan.hold().orElseThrow().reason()).isEqualTo(reason);
-    assertThat(plan.hold().orElseThrow().message()).contains(inWords);
+    assertThat(plan(look).hold()).isEmpty();
+    assertSays(Words.plan(plan), words);
+    assertSays(plan.why(), why == null ? "" : why);
+    assertThat(plan.revisionBump())
+        .isEqualTo(plan.strategy() == Strategy.RESTORE ? POLICY.revisionBump() : 0);
   }
 
   @ParameterizedTest
   @ValueSource(longs = {0, 25_165_824})
-  @DisplayName("the plan keeps how large the survivor's database is, where it says so")
+  @DisplayName("it keeps how large the survivor's database is, where it says so")
   void databaseSize(long bytes) {
-    Look look = lost().answer(2, status -> with(status, "dbSize", bytes)).leaderless();
-    Assessment loss = look.assess();
-    Plan plan = Plan.of(new Situation(look.seen(), loss, record(look), POLICY));
-
-    assertThat(plan.plan().orElseThrow().databaseBytes())
+    assertThat(
+            plan(Look.of("lost").answer(2, "dbSize", bytes)).plan().orElseThrow().databaseBytes())
         .isEqualTo(bytes == 0 ? OptionalLong.empty() : OptionalLong.of(bytes));
   }
 
   @Test
-  @DisplayName("every member that may be alive is named, and every silent node")
-  void namesAllThatMayBeAlive() {
-    Look look = healthy(5).gone(0).gone(1).gone(2).unreachable(3).unreachable(4).leaderless();
-    Assessment loss = look.assess();
-    assertThat(
-            Plan.mayBeAlive(
-                loss.missing(Missing.UNREACHABLE), look.seen().workload(), look.lastKnown()))
-        .contains("demo-3, demo-4 may be alive: nodes node-3, node-4 do not report");
+  @DisplayName("a member that is down with later data is waited for, and then passed over by name")
+  void fresher() {
+    Look look = Look.of("no leader; 0 gone; 1 down; 2 at 3/50/39");
+
+    Decision waits = look.decide(Recorded.detecting(look, Duration.ofSeconds(500), 50));
+    Decision begun = look.decide(Recorded.detecting(look, POLICY.downGracePeriod(), 50));
+
+    assertStep(
+        waits,
+        "wait",
+        Reason.FRESHER_VOLUME,
+        "Waiting until 2026-01-31T12:01:39Z for demo-1 (revision 40)...Start its pod...");
+    assertThat(waits.next().incident().orElseThrow().plan()).isEmpty();
+    assertStep(begun, "wait", Reason.RECOVERY_STARTED, "...passing over demo-1 (revision 40)");
+    RecoveryPlan plan = begun.next().incident().flatMap(Incident::plan).orElseThrow();
+    assertThat(plan.passedOver())
+        .containsExactly(new PassedOver(Look.id(1), "demo-1", "claim-1", 40));
+    assertThat(plan.hash()).as("an approval outlives an upgrade").isEqualTo("29fab0c19e280bf3");
+    assertThat(begun.next().volumesToKeep()).containsExactly("claim-1");
+    assertSays(
+        begun.announcements().get(1).message(),
+        "Attempt 1...passing over demo-1 (revision 40)...DATA LOSS IS POSSIBLE");
   }
 
-  @Test
-  @DisplayName("one silent node explains only the member that was on it")
-  void firstOfSeveral() {
-    Look look = healthy(5).gone(0).gone(1).gone(2).but("3 pod runs; 3 silent").unreachable(4);
-    Assessment loss = QuorumAssessor.assess(look.leaderless().seen(), look.lastKnown());
-    assertThat(
-            Plan.mayBeAlive(
-                loss.missing(Missing.UNREACHABLE), look.seen().workload(), look.lastKnown()))
-        .contains("demo-3, demo-4 may be alive: it does not answer, but its container runs");
+  @ParameterizedTest
+  @ValueSource(strings = {"1 gone; 2 at 3/50/39", "1 no pod; 1 new volume; 2 at 3/50/39", "1 down"})
+  @DisplayName("a member that is gone, or has nothing later, is neither waited for nor passed over")
+  void notFresher(Look look) {
+    RecoveryRecord early =
+        Recorded.detecting(look.but("no leader; 0 gone"), Duration.ofSeconds(30), 50);
+
+    assertThat(look.decide(early).reason()).isEqualTo(Reason.WAITING_GRACE_PERIOD);
+    assertThat(plan(look).plan().orElseThrow().passedOver()).isEmpty();
   }
 
-  private static RecoveryRecord record(Look look) {
-    return Recorded.detecting(look, Duration.ofMinutes(20), 50);
+  private static Plan plan(Look look) {
+    return Plan.of(new Situation(look.seen(), look.assess(), Recorded.overdue(look), POLICY));
   }
 }

@@ -1,57 +1,78 @@
 package dev.requorum.core.internal.plan;
 
-import static dev.requorum.core.model.Look.healthy;
 import static dev.requorum.ports.Copy.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.core.model.Look;
+import dev.requorum.core.model.Table;
 import dev.requorum.core.quorum.Assessment;
-import dev.requorum.core.quorum.Verdict;
 import dev.requorum.core.quorum.Voter;
-import dev.requorum.ports.etcd.MemberId;
-import dev.requorum.ports.record.LastKnown;
+import dev.requorum.ports.etcd.MemberStatus;
 import dev.requorum.ports.record.Survivor;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("S12")
 @Tag("S26")
-@DisplayName("S12, S26: the survivor among voters 0 and 3 of five, the others gone")
+@DisplayName("S12, S26: the survivor")
 class SurvivorChoiceTest {
 
-  @ParameterizedTest(name = "{0}: demo-{1}")
-  @CsvSource(
-      delimiter = '|',
-      textBlock =
-          """
-          5 voters                                          | 0
-          # raft term before raft index before revision
-          5 voters; 3 at 3/50/41                            | 3
-          5 voters; 3 at 3/51/39                            | 3
-          5 voters; 3 at 4/49/39                            | 3
-          # the fresher one has not the cluster's data
-          5 voters; 3 at 3/60/60; 3 is corrupt              | 0
-          5 voters; 3 at 3/60/60; 3 new volume              | 0
-          5 voters; 3 at 3/60/60; 3 answers as of cluster 9 | 0
-          5 voters; 0 at 9/0/0                              | 3
-          # other alarms do not disqualify
-          5 voters; 0 3 lists 1 as corrupt                  | 0
-          5 voters; 0 has no space                          | 0
-          # nobody
-          5 voters; 0 3 down                                |
-          5 voters; 0 at 9/0/0; 3 at 3/5/0                  |
-          """)
-  void choice(Look look, Integer ordinal) {
-    look.leaderless().gone(1).gone(2).gone(4);
-    Optional<Survivor> survivor =
-        SurvivorChoice.choose(
-            Look.CLUSTER, look.assess(), look.lastKnown(), look.seen().workload());
-    assertThat(survivor.map(Survivor::ordinal)).isEqualTo(Optional.ofNullable(ordinal));
+  @Table(
+      """
+      0 3 runs                                | 0
+      # raft term before raft index before revision
+      3 at 3/50/41                            | 3
+      3 at 3/51/39                            | 3
+      3 at 4/49/39                            | 3
+      # the fresher one has not the cluster's data
+      3 at 3/60/60; 3 is corrupt              | 0
+      3 at 3/60/60; 3 new volume              | 0
+      3 at 3/60/60; 3 answers as of cluster 9 | 0
+      0 at 9/0/0                              | 3
+      # other alarms do not disqualify
+      0 3 lists 1 as corrupt                  | 0
+      0 has no space                          | 0
+      # nobody
+      0 3 down
+      0 at 9/0/0; 3 at 3/5/0
+      """)
+  @DisplayName("among voters 0 and 3 of five, the others gone")
+  void freshest(String given, Integer ordinal) {
+    Look look = Look.of("5 voters; no leader; 1 2 4 gone; " + given);
+
+    assertThat(choose(look, look.assess()).map(Survivor::ordinal))
+        .isEqualTo(Optional.ofNullable(ordinal));
+  }
+
+  @Table(
+      """
+      lost; 2 restarted                                         | true
+      lost; 2 restarted; 2 volume bound again                   | true
+      # another one may have more
+      no leader; 0 gone; 1 2 restarted                          | false
+      no leader; 0 gone; 1 down; 2 restarted                    | false
+      no leader; 0 gone; 1 unreachable; 2 restarted             | false
+      # it has not its data, or was never seen with any
+      lost; 2 restarted; 2 new volume                           | false
+      lost; 2 restarted on other data                           | false
+      lost; 2 restarted; 2 last seen at revision 0              | false
+      1 voter; no leader; 0 restarted                           | false
+      # a former member still answers, and speaks of other voters than the recorded ones
+      4 voters; lost; 2 restarted; 3 not a member; 3 at 3/50/40 | false
+      # a learner neither stands in the way nor is chosen
+      3 a learner; on record; lost; 2 3 restarted               | true
+      3 a learner; on record; lost; 2 gone; 3 restarted         | false
+      """)
+  @DisplayName("is a voter that was restarted without a quorum only if all others are gone")
+  void waiting(Look look, boolean chosen) {
+    assertThat(choose(look, look.assess()))
+        .isEqualTo(
+            chosen
+                ? Optional.of(Survivor.lastSeenAt(Look.id(2), "demo-2", 2, 40))
+                : Optional.empty());
   }
 
   @Test
@@ -59,23 +80,19 @@ class SurvivorChoiceTest {
       "equals: the lowest ordinal, whatever the member ids are; who runs elsewhere is none")
   void byOrdinal() {
     Look look =
-        healthy(5)
-            .leaderless()
-            .volume(9, "any")
-            .volume(9, claim -> with(claim, "member", "elsewhere"));
+        Look.of("5 voters; nothing on record; 9 new volume").volume(9, "member", "elsewhere");
+    MemberStatus equal = look.seen().etcd().status("demo-3").orElseThrow();
     List<Voter> voters =
         List.of(
-            up(Look.id(3), Look.name(3), look),
-            up(Look.newId(0), Look.name(0), look),
-            up(Look.newId(9), "elsewhere", look));
-    Assessment loss =
-        new Assessment(Verdict.LOST, voters, Optional.empty(), Optional.empty(), "lost");
-    Optional<Survivor> survivor =
-        SurvivorChoice.choose(Look.CLUSTER, loss, LastKnown.nothing(), look.seen().workload());
-    assertThat(survivor.map(Survivor::id)).contains(Look.newId(0));
+            Voter.up(Look.id(3), "demo-3", equal),
+            Voter.up(Look.newId(0), "demo-0", equal),
+            Voter.up(Look.newId(9), "elsewhere", equal));
+
+    assertThat(choose(look, with(look.assess(), "voters", voters)).map(Survivor::id))
+        .contains(Look.newId(0));
   }
 
-  private static Voter up(MemberId id, String name, Look look) {
-    return Voter.up(id, name, look.seen().etcd().status(Look.name(3)).orElseThrow());
+  private static Optional<Survivor> choose(Look look, Assessment loss) {
+    return SurvivorChoice.choose(Look.CLUSTER, loss, look.lastKnown(), look.seen().workload());
   }
 }

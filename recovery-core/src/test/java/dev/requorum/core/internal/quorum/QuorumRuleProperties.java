@@ -2,17 +2,15 @@ package dev.requorum.core.internal.quorum;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.requorum.core.model.Answers;
 import dev.requorum.core.model.Look;
 import dev.requorum.core.quorum.CanVote;
 import dev.requorum.core.quorum.Verdict;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Label;
@@ -31,15 +29,7 @@ class QuorumRuleProperties {
     LEADERLESS,
     GONE,
     DOWN,
-    UNREACHABLE;
-
-    private boolean answers() {
-      return this == FOLLOWS_LEADER || this == LEADERLESS;
-    }
-
-    private boolean mayBeAlive() {
-      return answers() || this == UNREACHABLE;
-    }
+    UNREACHABLE
   }
 
   @Example
@@ -54,7 +44,9 @@ class QuorumRuleProperties {
         healths ->
             assertThat(QuorumRule.majorityImpossible(healths))
                 .as("%s", healths)
-                .isEqualTo(!anyLivingSetIsMajority(healths)));
+                .isEqualTo(
+                    !anySubsetIsMajority(
+                        indexesOf(healths, CanVote.YES, CanVote.PERHAPS), healths.size())));
   }
 
   @Example
@@ -95,25 +87,19 @@ class QuorumRuleProperties {
   }
 
   private static void compareVerdicts(List<Sight> sights) {
-    Verdict verdict = verdictOn(sights);
-    if (verdict != bruteForceVerdict(sights)) {
-      throw new AssertionError("%s: %s".formatted(sights, verdict));
-    }
-  }
-
-  private static Verdict verdictOn(List<Sight> sights) {
-    Look look = Look.healthy(sights.size()).leaderless();
-    int leader = sights.indexOf(Sight.FOLLOWS_LEADER);
+    Look look = Look.of(sights.size() + " voters; no leader");
     for (int ordinal = 0; ordinal < sights.size(); ordinal++) {
-      switch (sights.get(ordinal)) {
-        case FOLLOWS_LEADER -> look.answer(ordinal, Answers.leader(Optional.of(Look.id(leader))));
-        case LEADERLESS -> look.answer(ordinal, Answers.leader(Optional.empty()));
-        case GONE -> look.gone(ordinal);
-        case DOWN -> look.down(ordinal);
-        case UNREACHABLE -> look.unreachable(ordinal);
-      }
+      String phrase =
+          switch (sights.get(ordinal)) {
+            case FOLLOWS_LEADER -> "follows " + sights.indexOf(Sight.FOLLOWS_LEADER);
+            case LEADERLESS -> "knows no leader";
+            case GONE -> "gone";
+            case DOWN -> "down";
+            case UNREACHABLE -> "unreachable";
+          };
+      look.but(ordinal + " " + phrase);
     }
-    return look.assess().verdict();
+    assertThat(look.assess().verdict()).as("%s", sights).isEqualTo(bruteForceVerdict(sights));
   }
 
   private static Verdict bruteForceVerdict(List<Sight> sights) {
@@ -121,31 +107,24 @@ class QuorumRuleProperties {
       return Verdict.QUORATE;
     }
     List<Integer> alive =
-        IntStream.range(0, sights.size()).filter(i -> sights.get(i).mayBeAlive()).boxed().toList();
-    return subsets(alive).stream().noneMatch(set -> isMajority(set, sights.size()))
-        ? Verdict.LOST
-        : Verdict.UNDETERMINED;
+        indexesOf(sights, Sight.FOLLOWS_LEADER, Sight.LEADERLESS, Sight.UNREACHABLE);
+    return anySubsetIsMajority(alive, sights.size()) ? Verdict.UNDETERMINED : Verdict.LOST;
   }
 
-  private static boolean anyLivingSetIsMajority(List<CanVote> healths) {
-    List<Integer> alive = new ArrayList<>(indexesOf(healths, CanVote.YES));
-    alive.addAll(indexesOf(healths, CanVote.PERHAPS));
-    return subsets(alive).stream().anyMatch(set -> isMajority(set, healths.size()));
+  private static boolean anySubsetIsMajority(List<Integer> alive, int voters) {
+    return subsets(alive).stream().anyMatch(set -> isMajority(set, voters));
   }
 
   /** Slow and plain: more members inside than outside. */
   private static boolean isMajority(List<Integer> set, int voters) {
-    int outside = 0;
-    for (int voter = 0; voter < voters; voter++) {
-      if (!set.contains(voter)) {
-        outside++;
-      }
-    }
-    return set.size() > outside;
+    return set.size() > IntStream.range(0, voters).filter(one -> !set.contains(one)).count();
   }
 
-  private static <T> List<Integer> indexesOf(List<T> list, T wanted) {
-    return IntStream.range(0, list.size()).filter(i -> list.get(i).equals(wanted)).boxed().toList();
+  private static List<Integer> indexesOf(List<?> list, Object... wanted) {
+    return IntStream.range(0, list.size())
+        .filter(i -> List.of(wanted).contains(list.get(i)))
+        .boxed()
+        .toList();
   }
 
   private static List<List<Integer>> subsets(List<Integer> all) {
@@ -161,16 +140,16 @@ class QuorumRuleProperties {
   }
 
   private static <T> void forEachAssignment(T[] values, int largest, Consumer<List<T>> check) {
+    List<List<T>> assignments = List.of(List.of());
     for (int voters = 1; voters <= largest; voters++) {
-      long assignments = Math.round(Math.pow(values.length, voters));
-      for (long number = 0; number < assignments; number++) {
-        List<T> assignment = new ArrayList<>(Collections.nCopies(voters, values[0]));
-        long rest = number;
-        for (int voter = 0; voter < voters; voter++, rest /= values.length) {
-          assignment.set(voter, values[(int) (rest % values.length)]);
-        }
-        check.accept(assignment);
-      }
+      assignments =
+          assignments.stream()
+              .flatMap(
+                  fewer ->
+                      Stream.of(values)
+                          .map(value -> Stream.concat(fewer.stream(), Stream.of(value)).toList()))
+              .toList();
+      assignments.forEach(check);
     }
   }
 }

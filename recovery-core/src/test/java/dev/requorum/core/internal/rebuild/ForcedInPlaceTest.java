@@ -1,17 +1,13 @@
 package dev.requorum.core.internal.rebuild;
 
-import static dev.requorum.core.internal.rebuild.Rebuilds.armed;
-import static dev.requorum.core.internal.rebuild.Rebuilds.fenced;
+import static dev.requorum.core.model.Expected.assertStep;
+import static dev.requorum.ports.Copy.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.requorum.core.Action;
 import dev.requorum.core.Decision;
 import dev.requorum.core.model.Look;
-import dev.requorum.core.model.Pods;
 import dev.requorum.core.model.Recorded;
-import dev.requorum.ports.Copy;
 import dev.requorum.ports.Reason;
-import dev.requorum.ports.kubernetes.InitialCluster;
 import dev.requorum.ports.record.Commitment;
 import dev.requorum.ports.record.DataLoss;
 import dev.requorum.ports.record.Incident;
@@ -20,88 +16,61 @@ import dev.requorum.ports.record.PreservedCopy;
 import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.Step;
 import dev.requorum.ports.record.Strategy;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName(
-    "A rebuild that an older release began, by forcing demo-2 on its original data, is finished as"
-        + " it was begun")
+@DisplayName("A rebuild that an older release began, by forcing demo-2 on its original data")
 class ForcedInPlaceTest {
 
+  private static final String FORCED = "2 may start alone; flag set now; 2 pod forced";
   private static final PreservedCopy COPY =
       new PreservedCopy("/copies/demo.db", 20480, "d839", Look.AT.minusSeconds(4));
 
   @Test
-  @DisplayName("the survivor is waited for, and then keeps no flag")
+  @DisplayName("waits for the survivor, keeps no flag, and names the copy of the original")
   void verified() {
-    Look started = armed(alone(fenced().silent(2))).pod(2, Pods.forced());
-    assertDecided(next(started, Step.VERIFY), Action.None.class, Reason.VERIFYING);
+    Decision serves = next(FORCED + "; leads itself", Step.VERIFY);
 
-    Look serves = leading(started);
-    assertDecided(next(serves, Step.VERIFY), Action.Disarm.class, Reason.DISARMING);
-  }
-
-  @Test
-  @DisplayName("the account names the copy that was made before the original was changed")
-  void account() {
-    Look serves = leading(armed(alone(fenced())).pod(2, Pods.forced()));
-    assertThat(next(serves, Step.VERIFY).next().incident().flatMap(Incident::dataLoss))
-        .flatMap(DataLoss::original)
+    assertStep(next(FORCED + "; 2 silent", Step.VERIFY), "wait", Reason.VERIFYING, null);
+    assertStep(serves, "Disarm", Reason.DISARMING, null);
+    assertThat(serves.next().incident().flatMap(Incident::dataLoss).flatMap(DataLoss::original))
         .contains(COPY.location());
   }
 
   @Test
-  @DisplayName("it restarts without the flag, on the same directory, and no claim is marked")
+  @DisplayName("restarts it without the flag, on the same directory, and marks no claim")
   void disarmed() {
-    Look serves = leading(fenced().pod(2, Pods.forced()));
-    Decision sealing = next(alone(serves), Step.DISARM);
-    assertThat(((Action.WriteInitialCluster) sealing.action()).content())
-        .isEqualTo(InitialCluster.sealed());
+    Decision sealing = next("leads itself; 2 pod forced; 2 may start alone", Step.DISARM);
+    Decision restarting = next("leads itself; 2 pod forced", Step.DISARM);
+    RecoveryRecord after = next("leads itself", Step.VERIFY_AGAIN).next();
 
-    assertThat(sealing.message()).isEqualTo("Pointing members to the top directory");
-
-    Look sealed = serves.initialCluster(Optional.of(InitialCluster.sealed()));
-    assertDecided(next(sealed, Step.DISARM), Action.RestartPod.class, Reason.DISARMING);
-
-    Look restarted = leading(fenced()).initialCluster(Optional.of(InitialCluster.sealed()));
-    RecoveryRecord after = next(restarted, Step.VERIFY_AGAIN).next();
+    assertStep(
+        sealing,
+        "WriteInitialCluster seal",
+        Reason.ADOPTING,
+        "Pointing members to the top directory");
+    assertStep(restarting, "RestartPod", Reason.DISARMING, null);
     assertThat(after.incident().map(Incident::phase)).contains(Phase.SCALING_OUT);
     assertThat(after.lastKnown().dataDirectory()).isEmpty();
   }
 
   @Test
-  @DisplayName("if the flag was not set yet, the original is left as it is, as in any rebuild")
+  @DisplayName("leaves the original as it is, as any rebuild, if the flag was not set yet")
   void notForcedYet() {
-    Decision stopping = next(alone(fenced()), Step.ADOPT);
-    assertDecided(stopping, Action.Resize.class, Reason.STOPPING);
+    Decision stopping = next("2 may start alone", Step.ADOPT);
+
+    assertStep(stopping, "Resize", Reason.STOPPING, null);
     assertThat(stopping.next().incident().flatMap(Incident::noReturnAt)).isEmpty();
   }
 
-  private static void assertDecided(Decision decision, Class<? extends Action> act, Reason why) {
-    assertThat(decision.action()).isInstanceOf(act);
-    assertThat(decision.reason()).isEqualTo(why);
-  }
-
-  private static Decision next(Look look, Step step) {
+  private static Decision next(String given, Step step) {
+    Look look = Rebuilds.look("fenced; " + given, Strategy.FORCE_NEW_CLUSTER);
     RecoveryRecord record =
-        Recorded.rebuilding(Look.lost(), step, Recorded.plan(Strategy.FORCE_NEW_CLUSTER, 2), 0);
-    Incident incident = record.incident().orElseThrow();
-    Commitment copied = Copy.with(incident.commitment().orElseThrow(), "copy", Optional.of(COPY));
+        Recorded.rebuilding(look, step, Recorded.plan(Strategy.FORCE_NEW_CLUSTER, 2), 0);
+    Commitment begun = record.incident().flatMap(Incident::commitment).orElseThrow();
     return Rebuilds.next(
         look,
-        record.withIncident(Optional.of(Copy.with(incident, "commitment", Optional.of(copied)))));
-  }
-
-  private static Look alone(Look look) {
-    return look.initialCluster(
-        Optional.of(
-            new InitialCluster(
-                InitialCluster.State.NEW, Map.of("demo-2", look.goal().peerUrl(2)))));
-  }
-
-  private static Look leading(Look look) {
-    return look.member(2, false).notAMember(0).notAMember(1).led(2).listed();
+        Recorded.but(record, "commitment", Optional.of(with(begun, "copy", Optional.of(COPY)))));
   }
 }

@@ -1,9 +1,6 @@
 package dev.requorum.core.internal.rebuild;
 
-import static dev.requorum.core.internal.rebuild.Rebuilds.DIRECTORY;
-import static dev.requorum.core.internal.rebuild.Rebuilds.next;
-import static dev.requorum.core.internal.rebuild.Rebuilds.pod;
-import static dev.requorum.core.model.Look.healthy;
+import static dev.requorum.core.model.Expected.assertStep;
 import static dev.requorum.ports.Copy.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,124 +8,108 @@ import dev.requorum.core.Action;
 import dev.requorum.core.Decision;
 import dev.requorum.core.model.Look;
 import dev.requorum.core.model.Recorded;
-import dev.requorum.ports.Fact;
+import dev.requorum.core.model.Table;
 import dev.requorum.ports.Reason;
-import dev.requorum.ports.kubernetes.InitialCluster;
-import dev.requorum.ports.kubernetes.Remains;
-import dev.requorum.ports.kubernetes.RestoreView;
-import dev.requorum.ports.record.Backup;
-import dev.requorum.ports.record.Incident;
+import dev.requorum.ports.kubernetes.RestoreOrder;
 import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.RecoveryRecord;
-import dev.requorum.ports.record.RestoreTry;
 import dev.requorum.ports.record.Step;
 import dev.requorum.ports.record.Strategy;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("S23")
-@DisplayName("S23: the volume of demo-0, to which a backup is restored")
+@DisplayName("S23: all volumes are lost, and a backup is restored to a volume of demo-0")
 class FromBackupTest {
 
-  private static final Backup BACKUP = new Backup("demo/1", Look.AT.minusSeconds(600), 33);
   private static final RecoveryPlan PLAN =
-      with(Recorded.plan(Strategy.RESTORE, 0), "backup", Optional.of(BACKUP));
+      with(Recorded.plan(Strategy.RESTORE, 0), "backup", Optional.of(Recorded.backup(10)));
 
-  @ParameterizedTest(name = "0 {0}")
-  @ValueSource(strings = {"stranded", "in an empty zone"})
-  @DisplayName("is replaced before if no node can mount it")
-  void useless(String phrase) {
-    Look look = lost().volume(0, "new").but("0 " + phrase + "; 0 no pod");
-
-    Decision decision = next(look, Recorded.rebuilding(look, Step.STOP, PLAN, 0));
-
-    assertThat(decision.action()).isEqualTo(new Action.ReplaceVolume("demo-0", "new"));
+  @Table(
+      """
+      # its volume is replaced if no node can mount it
+      0 new volume; 0 stranded; 0 no pod            | STOP    | ReplaceVolume demo-0 new | RESTORE | RESTORING
+      0 new volume; 0 in an empty zone; 0 no pod    | STOP    | ReplaceVolume demo-0 new | RESTORE | RESTORING
+      0 new volume; 0 stranded; 0 no pod; restoring | RESTORE | DiscardRestore           | RESTORE | RESTORING
+      0 new volume; 0 claim doomed                  | RESTORE | wait                     | RESTORE | RESTORING
+      0 new volume; restoring                       | RESTORE | wait                     | RESTORE | RESTORING
+      # the backup is given up for a volume that comes back, for a newer one, and if a member may be alive
+      1 own volume; 1 down                          | STOP    | CallOff                  | ABANDON | FRESHER_VOLUME
+      backup 9 min old                              | STOP    | CallOff                  | ABANDON | FRESHER_VOLUME
+      1 node silent                                 | RESTORE | CallOff                  | ABANDON | MEMBER_UNREACHABLE
+      # but not because of what cannot be read
+      NODES hidden                                  | STOP    | block                    | STOP    | EVIDENCE_INCOMPLETE
+      VOLUMES hidden                                | STOP    | block                    | STOP    | EVIDENCE_INCOMPLETE
+      # after the start, its volume is not lost while the PersistentVolume is there
+      pods 0 to 0; left, used since: claim-0        | VERIFY  | block                    | VERIFY  | FRESHER_VOLUME
+      """)
+  void next(String given, Step at, String act, Step then, Reason reason) {
+    Rebuilds.assertNext(look(given), at(at), act, then, reason, null);
   }
 
   @Test
-  @DisplayName("may be lost meanwhile: the backup is restored again, into another directory")
+  @DisplayName("it is restored into a claim of the first member, though there is none yet")
+  void restored() {
+    Decision decision = Rebuilds.next(look(""), at(Step.STOP));
+
+    assertThat(decision.message()).contains("the backup of 2026-01-31T11:50:00Z");
+    assertThat(((Action.Restore) decision.action()).order())
+        .extracting(RestoreOrder::survivor, RestoreOrder::volumeUid, RestoreOrder::backup)
+        .containsExactly("demo-0", "", Optional.of("demo/1"));
+  }
+
+  @Test
+  @DisplayName("if the volume is lost meanwhile, it is restored again, into another directory")
   void lostMeanwhile() {
-    Look look = lost().restore(pod(DIRECTORY, RestoreView.State.SUCCEEDED, ""));
-    RecoveryRecord made = Recorded.rebuilding(look, Step.RESTORE, PLAN, 1);
+    Decision discard = Rebuilds.next(look("restored"), at(Step.RESTORE));
 
-    Decision decision = next(look, made);
-    Decision then = next(lost(), decision.next());
-
-    assertThat(decision.action()).isInstanceOf(Action.DiscardRestore.class);
-    assertThat(then.next().incident().flatMap(Incident::restore).map(RestoreTry::number))
-        .contains(2);
+    assertStep(discard, "DiscardRestore", Reason.RESTORING, null);
+    assertStep(Rebuilds.next(look(""), discard.next()), "Restore i-1-2", Reason.RESTORING, null);
   }
 
   @Test
-  @DisplayName(
-      "may be lost after the start: if nothing else is left, the backup is used again, and members"
-          + " that come back find their data")
+  @DisplayName("if it is lost after the start, all begins anew, and members find their former data")
   void lostAfterTheStart() {
-    Look look =
-        lost()
-            .window(0, 1)
-            .initialCluster(Optional.of(InitialCluster.sealed().in(Optional.of(DIRECTORY))));
-    RecoveryRecord started = Recorded.rebuilding(look, Step.VERIFY, PLAN, 1);
+    Look look = look("pods 0 to 0; members use: i-1-1");
 
-    Decision calledOff = next(look, started);
-    Decision pointedBack = next(look.calledOff(Recorded.INCIDENT), calledOff.next());
+    RecoveryRecord abandoned = Rebuilds.next(look, at(Step.VERIFY)).next();
 
-    assertThat(calledOff.next().incident().orElseThrow().abandoned()).isTrue();
-    assertThat(pointedBack.action())
-        .isInstanceOfSatisfying(
-            Action.WriteInitialCluster.class,
-            write -> assertThat(write.content()).isEqualTo(InitialCluster.sealed()));
+    Rebuilds.assertNext(
+        look.but("called off"),
+        abandoned,
+        "WriteInitialCluster seal",
+        Step.ABANDON,
+        Reason.SURVIVOR_LOST,
+        null);
   }
 
   @Test
-  @DisplayName("is not taken for lost after the start while its PersistentVolume is there")
-  void keptAfterTheStart() {
-    Look look = lost().window(0, 1).remains(left(Map.of("claim-0", "pvc-claim-0")));
-
-    Decision decision = next(look, Recorded.rebuilding(look, Step.VERIFY, PLAN, 1));
-
-    assertThat(decision.next().incident().orElseThrow().abandoned()).isFalse();
-    assertThat(decision.blocked()).isTrue();
-  }
-
-  @ParameterizedTest(name = "{0}: {1} ({2})")
-  @CsvSource(
-      delimiter = '|',
-      textBlock =
-          """
-          0 new volume; restoring                       | None           | RESTORING
-          0 new volume; 0 stranded; 0 no pod; restoring | DiscardRestore | RESTORING
-          0 new volume; 0 claim doomed                  | None           | RESTORING
-          1 node silent                                 | CallOff        | MEMBER_UNREACHABLE
-          """)
-  void meanwhile(String given, String act, Reason reason) {
-    Look look =
-        Rebuilds.look("stopped; 2 gone; " + given, Strategy.RESTORE).remains(left(Map.of()));
-    Decision decision = next(look, Recorded.rebuilding(look, Step.RESTORE, PLAN, 1));
-    assertThat(decision.action().getClass().getSimpleName()).isEqualTo(act);
-    assertThat(decision.reason()).isEqualTo(reason);
-  }
-
-  @Test
-  @DisplayName("is recorded as the member's own with the point of no return")
+  @DisplayName("the volume is recorded as the member's own with the point of no return")
   void adopted() {
-    Look look = lost().but("0 new volume").restore(pod(DIRECTORY, RestoreView.State.SUCCEEDED, ""));
-    RecoveryRecord after = next(look, Recorded.rebuilding(look, Step.RESTORE, PLAN, 1)).next();
+    RecoveryRecord after = Rebuilds.next(look("0 new volume; restored"), at(Step.RESTORE)).next();
+
     assertThat(after.lastKnown().member(Look.id(0)).orElseThrow().volumeUid()).contains("new");
   }
 
-  /** All members, and the StatefulSet runs none. */
-  private static Look lost() {
-    return healthy(3).but("0 1 2 gone").leaderless().window(0, 0).remains(left(Map.of()));
+  @Test
+  @DisplayName("it takes the place of a survivor that loses its volume before it was started anew")
+  void survivorLost() {
+    Rebuilds.assertNext(
+        look(""),
+        Rebuilds.at(Step.STOP, Strategy.RESTORE),
+        "CallOff",
+        Step.ABANDON,
+        Reason.SURVIVOR_LOST,
+        null);
   }
 
-  private static Fact<Remains> left(Map<String, String> volumes) {
-    return Fact.known(new Remains(Optional.of(BACKUP), volumes, volumes.keySet()));
+  private static Look look(String given) {
+    return Look.of("lost; 2 gone; pods 0 to -1; backup 10 min old; " + given);
+  }
+
+  private static RecoveryRecord at(Step step) {
+    return Recorded.rebuilding(look(""), step, PLAN, step == Step.STOP ? 0 : 1);
   }
 }

@@ -1,202 +1,224 @@
 package dev.requorum.core.internal.rebuild;
 
-import static dev.requorum.core.internal.rebuild.Rebuilds.DIRECTORY;
-import static dev.requorum.core.internal.rebuild.Rebuilds.NEW_CLUSTER;
-import static dev.requorum.core.internal.rebuild.Rebuilds.NEW_ID;
 import static dev.requorum.core.internal.rebuild.Rebuilds.at;
-import static dev.requorum.core.internal.rebuild.Rebuilds.disarmed;
-import static dev.requorum.core.internal.rebuild.Rebuilds.made;
-import static dev.requorum.core.internal.rebuild.Rebuilds.ready;
-import static dev.requorum.core.internal.rebuild.Rebuilds.serves;
-import static dev.requorum.core.internal.rebuild.Rebuilds.stopped;
-import static dev.requorum.core.model.Look.lost;
+import static dev.requorum.core.internal.rebuild.Rebuilds.look;
+import static dev.requorum.core.model.Expected.assertStep;
+import static dev.requorum.ports.Copy.with;
 import static dev.requorum.ports.record.Strategy.FORCE_NEW_CLUSTER;
 import static dev.requorum.ports.record.Strategy.RESTORE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.core.Action;
 import dev.requorum.core.Decision;
+import dev.requorum.core.Observation;
 import dev.requorum.core.RecoveryPolicy;
-import dev.requorum.core.internal.incident.IncidentDraft;
 import dev.requorum.core.internal.recovery.Recovery;
 import dev.requorum.core.model.Look;
 import dev.requorum.core.model.Recorded;
+import dev.requorum.core.model.Table;
 import dev.requorum.core.rebuild.SurvivorHealth;
-import dev.requorum.ports.Copy;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.kubernetes.OrdinalWindow;
+import dev.requorum.ports.kubernetes.StatefulSetView;
 import dev.requorum.ports.record.DataLoss;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.LastKnown;
 import dev.requorum.ports.record.Phase;
+import dev.requorum.ports.record.Progress;
 import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.Step;
 import dev.requorum.ports.record.Strategy;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("S12")
 @Tag("S23")
 @Tag("S26")
-@DisplayName(
-    "S12, S23, S26: each step of a rebuild from demo-2, the act it takes, and what it waits for")
+@DisplayName("S12, S23, S26: each step of a rebuild from demo-2, its act, and what it waits for")
 class RebuildTest {
 
-  /** An act of two words is the one by Restore, and the one by ForceNewCluster. */
-  private static final String TABLE =
+  /** Of two acts, the first is the one by Restore, and the second the one by ForceNewCluster. */
+  @Table(
       """
-      # the look                                         | recorded     | by      | act                 | then         | reason
-
+      # the look                            | recorded | by   | act     | then    | reason
       # Fence: no member but the survivor can run
-      lost                                               | FENCE        | both    | Resize              | STOP         | STOPPING
-      lost; 1 pod waits                                  | FENCE        | both    | Resize              | FENCE        | FENCING
-      lost; 1 node silent                                | FENCE        | both    | CallOff             | ABANDON      | MEMBER_UNREACHABLE
-      lost; 1 node silent; called off                    | FENCE        | both    | None                |              | WAITING_GRACE_PERIOD
-      3 voters; no leader; 0 gone; 1 silent              | FENCE        | both    | None                | FENCE        | QUORUM_UNDETERMINED
-      fenced; 1 pod waits                                | FENCE        | both    | None                | FENCE        | FENCING
-      fenced; 1 pod waits; 1 pod unbound                 | FENCE        | both    | Resize              | STOP         | STOPPING
-      fenced; 1 pod waits; 1 node off                    | FENCE        | both    | Resize              | STOP         | STOPPING
-      fenced; 1 pod waits; 1 no node                     | FENCE        | both    | Resize              | STOP         | STOPPING
-      fenced; 1 node silent; called off                  | FENCE        | both    | Resize              | ABANDON      | RESIZING
-      fenced; 1 pod waits; NODES hidden                  | FENCE        | both    | None                | FENCE        | FENCING
-      fenced; flag set                                   | FENCE        | both    | Disarm              | FENCE        | DISARMING
-      stopped                                            | FENCE        | both    | Restore             | RESTORE      | RESTORING
-      3 voters                                           | FENCE        | both    | CallOff             | FENCE        | HEALED
-      3 voters; called off                               | FENCE        | both    | None                |              | HEALED
-
+      lost                                  | FENCE    | both | Resize  | STOP    | STOPPING
+      lost; 1 pod waits                     | FENCE    | both | Resize  | FENCE   | FENCING
+      lost; 1 node silent                   | FENCE    | both | CallOff | ABANDON | MEMBER_UNREACHABLE
+      lost; 1 node silent; called off       | FENCE    | both | wait    |         | WAITING_GRACE_PERIOD
+      3 voters; no leader; 0 gone; 1 silent | FENCE    | both | block   | FENCE   | QUORUM_UNDETERMINED
+      fenced; 1 pod waits                   | FENCE    | both | wait    | FENCE   | FENCING
+      fenced; 1 pod waits; NODES hidden     | FENCE    | both | wait    | FENCE   | FENCING
+      fenced; 1 pod waits; 1 pod unbound    | FENCE    | both | Resize  | STOP    | STOPPING
+      fenced; 1 pod waits; 1 node off       | FENCE    | both | Resize  | STOP    | STOPPING
+      fenced; 1 pod waits; 1 no node        | FENCE    | both | Resize  | STOP    | STOPPING
+      fenced; 1 node silent; called off     | FENCE    | both | Resize  | ABANDON | RESIZING
+      fenced; flag set                      | FENCE    | both | Disarm  | FENCE   | DISARMING
+      stopped                               | FENCE    | both | Restore | RESTORE | RESTORING
+      3 voters                              | FENCE    | both | CallOff | FENCE   | HEALED
+      3 voters; flag set now                | FENCE    | both | Disarm  | FENCE   | DISARMING
+      3 voters; called off                  | FENCE    | both | wait    |         | HEALED
       # Stop: nor can the survivor
-      fenced                                             | STOP         | both    | Resize              | STOP         | STOPPING
-      fenced; 2 new volume                               | STOP         | both    | None                | STOP         | NO_SURVIVOR
-      fenced; 0 1 own volume; 0 1 pod runs; 0 1 node off | STOP         | both    | None                | STOP         | QUORUM_UNDETERMINED
-      fenced; 2 claim doomed                             | STOP         | both    | None                | STOP         | SURVIVOR_VOLUME_DOOMED
-      lost; 1 pod waits                                  | STOP         | both    | Resize              | FENCE        | FENCING
-      stopped; NODES hidden                              | STOP         | both    | None                | STOP         | STOPPING
-      stopped; 2 pod waits                               | STOP         | both    | None                | STOP         | STOPPING
-      stopped; 2 node silent                             | STOP         | both    | None                | STOP         | STOPPING
-
+      fenced                                             | STOP  | both | Resize | STOP  | STOPPING
+      fenced; 2 new volume                               | STOP  | both | block  | STOP  | NO_SURVIVOR
+      fenced; 2 claim doomed                             | STOP  | both | block  | STOP  | SURVIVOR_VOLUME_DOOMED
+      fenced; 2 cordoned                                 | FENCE | both | block  | STOP  | SURVIVOR_CORDONED
+      fenced; 0 1 own volume; 0 1 pod runs; 0 1 node off | STOP  | both | block  | STOP  | QUORUM_UNDETERMINED
+      lost; 1 pod waits                                  | STOP  | both | Resize | FENCE | FENCING
+      stopped; NODES hidden                              | STOP  | both | wait   | STOP  | STOPPING
+      stopped; 2 pod waits                               | STOP  | both | wait   | STOP  | STOPPING
+      stopped; 2 node silent                             | STOP  | both | wait   | STOP  | STOPPING
       # Restore: the new directory is complete
-      stopped                                            | RESTORE      | both    | Restore             | RESTORE      | RESTORING
-      fenced                                             | RESTORE      | both    | Resize              | STOP         | STOPPING
-      stopped; 2 new volume                              | RESTORE      | both    | None                | RESTORE      | NO_SURVIVOR
-      3 voters; called off; restoring                    | RESTORE      | both    | DiscardRestore      | RESTORE      | RESTORING
-      stopped; restore unknown                           | RESTORE      | both    | None                | RESTORE      | EVIDENCE_INCOMPLETE
-      stopped; restored by another                       | RESTORE      | both    | DiscardRestore      | RESTORE      | RESTORING
-
+      stopped                         | RESTORE | both | Restore        | RESTORE | RESTORING
+      fenced                          | RESTORE | both | Resize         | STOP    | STOPPING
+      stopped; 2 new volume           | RESTORE | both | block          | RESTORE | NO_SURVIVOR
+      3 voters; called off; restoring | RESTORE | both | DiscardRestore | RESTORE | RESTORING
+      stopped; restore unknown        | RESTORE | both | block          | RESTORE | EVIDENCE_INCOMPLETE
+      stopped; restored; into: i-0-1  | RESTORE | both | DiscardRestore | RESTORE | RESTORING
       # Adopt: the survivor is started in it
-      made                                               | ADOPT        | both    | MarkVolumes         | ADOPT        | ADOPTING
-      made; marked; 0 own volume; 0 claim doomed         | ADOPT        | both    | WriteInitialCluster | ADOPT        | ADOPTING
-      made; 2 new volume                                 | ADOPT        | both    | None                | ADOPT        | NO_SURVIVOR
-      made; marked; INITIAL_CLUSTER hidden               | ADOPT        | both    | None                | ADOPT        | EVIDENCE_INCOMPLETE
-      made; marked; 1 pod waits                          | ADOPT        | both    | None                | STOP         | STOPPING
-      made; 0 1 own volume; 0 1 pod runs; 0 1 node off   | ADOPT        | both    | None                | ADOPT        | QUORUM_UNDETERMINED
-      made; marked; told; of this cluster                | ADOPT        | both    | Resize/Arm          | ADOPT        | ADOPTING
-      made; marked; told                                 | ADOPT        | both    | Resize/Arm          | ADOPT        | ADOPTING
-      ready                                              | ADOPT        | both    | Resize/Arm          | ADOPT        | ADOPTING
-      3 voters; called off; told                         | ADOPT        | both    | WriteInitialCluster | ADOPT        | HEALED
-      3 voters; called off; marked                       | ADOPT        | both    | MarkVolumes         | ADOPT        | HEALED
-      fenced                                             | ADOPT        | FORCE   | Resize              | STOP         | STOPPING
-
+      made                                             | ADOPT | both  | MarkVolumes         | ADOPT | ADOPTING
+      made; marked; 0 own volume; 0 claim doomed       | ADOPT | both  | WriteInitialCluster | ADOPT | ADOPTING
+      made; 2 new volume                               | ADOPT | both  | block               | ADOPT | NO_SURVIVOR
+      made; marked; INITIAL_CLUSTER hidden             | ADOPT | both  | block               | ADOPT | EVIDENCE_INCOMPLETE
+      made; marked; 1 pod waits                        | ADOPT | both  | wait                | STOP  | STOPPING
+      made; 0 1 own volume; 0 1 pod runs; 0 1 node off | ADOPT | both  | block               | ADOPT | QUORUM_UNDETERMINED
+      made; marked as of this cluster; told            | ADOPT | both  | Resize/Arm          | ADOPT | ADOPTING
+      made; marked; told                               | ADOPT | both  | Resize/Arm          | ADOPT | ADOPTING
+      ready                                            | ADOPT | both  | Resize [2, 3)/Arm   | ADOPT | ADOPTING
+      3 voters; called off; told                       | ADOPT | both  | WriteInitialCluster | ADOPT | HEALED
+      3 voters; called off; marked                     | ADOPT | both  | MarkVolumes         | ADOPT | HEALED
+      fenced                                           | ADOPT | FORCE | Resize              | STOP  | STOPPING
       # Verify: it is healthy
-      started                                            | VERIFY       | both    | None                | VERIFY       | VERIFYING
-      started; 2 down                                    | VERIFY       | both    | None                | VERIFY       | VERIFYING
-      started; 2 pod outdated                            | VERIFY       | both    | None                | VERIFY       | VERIFYING
-      started; 2 down; 2 pod outdated                    | VERIFY       | both    | RestartPod          | VERIFY       | VERIFYING
-      started; 2 new volume                              | VERIFY       | RESTORE | None                | VERIFY       | NO_SURVIVOR
-      started; 2 new volume                              | VERIFY       | FORCE   | Disarm              | VERIFY       | DISARMING
-      started; 2 new volume; no flag                     | VERIFY       | FORCE   | WriteInitialCluster | ADOPT        | ADOPTING
-      serves; member list fails                          | VERIFY       | both    | None                | VERIFY       | VERIFYING
-      serves; 2 knows no leader                          | VERIFY       | both    | None                | VERIFY       | VERIFYING
-      serves; 1 node silent                              | VERIFY       | RESTORE | None                |              | RECOVERY_SCALING_OUT
-      serves; 1 node silent                              | VERIFY       | FORCE   | Disarm              | DISARM       | DISARMING
-      serves; sealed                                     | VERIFY       | both    | WriteInitialCluster | ADOPT        | ADOPTING
-      serves; 2 at 2/4/1039                              | VERIFY       | RESTORE | None                | VERIFY       | VERIFYING
-      started; 2 a member; no leader                     | VERIFY       | RESTORE | RestartPod          | VERIFY       | VERIFYING
-      started; 2 a member; no leader; 2 pod ends         | VERIFY       | RESTORE | None                | VERIFY       | VERIFYING
-      serves                                             | VERIFY       | RESTORE | None                |              | RECOVERY_SCALING_OUT
-      serves; 2 answers as member 9                      | VERIFY       | FORCE   | None                | VERIFY       | VERIFYING
-      serves; pods 0 to 2                                | VERIFY       | FORCE   | Resize              | FENCE        | FENCING
-      serves                                             | VERIFY       | FORCE   | Disarm              | DISARM       | DISARMING
-
+      started                                    | VERIFY | both    | wait                | VERIFY | VERIFYING
+      started; 2 down                            | VERIFY | both    | wait                | VERIFY | VERIFYING
+      started; 2 pod outdated                    | VERIFY | both    | wait                | VERIFY | VERIFYING
+      started; 2 down; 2 pod outdated            | VERIFY | both    | RestartPod          | VERIFY | VERIFYING
+      started; 2 new volume                      | VERIFY | RESTORE | block               | VERIFY | NO_SURVIVOR
+      started; 2 new volume                      | VERIFY | FORCE   | Disarm              | VERIFY | DISARMING
+      started; 2 new volume; no flag             | VERIFY | FORCE   | WriteInitialCluster | ADOPT  | ADOPTING
+      serves; member list fails                  | VERIFY | both    | wait                | VERIFY | VERIFYING
+      serves; 2 knows no leader                  | VERIFY | both    | wait                | VERIFY | VERIFYING
+      serves; 1 node silent                      | VERIFY | RESTORE | wait                |        | RECOVERY_SCALING_OUT
+      serves; 1 node silent                      | VERIFY | FORCE   | Disarm              | DISARM | DISARMING
+      serves; sealed                             | VERIFY | both    | WriteInitialCluster | ADOPT  | ADOPTING
+      serves; 2 at 2/4/1039                      | VERIFY | RESTORE | wait                | VERIFY | VERIFYING
+      started; 2 a member; no leader             | VERIFY | RESTORE | RestartPod          | VERIFY | VERIFYING
+      started; 2 a member; no leader; 2 pod ends | VERIFY | RESTORE | wait                | VERIFY | VERIFYING
+      serves                                     | VERIFY | RESTORE | wait                |        | RECOVERY_SCALING_OUT
+      serves; 2 answers as member 9              | VERIFY | FORCE   | wait                | VERIFY | VERIFYING
+      serves; pods 0 to 2                        | VERIFY | FORCE   | Resize              | FENCE  | FENCING
+      serves                                     | VERIFY | FORCE   | Disarm              | DISARM | DISARMING
       # S16, Disarm: it runs without the flag
-      serves                                             | DISARM       | FORCE   | Disarm              | DISARM       | DISARMING
-      serves; no flag                                    | DISARM       | FORCE   | WriteInitialCluster | DISARM       | ADOPTING
-      disarmed; 2 pod forced                             | DISARM       | FORCE   | RestartPod          | DISARM       | DISARMING
-      disarmed; 2 no pod                                 | DISARM       | FORCE   | None                | DISARM       | DISARMING
-      disarmed; pods 0 to 2                              | DISARM       | FORCE   | Resize              | DISARM       | RESIZING
-      disarmed; 2 silent                                 | DISARM       | FORCE   | None                | VERIFY_AGAIN | VERIFYING_AGAIN
-
+      serves                                 | DISARM | FORCE | Disarm              | DISARM       | DISARMING
+      serves; no flag                        | DISARM | FORCE | WriteInitialCluster | DISARM       | ADOPTING
+      disarmed; 2 pod forced                 | DISARM | FORCE | RestartPod          | DISARM       | DISARMING
+      disarmed; 2 no pod                     | DISARM | FORCE | wait                | DISARM       | DISARMING
+      disarmed; 2 pod forced; 2 claim doomed | DISARM | FORCE | block               | DISARM       | SURVIVOR_VOLUME_DOOMED
+      disarmed; 2 pod forced; 2 new volume   | DISARM | FORCE | block               | DISARM       | NO_SURVIVOR
+      disarmed; pods 0 to 2                  | DISARM | FORCE | Resize              | DISARM       | RESIZING
+      disarmed; 2 silent                     | DISARM | FORCE | wait                | VERIFY_AGAIN | VERIFYING_AGAIN
       # VerifyAgain: it is healthy without the flag
-      disarmed                                           | VERIFY_AGAIN | FORCE   | None                |              | RECOVERY_SCALING_OUT
-      disarmed; flag set                                 | VERIFY_AGAIN | FORCE   | Disarm              | VERIFY_AGAIN | DISARMING
-      disarmed; 2 pod forced                             | VERIFY_AGAIN | FORCE   | RestartPod          | DISARM       | DISARMING
-      disarmed; 2 silent                                 | VERIFY_AGAIN | FORCE   | None                | VERIFY_AGAIN | VERIFYING_AGAIN
-      disarmed; 2 down; 2 pod outdated                   | VERIFY_AGAIN | FORCE   | RestartPod          | VERIFY_AGAIN | VERIFYING_AGAIN
-      disarmed; 0 a new learner                          | VERIFY_AGAIN | FORCE   | Remove              | VERIFY_AGAIN | REMOVING_MEMBER
-      """;
-
-  @ParameterizedTest(name = "{0}, by {2}: {3}, {4} ({5})")
-  @CsvSource(delimiter = '|', textBlock = TABLE)
+      disarmed                         | VERIFY_AGAIN | FORCE | wait       |              | RECOVERY_SCALING_OUT
+      disarmed; flag set               | VERIFY_AGAIN | FORCE | Disarm     | VERIFY_AGAIN | DISARMING
+      disarmed; 2 new volume           | VERIFY_AGAIN | FORCE | block      | VERIFY_AGAIN | NO_SURVIVOR
+      disarmed; 2 pod forced           | VERIFY_AGAIN | FORCE | RestartPod | DISARM       | DISARMING
+      disarmed; 2 silent               | VERIFY_AGAIN | FORCE | wait       | VERIFY_AGAIN | VERIFYING_AGAIN
+      disarmed; 2 down; 2 pod outdated | VERIFY_AGAIN | FORCE | RestartPod | VERIFY_AGAIN | VERIFYING_AGAIN
+      disarmed; 0 a new learner        | VERIFY_AGAIN | FORCE | Remove     | VERIFY_AGAIN | REMOVING_MEMBER
+      """)
   void next(String given, Step at, String by, String act, Step then, Reason reason) {
-    String[] acts = act.split("/");
+    String[] acts = act.split("/", -1);
     for (Strategy strategy : strategies(by)) {
+      Look look = look(given, strategy);
       RecoveryRecord before = at(at, strategy);
+      Progress was = before.incident().orElseThrow().progress();
 
-      Decision decision = Rebuilds.next(Rebuilds.look(given, strategy), before);
+      Decision decision =
+          Rebuilds.assertNext(
+              look, before, acts[strategy == RESTORE ? 0 : acts.length - 1], then, reason, null);
 
-      assertThat(decision.action().getClass().getSimpleName())
-          .isEqualTo(acts[strategy == RESTORE ? 0 : acts.length - 1]);
-      assertThat(decision.next().incident().flatMap(Incident::step))
-          .isEqualTo(Optional.ofNullable(then));
-      assertThat(decision.reason()).isEqualTo(reason);
-      assertThat(decision.message()).isNotBlank();
-      assertThat(decision.next().attempts()).isEqualTo(1);
       if (then != null) {
         assertThat(decision.next().incident().orElseThrow().progress().since())
-            .isEqualTo(then == at ? before.incident().orElseThrow().progress().since() : Look.AT);
+            .isEqualTo(then == at ? was.since() : Look.AT);
       }
-    }
-  }
-
-  @ParameterizedTest(name = "{0}, by {2}")
-  @CsvSource(delimiter = '|', textBlock = TABLE)
-  @DisplayName("the recorded step is a label: what is done does not depend on it")
-  void labelAlone(String given, Step at, String by) {
-    for (Strategy strategy : strategies(by)) {
-      Look look = Rebuilds.look(given, strategy);
-      RecoveryRecord before = at(at, strategy);
       for (Step other : Step.values()) {
-        Incident relabelled =
-            IncidentDraft.of(before.incident().orElseThrow()).entering(other, Look.AT).build();
-        assertThat(Rebuilds.next(look, before.withIncident(Optional.of(relabelled))).action())
-            .as("labelled %s", other)
-            .isEqualTo(Rebuilds.next(look, before).action());
+        RecoveryRecord relabelled =
+            Recorded.but(before, "progress", with(was, "step", Optional.of(other)));
+        assertThat(Rebuilds.next(look, relabelled).action())
+            .as("the recorded step is only a label, also %s", other)
+            .isEqualTo(decision.action());
       }
     }
   }
 
-  private static List<Strategy> strategies(String by) {
-    return Arrays.stream(Strategy.values())
-        .filter(one -> by.equals("both") || one.name().startsWith(by))
-        .toList();
+  @Table(
+      """
+      fenced; 1 pod waits                 | FENCE | wait | FENCING  | ...pod demo-1 is still there on node node-1
+      fenced; 1 pod waits; NODES hidden   | FENCE | wait | FENCING  | ...nodes cannot be read: NODES is unreadable
+      stopped; 1 pod waits; 1 pod unbound | STOP  | wait | STOPPING | ...pod demo-1 is still there
+      # the survivor is not stopped
+      fenced; 2 claim doomed            | STOP | block | SURVIVOR_VOLUME_DOOMED | Claim etcd-data-demo-2...Copy the data now
+      fenced; VOLUMES hidden            | STOP | block | EVIDENCE_INCOMPLETE    | The volumes cannot be read...
+      fenced; 2 pod runs; 2 silent      | STOP | wait  | SURVIVOR_NOT_HEALTHY   | Not stopping demo-2: ...Restart its pod if it hangs...
+      fenced; 2 restarted on other data | STOP | wait  | SURVIVOR_NOT_HEALTHY   | Not stopping demo-2: ...its container runs...
+      fenced; 2 answers as of cluster 9 | STOP | block | SURVIVOR_NOT_HEALTHY   | ...member 102 of cluster 9 answers in its place
+      fenced; 2 answers as member 9     | STOP | block | SURVIVOR_NOT_HEALTHY   | Not stopping demo-2: member 9 of cluster...
+      # S17: a pod that does not run, or is being deleted, is no healthy survivor
+      started                             | VERIFY | wait | VERIFYING | ...demo-2: it does not answer
+      started; 2 down; 2 CrashLoopBackOff | VERIFY | wait | VERIFYING | ...demo-2: its pod does not run (CrashLoopBackOff)
+      started; 2 pod ends                 | VERIFY | wait | VERIFYING | ...its pod does not run...
+      # nor is one that has less than it was chosen for
+      serves; 2 at 8/3/1 | VERIFY | wait | VERIFYING | ...revision 1...
+      """)
+  @Tag("S06")
+  @Tag("S17")
+  @DisplayName("it stays at its step, and says why")
+  void says(String given, Step step, String act, Reason reason, String message) {
+    for (Strategy strategy : Strategy.values()) {
+      Decision decision =
+          Rebuilds.assertNext(
+              look(given, strategy), at(step, strategy), act, step, reason, message);
+
+      assertThat(decision.next().incident().orElseThrow().dataLoss()).isEmpty();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "2 runs",
+        "2 restarted",
+        "2 down",
+        "2 no pod",
+        "1 own volume; 2 no pod",
+        "2 down; 2 no node"
+      })
+  @DisplayName("the survivor is stopped if it answers as itself, or is down with its volume")
+  void stopped(String given) {
+    Look look = look("fenced; " + given, RESTORE);
+
+    assertThat(Rebuilds.next(look, at(Step.STOP, RESTORE)).action())
+        .isEqualTo(new Action.Resize(statefulSet(look), new OrdinalWindow(2, 0)));
   }
 
   @ParameterizedTest
   @EnumSource
   @DisplayName("the point of no return is recorded before the first act towards the new start")
   void recordedBefore(Strategy strategy) {
-    assertThat(Rebuilds.next(stopped(), at(Step.RESTORE, strategy)).next().incident())
-        .hasValueSatisfying(incident -> assertThat(incident.noReturnAt()).isEmpty());
-    RecoveryRecord made = Recorded.rebuilding(lost(), Step.RESTORE, Recorded.plan(strategy, 2), 1);
-    assertThat(Rebuilds.next(made(), made).next().incident())
-        .hasValueSatisfying(incident -> assertThat(incident.noReturnAt()).contains(Look.AT));
+    RecoveryRecord ordered =
+        Rebuilds.next(look("stopped", strategy), at(Step.RESTORE, strategy)).next();
+    RecoveryRecord made = Rebuilds.next(look("made", strategy), ordered).next();
+
+    assertThat(ordered.incident().orElseThrow().noReturnAt()).isEmpty();
+    assertThat(made.incident().orElseThrow().noReturnAt()).contains(Look.AT);
   }
 
   @ParameterizedTest
@@ -204,61 +226,65 @@ class RebuildTest {
   @Tag("S20")
   @DisplayName("S20: the data loss is recorded when the survivor leads itself, with what it had")
   void dataLoss(Strategy strategy) {
-    RecoveryRecord next = Rebuilds.next(serves(strategy), at(Step.VERIFY, strategy)).next();
-    DataLoss loss = next.incident().orElseThrow().dataLoss().orElseThrow();
+    RecoveryRecord next = Rebuilds.next(look("serves", strategy), at(Step.VERIFY, strategy)).next();
 
-    assertThat(loss.survivor()).isEqualTo(Look.id(2));
-    assertThat(loss.retainedRevision()).isEqualTo(40);
-    assertThat(loss.raftIndex()).isEqualTo(50);
-    assertThat(loss.recoveredAt()).isEqualTo(Look.AT);
+    assertThat(next.incident().flatMap(Incident::dataLoss).orElseThrow())
+        .extracting(
+            DataLoss::survivor,
+            DataLoss::retainedRevision,
+            DataLoss::raftIndex,
+            DataLoss::recoveredAt)
+        .containsExactly(Look.id(2), 40L, 50L, Look.AT);
   }
 
-  @ParameterizedTest
-  @EnumSource
+  @Table(
+      """
+      serves   | VERIFY       | RESTORE           | 9  | 202
+      disarmed | VERIFY_AGAIN | FORCE_NEW_CLUSTER | c1 | 102
+      """)
   @DisplayName("after the rebuild the survivor is the only member known, in its new directory")
-  void knownAfterwards(Strategy strategy) {
-    boolean restores = strategy == RESTORE;
-    Look look = restores ? serves(RESTORE) : disarmed();
-    RecoveryRecord next =
-        Rebuilds.next(look, at(restores ? Step.VERIFY : Step.VERIFY_AGAIN, strategy)).next();
+  void knownAfterwards(String given, Step step, Strategy strategy, String cluster, String id) {
+    RecoveryRecord next = Rebuilds.next(look(given, strategy), at(step, strategy)).next();
 
-    assertThat(next.incident().map(Incident::phase)).contains(Phase.SCALING_OUT);
     LastKnown known = next.lastKnown();
+    assertThat(next.incident().map(Incident::phase)).contains(Phase.SCALING_OUT);
     assertThat(known.bootstrapped()).isTrue();
-    assertThat(known.clusterId()).contains(restores ? NEW_CLUSTER : Look.OURS);
-    assertThat(known.dataDirectory()).contains(DIRECTORY);
+    assertThat(known.clusterId().orElseThrow()).hasToString(cluster);
+    assertThat(known.dataDirectory()).contains("i-1-1");
     assertThat(known.members())
-        .singleElement()
-        .returns("demo-2", member -> member.name())
-        .returns(restores ? NEW_ID : Look.id(2), member -> member.id());
+        .map(one -> one.name() + " " + one.id())
+        .containsExactly("demo-2 " + id);
   }
 
   @Test
   @DisplayName("a survivor that nobody had ever written to is healthy at the bump of the revision")
   void neverWrittenTo() {
     RecoveryPlan planned = Recorded.plan(RESTORE, 2);
-    RecoveryPlan plan =
-        Copy.with(planned, "survivor", Copy.with(planned.survivor(), "revision", 1L));
-    Decision decision =
-        Rebuilds.next(
-            Rebuilds.restored(Optional.of(NEW_ID), planned.revisionBump()),
-            Recorded.rebuilding(lost(), Step.VERIFY, plan, 1));
+    RecoveryPlan plan = with(planned, "survivor", with(planned.survivor(), "revision", 1L));
+    Look look = look("serves; 2 at 2/4/1000", RESTORE);
+
+    Decision decision = Rebuilds.next(look, Recorded.rebuilding(look, Step.VERIFY, plan, 1));
+
     assertThat(decision.next().incident().map(Incident::phase)).contains(Phase.SCALING_OUT);
+  }
+
+  @Test
+  @DisplayName("a survivor that is all there ever was is not taken for one that was rebuilt")
+  void onlyMember() {
+    Look look = Look.of("1 voter");
+
+    assertThat(Rebuilds.next(look, Recorded.rebuilding(look, Step.FENCE, 0)).reason())
+        .isEqualTo(Reason.HEALED);
   }
 
   @Test
   @Tag("S14")
   @DisplayName("S14: the survivor is forced for this incident, by the very act that starts it")
   void forcedFor() {
-    Look look = ready(FORCE_NEW_CLUSTER);
+    Look look = look("ready", FORCE_NEW_CLUSTER);
+
     assertThat(Rebuilds.next(look, at(Step.ADOPT, FORCE_NEW_CLUSTER)).action())
-        .isEqualTo(
-            new Action.Arm(
-                look.seen().workload().statefulSet().value().orElseThrow().orElseThrow(),
-                "demo-2",
-                Recorded.INCIDENT));
-    assertThat(((Action.Resize) Rebuilds.next(ready(RESTORE), at(Step.ADOPT, RESTORE)).action()))
-        .returns(OrdinalWindow.only(2), Action.Resize::window);
+        .isEqualTo(new Action.Arm(statefulSet(look), "demo-2", Recorded.INCIDENT));
   }
 
   @Test
@@ -266,12 +292,21 @@ class RebuildTest {
   @DisplayName("S17: what the health gate complains of is waited for, in its own words")
   void seam() {
     SurvivorHealth never = (seen, assessment, survivor) -> Optional.of("the moon is full");
-    Look look = serves(RESTORE);
-    RecoveryRecord before = at(Step.VERIFY, RESTORE);
+    Observation seen = look("serves", RESTORE).seen();
+
     Decision decision =
-        new Recovery(look.seen(), before, RecoveryPolicy.defaults(), never).decide();
-    assertThat(decision.reason()).isEqualTo(Reason.VERIFYING);
-    assertThat(decision.message()).contains("demo-2", "the moon is full");
-    assertThat(decision.action()).isEqualTo(Action.none());
+        new Recovery(seen, at(Step.VERIFY, RESTORE), RecoveryPolicy.defaults(), never).decide();
+
+    assertStep(decision, "wait", Reason.VERIFYING, "...demo-2: the moon is full");
+  }
+
+  private static List<Strategy> strategies(String by) {
+    return Stream.of(Strategy.values())
+        .filter(one -> by.equals("both") || one.name().startsWith(by))
+        .toList();
+  }
+
+  private static StatefulSetView statefulSet(Look look) {
+    return look.seen().workload().statefulSet().value().orElseThrow().orElseThrow();
   }
 }

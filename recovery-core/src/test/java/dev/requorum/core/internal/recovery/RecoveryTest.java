@@ -1,30 +1,31 @@
 package dev.requorum.core.internal.recovery;
 
-import static dev.requorum.core.model.Look.healthy;
-import static dev.requorum.ports.Copy.with;
+import static dev.requorum.core.model.Expected.assertStep;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.core.Action;
 import dev.requorum.core.Decision;
-import dev.requorum.core.RecoveryPolicy;
-import dev.requorum.core.model.Answers;
 import dev.requorum.core.model.Look;
-import dev.requorum.core.model.Pods;
 import dev.requorum.core.model.Recorded;
+import dev.requorum.core.model.Table;
 import dev.requorum.ports.Announcement;
-import dev.requorum.ports.Fact;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.record.Incident;
+import dev.requorum.ports.record.LossEvidence;
+import dev.requorum.ports.record.Missing;
+import dev.requorum.ports.record.MissingVoter;
 import dev.requorum.ports.record.Phase;
 import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.Step;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 @Tag("S06")
 @Tag("S11")
@@ -32,95 +33,148 @@ import org.junit.jupiter.params.provider.CsvSource;
 @DisplayName("S06, S11, S26: the phase after one look")
 class RecoveryTest {
 
-  private static final RecoveryPolicy POLICY = RecoveryPolicy.defaults();
+  /** The columns: the look, the {@link #recorded} before, the phase after, what is done and why. */
+  @Table(
+      """
+      3 voters |  |           | wait | AS_DESIRED | 3 members, as the manifest asks
+      lost     |  | DETECTING | wait | WAITING_GRACE_PERIOD
+      # an election needs no human, but a majority that is out of sight does
+      no leader                  |  |  | wait  | QUORUM_UNDETERMINED
+      no leader; 0 unreachable   |  |  | wait  | QUORUM_UNDETERMINED
+      no leader; 0 1 unreachable |  |  | block | MEMBER_UNREACHABLE
+      # S03: nobody else has its data; nothing was ever there to be recovered
+      1 voter; no leader; 0 gone       |  |  | block | SINGLE_MEMBER
+      lost; never healthy              |  |  | wait  | NEVER_BOOTSTRAPPED | ...over the volumes of a former cluster...
+      lost; never healthy; first start |  |  | wait  | NEVER_BOOTSTRAPPED | Waiting until all members are healthy for the first time...
+      # S01, S02: the window, which is longer for what may come back
+      3 voters                  | DETECTING 59     |            | wait | HEALED
+      lost                      | DETECTING 58.999 | DETECTING  | wait | WAITING_GRACE_PERIOD
+      lost                      | DETECTING 59     | REBUILDING | wait | RECOVERY_STARTED | Restore from demo-2 at revision 40
+      no leader; 0 1 down       | DETECTING 598    | DETECTING  | wait | WAITING_GRACE_PERIOD
+      no leader; 0 1 down       | DETECTING 599    | REBUILDING | wait | RECOVERY_STARTED
+      no leader; 0 1 stranded   | DETECTING 59     | REBUILDING | wait | RECOVERY_STARTED
+      no leader; 0 gone; 1 down | DETECTING 598    | DETECTING  | wait | WAITING_GRACE_PERIOD
+      lost; 2 restarted         | DETECTING 598    | DETECTING  | wait | WAITING_GRACE_PERIOD
+      # the pods of nodes that were deleted are replaced first
+      no leader; 0 1 in an empty zone; 0 1 no pod | DETECTING 598 | DETECTING  | wait | WAITING_GRACE_PERIOD
+      no leader; 0 1 in an empty zone; 0 1 no pod | DETECTING 599 | REBUILDING | wait | RECOVERY_STARTED
+      # a higher raft index proves a commit in between, but not the first that is seen
+      lost | DETECTING 59 49 | DETECTING  | wait | WAITING_GRACE_PERIOD
+      lost | DETECTING 59 0  | REBUILDING | wait | RECOVERY_STARTED
+      # a loss that is not certain needs a human once it is older than the window
+      5 voters; lost; 2 gone; 3 unreachable        | DETECTING 59  | DETECTING | block | MEMBER_UNREACHABLE
+      no leader; 0 gone; 1 unreachable             | DETECTING 600 | DETECTING | wait  | MEMBER_UNREACHABLE
+      no leader; 0 gone; 1 unreachable; after 1 ms | DETECTING 59  | DETECTING | block | MEMBER_UNREACHABLE
+      no leader                                    | DETECTING 600 | DETECTING | wait  | QUORUM_UNDETERMINED
+      # a rebuild needs its StatefulSet
+      no leader; STATEFUL_SET hidden | REBUILDING | REBUILDING | block | EVIDENCE_INCOMPLETE
+      no leader; PODS hidden         | REBUILDING | REBUILDING | block | EVIDENCE_INCOMPLETE
+      no leader; no StatefulSet      | REBUILDING | REBUILDING | block | WORKLOAD_MISSING | ...start 2 and spec.replicas 1...demo-2 alone
+      # S18, S19: complete with all members, as a quorum lists them
+      3 voters                   | SCALING_OUT | COMPLETED   | wait  | RECOVERY_COMPLETED
+      member list fails          | SCALING_OUT | SCALING_OUT | wait  | MEMBER_LIST_UNUSABLE
+      member list empty          | SCALING_OUT | SCALING_OUT | wait  | MEMBER_LIST_UNUSABLE
+      lost                       | SCALING_OUT | DETECTING   | wait  | WAITING_GRACE_PERIOD
+      1 voter; no leader; 0 gone | SCALING_OUT | SCALING_OUT | block | SINGLE_MEMBER
+      1 voter; no leader; 0 down | SCALING_OUT | SCALING_OUT | wait  | SINGLE_MEMBER
+      3 voters                   | COMPLETED   | COMPLETED   | wait  | AS_DESIRED
+      lost                       | COMPLETED   | DETECTING   | wait  | WAITING_GRACE_PERIOD
+      """)
+  void phase(Look look, String before, Phase after, String act, Reason reason, String message) {
+    Decision decision = look.decide(recorded(look, before));
 
-  /**
-   * Before: the phase, for how many seconds the loss was observed until a second ago, and the
-   * highest raft index that was seen, where that is not 50.
-   */
-  @ParameterizedTest(name = "{0}, before: {1}: {2}, {3}")
-  @CsvSource(
-      delimiter = '|',
-      textBlock =
-          """
-          3 voters                                   |                  |             | AS_DESIRED
-          3 voters; no leader                        |                  |             | QUORUM_UNDETERMINED
-          3 voters; no leader; 0 1 gone              |                  | DETECTING   | WAITING_GRACE_PERIOD
-          # S03: nobody else has its data; nothing was ever there to be recovered
-          1 voter; no leader; 0 gone                 |                  |             | SINGLE_MEMBER
-          3 voters; no leader; 0 1 gone              | never healthy    |             | NEVER_BOOTSTRAPPED
-
-          # S01, S02: the window, which is longer for what may come back
-          3 voters                                   | DETECTING 59     |             | HEALED
-          3 voters; no leader; 0 1 gone              | DETECTING 58.999 | DETECTING   | WAITING_GRACE_PERIOD
-          3 voters; no leader; 0 1 gone              | DETECTING 59     | REBUILDING  | RECOVERY_STARTED
-          3 voters; no leader; 0 1 down              | DETECTING 598    | DETECTING   | WAITING_GRACE_PERIOD
-          3 voters; no leader; 0 1 down              | DETECTING 599    | REBUILDING  | RECOVERY_STARTED
-          3 voters; no leader; 0 1 stranded          | DETECTING 59     | REBUILDING  | RECOVERY_STARTED
-          3 voters; no leader; 0 gone; 1 down        | DETECTING 598    | DETECTING   | WAITING_GRACE_PERIOD
-          3 voters; no leader; 0 1 gone; 2 restarted | DETECTING 598    | DETECTING   | WAITING_GRACE_PERIOD
-          5 voters; no leader; 0 1 2 gone; 3 unreachable | DETECTING 59 | DETECTING   | MEMBER_UNREACHABLE
-          # the pods of nodes that were deleted are replaced first
-          3 voters; no leader; 0 1 in an empty zone; 0 1 no pod | DETECTING 598 | DETECTING | WAITING_GRACE_PERIOD
-          3 voters; no leader; 0 1 in an empty zone; 0 1 no pod | DETECTING 599 | REBUILDING | RECOVERY_STARTED
-          3 voters; no leader; 0 1 gone              | DETECTING 59 49  | DETECTING   | WAITING_GRACE_PERIOD
-          3 voters; no leader; 0 gone; 1 unreachable | DETECTING 600    | DETECTING   | MEMBER_UNREACHABLE
-          3 voters; no leader                        | DETECTING 600    | DETECTING   | QUORUM_UNDETERMINED
-
-          3 voters; no leader; STATEFUL_SET hidden   | REBUILDING       | REBUILDING  | EVIDENCE_INCOMPLETE
-          3 voters; no leader; PODS hidden           | REBUILDING       | REBUILDING  | EVIDENCE_INCOMPLETE
-          3 voters; no leader; no StatefulSet        | REBUILDING       | REBUILDING  | WORKLOAD_MISSING
-
-          # S18, S19: complete with all members, as a quorum lists them
-          3 voters                                   | SCALING_OUT      | COMPLETED   | RECOVERY_COMPLETED
-          3 voters; member list fails                | SCALING_OUT      | SCALING_OUT | MEMBER_LIST_UNUSABLE
-          3 voters; member list empty                | SCALING_OUT      | SCALING_OUT | MEMBER_LIST_UNUSABLE
-          3 voters; no leader; 0 1 gone              | SCALING_OUT      | DETECTING   | WAITING_GRACE_PERIOD
-          1 voter; no leader; 0 gone                 | SCALING_OUT      | SCALING_OUT | SINGLE_MEMBER
-
-          3 voters                                   | COMPLETED        | COMPLETED   | AS_DESIRED
-          3 voters; no leader; 0 1 gone              | COMPLETED        | DETECTING   | WAITING_GRACE_PERIOD
-          """)
-  void phase(Look given, String before, Phase phase, Reason reason) {
-    Decision decision = given.decide(recorded(given, before));
+    assertStep(decision, act, reason, message);
     assertThat(decision.next().incident().map(Incident::phase))
-        .isEqualTo(Optional.ofNullable(phase));
-    assertThat(decision.reason()).isEqualTo(reason);
-    assertThat(decision.action()).isEqualTo(Action.none());
+        .isEqualTo(Optional.ofNullable(after));
   }
 
-  private static RecoveryRecord recorded(Look look, String before) {
-    if (before == null) {
-      return Recorded.noIncident(look);
-    }
-    if (before.equals("never healthy")) {
-      return RecoveryRecord.empty().withLastKnown(with(look.lastKnown(), "bootstrapped", false));
-    }
-    String[] words = before.split(" ");
-    Phase phase = Phase.valueOf(words[0]);
-    int survivor = look.goal().size() - 1;
-    return switch (phase) {
-      case DETECTING ->
-          Recorded.detecting(
-              look,
-              Duration.ofMillis(Math.round(Double.parseDouble(words[1]) * 1000)),
-              words.length > 2 ? Long.parseLong(words[2]) : 50);
-      case REBUILDING -> Recorded.rebuilding(look, Step.STOP, survivor);
-      case SCALING_OUT, COMPLETED -> Recorded.in(look, phase, survivor);
-    };
+  @Table(
+      """
+      3 voters                               |                | 5000
+      1 down                                 |                | 1000
+      0 down; 0 pod ends                     |                | 1000
+      lost; pods 2 to 2; 1 pod waits         | REBUILDING     | 1000
+      # after an act at once, also after a recovery: there may be pods to restart
+      1 gone                                 |                | 10
+      0 down; 0 crashed once; 0 pod outdated |                | 10
+      lost                                   | REBUILDING     | 10
+      3 voters                               | SCALING_OUT    | 10
+      # not later than at the end of the window
+      lost                                   | DETECTING 58.7 | 300
+      """)
+  @Tag("S01")
+  @DisplayName("the next look follows after so many milliseconds")
+  void pace(Look look, String before, long millis) {
+    assertThat(look.decide(recorded(look, before)).recheckAfter()).hasMillis(millis);
+  }
+
+  @Table(
+      """
+      no leader; 0 gone; 1 unreachable | DETECTING 59    | 59
+      # there may have been a quorum: the raft index rose, or a pod that cannot be seen became Ready
+      no leader; 0 gone; 1 unreachable | DETECTING 59 49 | 0
+      no leader; 0 gone; 1 silent      | DETECTING 59    | 0
+      """)
+  @Tag("S02")
+  @DisplayName("S02: a loss that is not certain any more keeps so many of its seconds")
+  void suspended(Look look, String before, long seconds) {
+    assertThat(observed(look.decide(recorded(look, before)))).hasSeconds(seconds);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  @DisplayName("the answer of a voter that did not run before proves a leader in between")
+  void startedSince(Missing how) {
+    Look look = Look.of("lost");
+    List<MissingVoter> missing = List.of(new MissingVoter(Look.id(2), "demo-2", how, ""));
+    LossEvidence evidence =
+        new LossEvidence(Duration.ofSeconds(59), Look.AT.minusSeconds(1), 50, missing);
+
+    Decision decision = look.decide(Recorded.but(Recorded.overdue(look), "evidence", evidence));
+
+    assertThat(observed(decision)).hasSeconds(how == Missing.DOWN ? 0 : 60);
+    assertThat(decision.reason() == Reason.RECOVERY_STARTED).isEqualTo(how != Missing.DOWN);
+  }
+
+  @Table(
+      """
+      lost; pods 2 to 2; 1 pod waits | REBUILDING
+      member list fails              | SCALING_OUT
+      0 down                         | SCALING_OUT
+      # the same act is decided again and again
+      lost; 1 pod waits              | REBUILDING
+      """)
+  @DisplayName("a step that takes longer than its limit is blocked, and that is told")
+  void stepLimit(Look look, String before) {
+    RecoveryRecord record = recorded(look, before);
+
+    assertThat(look.but("after 298000 ms").decide(record).blocked()).isFalse();
+    Decision late = look.but("after 298001 ms").decide(record);
+    assertThat(late.blocked()).isTrue();
+    assertThat(late.announcements()).map(Announcement::reason).contains(Reason.RECOVERY_BLOCKED);
+  }
+
+  @Test
+  @DisplayName("the limit for adding members begins anew with each voter")
+  void eachVoterIsProgress() {
+    Look look = Look.of("0 not a member; on record; 0 a member; 0 down; after 3600 s");
+
+    Decision joined = look.decide(recorded(look, "SCALING_OUT"));
+
+    assertThat(joined.blocked()).isFalse();
+    assertThat(look.decide(joined.next()).blocked()).isFalse();
   }
 
   @Test
   @Tag("S22")
   @DisplayName("S22: the commit counts the attempt, names the survivor, and does nothing yet")
   void commit() {
-    Look look = Look.lost().answer(2, Answers.freshness(3, 50, 44));
-    RecoveryRecord before = Recorded.detecting(look, Duration.ofSeconds(60), 50);
+    Look look = Look.of("lost; 2 at 3/50/44");
 
-    Decision decision = look.decide(before);
+    Decision decision = look.decide(Recorded.overdue(look));
 
-    assertThat(decision.next().attempts()).isEqualTo(before.attempts() + 1);
     Incident incident = decision.next().incident().orElseThrow();
+    assertThat(decision.next().attempts()).isOne();
     assertThat(incident.step()).contains(Step.FENCE);
     assertThat(incident.startedAt()).contains(Look.AT);
     assertThat(incident.survivor().orElseThrow().revision()).isEqualTo(44);
@@ -128,49 +182,39 @@ class RecoveryTest {
     assertThat(decision.action()).isEqualTo(Action.none());
   }
 
-  @Test
-  @DisplayName("a wait that ends by itself is not told as one that blocks")
-  void waitIsNotTold() {
-    Look look = Look.lost();
-    assertThat(look.decide(Recorded.detecting(look, Duration.ofSeconds(10), 50)).announcements())
-        .extracting(Announcement::reason)
-        .containsExactly(Reason.QUORUM_LOST);
+  @ParameterizedTest
+  @CsvSource({"lost, QUORUM_LOST", "3 voters, HEALED"})
+  @Tag("S09")
+  @DisplayName("S09: a wait that ends by itself is not told as blocked, and that it healed is told")
+  void told(Look look, Reason told) {
+    assertThat(look.decide(recorded(look, "DETECTING 10")).announcements())
+        .map(Announcement::reason)
+        .containsExactly(told);
   }
 
-  @Test
-  @DisplayName(
-      "an act in place of a wait is followed by the next turn at once, another wait is not")
-  void meanwhile() {
-    Look waits = healthy(3).down(0).pod(0, Pods.terminating());
-    assertThat(waits.decide(Recorded.noIncident(waits)).recheckAfter())
-        .isGreaterThanOrEqualTo(POLICY.incidentInterval());
-    Look act = healthy(3).down(0).pod(0, Pods.crashed(1)).pod(0, Pods.outdated());
-    assertThat(act.decide(Recorded.noIncident(act)).action()).isInstanceOf(Action.RestartPod.class);
-    assertThat(act.decide(Recorded.noIncident(act)).recheckAfter())
-        .isLessThan(POLICY.incidentInterval());
+  /**
+   * A record with an incident in this phase, if any. While detecting, there follow for how many
+   * seconds the loss was observed until a second ago, and the highest raft index, if it is not 50.
+   */
+  private static RecoveryRecord recorded(Look look, String before) {
+    if (before == null) {
+      return look.record();
+    }
+    String[] words = before.split(" ", -1);
+    Phase phase = Phase.valueOf(words[0]);
+    int survivor = look.seen().goal().size() - 1;
+    return switch (phase) {
+      case DETECTING ->
+          Recorded.detecting(
+              look,
+              Duration.parse("PT" + words[1] + "S"),
+              words.length > 2 ? Long.parseLong(words[2]) : 50);
+      case REBUILDING -> Recorded.rebuilding(look, Step.FENCE, survivor);
+      case SCALING_OUT, COMPLETED -> Recorded.in(look, phase, survivor);
+    };
   }
 
-  @Test
-  @DisplayName("a recovery that is held beyond the step limit says that it is blocked")
-  void heldTooLong() {
-    Look look = healthy(3).memberList(Fact.unknown("timed out"));
-    RecoveryRecord before = Recorded.in(look, Phase.SCALING_OUT, 2);
-    assertThat(look.decide(before).blocked()).isFalse();
-
-    Decision later = look.at(Look.AT.plus(POLICY.stepLimit())).decide(before);
-
-    assertThat(later.blocked()).isTrue();
-    assertThat(later.announcements().stream().map(a -> a.reason()))
-        .contains(Reason.RECOVERY_BLOCKED);
-  }
-
-  @Test
-  @DisplayName(
-      "an act that is decided again and again in one step beyond the limit is blocked, too")
-  void actsInVain() {
-    Look look = Look.lost().pod(1, false, false);
-    RecoveryRecord before = Recorded.rebuilding(look, Step.FENCE, 2);
-    assertThat(look.decide(before).blocked()).isFalse();
-    assertThat(look.at(Look.AT.plus(POLICY.stepLimit())).decide(before).blocked()).isTrue();
+  private static Duration observed(Decision decision) {
+    return decision.next().incident().orElseThrow().evidence().observedLost();
   }
 }
