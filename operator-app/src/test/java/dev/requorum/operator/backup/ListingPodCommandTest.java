@@ -3,6 +3,7 @@ package dev.requorum.operator.backup;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.requorum.fabric8.controlplane.Kubectl;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.spec.SampleClusters;
 import dev.requorum.operator.world.OperatorWorld;
@@ -32,10 +33,8 @@ class ListingPodCommandTest {
   void restricted() {
     OperatorWorld world = OperatorWorld.shared();
     String namespace = world.newNamespace();
-    OperatorWorld.edit(
-        world.admin().namespaces().withName(namespace),
-        own ->
-            own.getMetadata().getLabels().put("pod-security.kubernetes.io/enforce", "restricted"));
+    String restricted = "metadata: {labels: {pod-security.kubernetes.io/enforce: restricted}}";
+    Kubectl.patch(world.admin().namespaces().withName(namespace), restricted);
 
     Pod pod = world.admin().resource(pod(namespace, "", "region: r")).dryRun().create();
 

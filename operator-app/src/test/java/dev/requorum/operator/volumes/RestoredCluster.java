@@ -7,7 +7,6 @@ import dev.requorum.fabric8.internal.ClaimAnnotations;
 import dev.requorum.operator.status.Turns;
 import dev.requorum.ports.Copy;
 import dev.requorum.ports.Fact;
-import dev.requorum.ports.Reason;
 import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.ports.kubernetes.InitialCluster;
 import dev.requorum.ports.kubernetes.PodView;
@@ -16,20 +15,13 @@ import dev.requorum.ports.kubernetes.VolumeMarks;
 import dev.requorum.ports.kubernetes.VolumeMarks.KeptDirectory;
 import dev.requorum.ports.kubernetes.VolumeView;
 import dev.requorum.ports.kubernetes.WorkloadView;
-import dev.requorum.ports.record.Commitment;
-import dev.requorum.ports.record.DataLoss;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.KnownMember;
 import dev.requorum.ports.record.LastKnown;
-import dev.requorum.ports.record.LossEvidence;
 import dev.requorum.ports.record.PassedOver;
 import dev.requorum.ports.record.Phase;
-import dev.requorum.ports.record.Progress;
-import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.RecoveryRecord;
-import dev.requorum.ports.record.Strategy;
-import dev.requorum.ports.record.Survivor;
-import java.time.Duration;
+import dev.requorum.ports.record.SampleRecords;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -84,16 +76,10 @@ final class RestoredCluster {
   }
 
   private Incident incident(String id, Optional<Instant> acknowledgedAt) {
-    Instant at = Turns.AT;
-    Survivor survivor = new Survivor(new MemberId(1), "demo-0", 0, 3, 130, 112);
-    return new Incident(
-        id,
-        at,
-        new Progress(phase, Optional.empty(), at, Reason.RECOVERY_COMPLETED, "all are back"),
-        new LossEvidence(Duration.ofSeconds(60), at, 130, List.of()),
-        Optional.of(new RecoveryPlan(Strategy.RESTORE, "", survivor, 1, passedOver, "ab")),
-        Optional.of(Commitment.begunAt(at)),
-        Optional.of(new DataLoss(new MemberId(1), 112, 130, at, "some")),
-        acknowledgedAt);
+    Incident sample = SampleRecords.completed().incident().orElseThrow();
+    var plan = sample.plan().map(one -> Copy.with(one, "passedOver", passedOver));
+    sample = Copy.with(sample, "progress", Copy.with(sample.progress(), "phase", phase));
+    sample = Copy.with(Copy.with(sample, "id", id), "plan", plan);
+    return Copy.with(sample, "acknowledgedAt", acknowledgedAt);
   }
 }

@@ -8,6 +8,7 @@ import dev.requorum.core.quorum.Verdict;
 import dev.requorum.fabric8.Fabric8Restoration;
 import dev.requorum.fabric8.Fabric8Workload;
 import dev.requorum.fabric8.controlplane.Await;
+import dev.requorum.fabric8.controlplane.Kubectl;
 import dev.requorum.fabric8.internal.ApiServer;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.objects.ObjectsFixture;
@@ -93,10 +94,8 @@ class VolumeUpkeepTest {
     assertThat(job().hasOwnerReferenceFor(cluster)).isTrue();
     assertThat(job().getSpec().getTemplate().getMetadata().getLabels())
         .doesNotContainKeys("app", "controller");
-    OperatorWorld.edit(
-        world.admin().namespaces().withName(namespace),
-        own ->
-            own.getMetadata().getLabels().put("pod-security.kubernetes.io/enforce", "restricted"));
+    String restricted = "metadata: {labels: {pod-security.kubernetes.io/enforce: restricted}}";
+    Kubectl.patch(world.admin().namespaces().withName(namespace), restricted);
     Pod pod = new PodBuilder().withNewMetadata().withName("a").endMetadata().withSpec(spec).build();
     assertThat(world.admin().resource(pod).inNamespace(namespace).dryRun().create()).isNotNull();
   }
