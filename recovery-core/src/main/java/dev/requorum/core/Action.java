@@ -93,7 +93,6 @@ public sealed interface Action {
     }
   }
 
-  /** Returns the empty action. */
   static Action none() {
     return new None();
   }

@@ -79,7 +79,6 @@ public record Observation(
     return new Observation(at, goal, workload, etcd, restore, answer, remains);
   }
 
-  /** Returns a copy with these remains. */
   public Observation with(Fact<Remains> found) {
     return new Observation(at, goal, workload, etcd, restore, refusal, found);
   }

@@ -78,17 +78,14 @@ public record RecoveryPolicy(
     return defaults().toBuilder();
   }
 
-  /** Returns a builder that starts with the values of this policy. */
   public Builder toBuilder() {
     return new Builder(this);
   }
 
-  /** Returns a copy with other grace periods. */
   public RecoveryPolicy withWindows(Duration grace, Duration downGrace) {
     return toBuilder().gracePeriod(grace).downGracePeriod(downGrace).build();
   }
 
-  /** Returns a copy with other limits for attempts, and another revision bump. */
   public RecoveryPolicy withLimits(AttemptLimits nextAttempts, long nextBump) {
     return toBuilder().attempts(nextAttempts).revisionBump(nextBump).build();
   }

@@ -54,18 +54,12 @@ public record ClusterGoal(
 
   /** The scheme of client and peer URLs. */
   public enum Scheme {
-    HTTP("http"),
-    HTTPS("https");
-
-    private final String word;
-
-    Scheme(String word) {
-      this.word = word;
-    }
+    HTTP,
+    HTTPS;
 
     /** Returns the scheme as written in a URL. */
     public String word() {
-      return word;
+      return this == HTTP ? "http" : "https";
     }
   }
 
@@ -75,13 +69,11 @@ public record ClusterGoal(
     }
   }
 
-  /** Returns a copy with another scheme. */
   public ClusterGoal with(Scheme other) {
     return new ClusterGoal(
         cluster, size, other, acknowledgedIncident, recovery, domain, vocabulary);
   }
 
-  /** Returns a copy whose messages use these words. */
   public ClusterGoal withVocabulary(Vocabulary words) {
     return new ClusterGoal(cluster, size, scheme, acknowledgedIncident, recovery, domain, words);
   }

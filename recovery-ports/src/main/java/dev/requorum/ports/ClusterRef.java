@@ -49,10 +49,9 @@ public record ClusterRef(String namespace, String name) implements Comparable<Cl
       return OptionalInt.empty();
     }
     String digits = memberName.substring(prefix.length());
-    if (!ORDINAL.matcher(digits).matches()) {
-      return OptionalInt.empty();
-    }
-    return OptionalInt.of(Integer.parseInt(digits));
+    return ORDINAL.matcher(digits).matches()
+        ? OptionalInt.of(Integer.parseInt(digits))
+        : OptionalInt.empty();
   }
 
   @Override

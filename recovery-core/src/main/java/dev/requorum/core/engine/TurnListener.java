@@ -19,7 +19,6 @@ public interface TurnListener {
   /** Called after the action succeeded, was refused or failed, before any announcement. */
   default void acted(Observation observation, RecoveryRecord before, Decision decision) {}
 
-  /** A listener that does nothing. */
   static TurnListener none() {
     return new TurnListener() {};
   }

@@ -9,7 +9,6 @@ import java.net.URI;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 
 /**
  * Which members a cluster runs, and what they start with, when its objects do not exist yet.
@@ -53,8 +52,7 @@ public record FirstMembers(
       return InitialCluster.sealed().in(directory);
     }
     TreeMap<String, URI> members = new TreeMap<>();
-    IntStream ordinals = window.ordinals();
-    ordinals.forEach(one -> members.put(goal.cluster().memberName(one), goal.peerUrl(one)));
+    window.ordinals().forEach(at -> members.put(goal.cluster().memberName(at), goal.peerUrl(at)));
     return new InitialCluster(InitialCluster.State.NEW, members);
   }
 

@@ -32,7 +32,6 @@ public record NextStep(Action action, Reason reason, String message, boolean blo
     return new NextStep(Action.none(), reason, message, true);
   }
 
-  /** Returns a copy that is also blocked if the argument is true. */
   public NextStep blockedIf(boolean so) {
     return new NextStep(action, reason, message, blocked || so);
   }

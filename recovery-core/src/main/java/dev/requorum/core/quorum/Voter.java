@@ -50,7 +50,6 @@ public record Voter(
     return awaitsLeader() || isMissing(Missing.UNREACHABLE) ? CanVote.PERHAPS : CanVote.NO;
   }
 
-  /** Describes its state. */
   public String detail() {
     return whyMissing.map(WhyMissing::detail).orElse("answers");
   }

@@ -28,20 +28,20 @@ public interface SurvivorHealth {
    * confirm a linearizable member list.
    */
   static SurvivorHealth leadsItself() {
-    return (seen, assessment, survivor) -> {
-      Optional<PodView> pod = seen.workload().pod(survivor.name());
-      if (pod.filter(p -> p.running() && !p.terminating()).isEmpty()) {
-        return Optional.of(Words.podDown(pod.map(PodView::detail).orElse("")));
-      }
-      return seen.etcd()
-          .status(survivor.name())
-          .map(status -> complaint(status, assessment, survivor))
-          .orElseGet(() -> Optional.of("it does not answer"));
-    };
+    return SurvivorHealth::unlessItLeads;
   }
 
-  private static Optional<String> complaint(
-      MemberStatus now, Assessment assessment, Survivor survivor) {
+  private static Optional<String> unlessItLeads(
+      Observation seen, Assessment assessment, Survivor survivor) {
+    Optional<PodView> pod = seen.workload().pod(survivor.name());
+    if (pod.filter(p -> p.running() && !p.terminating()).isEmpty()) {
+      return Optional.of(Words.podDown(pod.map(PodView::detail).orElse("")));
+    }
+    Optional<MemberStatus> status = seen.etcd().status(survivor.name());
+    if (status.isEmpty()) {
+      return Optional.of("it does not answer");
+    }
+    MemberStatus now = status.get();
     if (!now.id().equals(survivor.id())) {
       return Optional.of(Words.impostor(now));
     }

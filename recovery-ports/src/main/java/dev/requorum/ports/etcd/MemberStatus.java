@@ -80,7 +80,6 @@ public record MemberStatus(
     return alarms().contains(new Alarm(id, Alarm.Kind.CORRUPT));
   }
 
-  /** True if this member takes itself for the leader. */
   public boolean leadsItself() {
     return leader.filter(id::equals).isPresent();
   }

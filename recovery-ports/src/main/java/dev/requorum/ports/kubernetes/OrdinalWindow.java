@@ -16,7 +16,6 @@ public record OrdinalWindow(int start, int replicas) {
     }
   }
 
-  /** Returns the window of only this ordinal. */
   public static OrdinalWindow only(int ordinal) {
     return new OrdinalWindow(ordinal, 1);
   }

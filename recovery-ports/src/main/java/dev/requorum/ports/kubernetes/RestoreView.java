@@ -19,7 +19,6 @@ public record RestoreView(
     boolean terminating,
     String detail) {
 
-  /** The state of the pod. */
   public enum State {
     /** It has not ended. The detail says whether it runs. */
     UNDER_WAY,

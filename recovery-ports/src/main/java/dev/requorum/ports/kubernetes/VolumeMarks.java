@@ -37,7 +37,6 @@ public record VolumeMarks(
     this(directory, member, kept, Optional.empty());
   }
 
-  /** Returns empty marks. */
   public static VolumeMarks none() {
     return new VolumeMarks(Optional.empty(), Optional.empty(), List.of());
   }

@@ -84,7 +84,6 @@ public record VolumeView(
     this(claim, member, uid, bound, terminating, false);
   }
 
-  /** Returns a copy with other marks. */
   public VolumeView marked(VolumeMarks next) {
     return with(next, persistentVolume);
   }
@@ -96,7 +95,6 @@ public record VolumeView(
         member, uid, new VolumeMarks(marks.directory(), marks.member(), kept, marks.cluster()));
   }
 
-  /** Returns a copy bound to this PersistentVolume. */
   public VolumeView boundTo(PersistentVolumeView volume) {
     return with(marks, Optional.of(volume));
   }

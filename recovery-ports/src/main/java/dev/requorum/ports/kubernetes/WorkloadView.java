@@ -5,6 +5,7 @@ import dev.requorum.ports.kubernetes.PersistentVolumeView.Reach;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Kubernetes' view of a cluster in one observation. Each part is unknown if it could not be read.
@@ -60,8 +61,11 @@ public record WorkloadView(
 
   /** The pod of this name; empty if there is none or if pods are unknown. */
   public Optional<PodView> pod(String name) {
-    return pods.value()
-        .flatMap(list -> list.stream().filter(p -> p.name().equals(name)).findFirst());
+    return find(pods, pod -> pod.name().equals(name));
+  }
+
+  private static <T> Optional<T> find(Fact<List<T>> all, Predicate<T> which) {
+    return all.value().flatMap(list -> list.stream().filter(which).findFirst());
   }
 
   /**
@@ -81,12 +85,9 @@ public record WorkloadView(
    * status in the API for up to a minute.
    */
   public boolean isReady(String pod) {
-    return pod(pod)
-        .filter(PodView::ready)
-        .filter(
-            found ->
-                !nodes.isKnown() || found.node().filter(name -> node(name).isPresent()).isPresent())
-        .isPresent();
+    Optional<PodView> ready = pod(pod).filter(PodView::ready);
+    boolean hasNode = ready.flatMap(PodView::node).flatMap(this::node).isPresent();
+    return ready.isPresent() && (hasNode || !nodes.isKnown());
   }
 
   /**
@@ -94,11 +95,9 @@ public record WorkloadView(
    * differently, or a restart was requested.
    */
   public boolean isToRestart(PodView pod) {
+    Optional<StatefulSetView> set = statefulSet.value().flatMap(found -> found);
     return pod.outdated()
-        || statefulSet
-            .value()
-            .flatMap(found -> found)
-            .filter(set -> set.toRestart().contains(pod.uid()) || set.serving() != pod.serving())
+        || set.filter(it -> it.toRestart().contains(pod.uid()) || it.serving() != pod.serving())
             .isPresent();
   }
 
@@ -109,9 +108,7 @@ public record WorkloadView(
 
   /** The claim of this member; empty if there is none or if claims are unknown. */
   public Optional<VolumeView> volume(String member) {
-    return volumes
-        .value()
-        .flatMap(list -> list.stream().filter(v -> v.member().equals(member)).findFirst());
+    return find(volumes, volume -> volume.member().equals(member));
   }
 
   /**
@@ -127,10 +124,8 @@ public record WorkloadView(
    * could not restart. Empty otherwise, or if unknown.
    */
   public Optional<String> cordonedNode(String member) {
-    return volume(member)
-        .filter(volume -> volume.is(Reach.CORDONED))
-        .flatMap(volume -> pod(member))
-        .flatMap(PodView::node);
+    boolean cordoned = volume(member).filter(volume -> volume.is(Reach.CORDONED)).isPresent();
+    return cordoned ? pod(member).flatMap(PodView::node) : Optional.empty();
   }
 
   /**
@@ -154,21 +149,12 @@ public record WorkloadView(
 
   /** The node of this name; empty if it is gone or if nodes are unknown. */
   public Optional<NodeView> node(String name) {
-    return nodes
-        .value()
-        .flatMap(list -> list.stream().filter(n -> n.name().equals(name)).findFirst());
+    return find(nodes, node -> node.name().equals(name));
   }
 
-  /** Returns a copy with these marks applied. */
   public WorkloadView marked(List<VolumeMark> marks) {
-    return new WorkloadView(
-        statefulSet,
-        pods,
-        volumes.map(all -> all.stream().map(volume -> marked(volume, marks)).toList()),
-        nodes,
-        initialCluster,
-        causes,
-        risks);
+    var marked = volumes.map(all -> all.stream().map(volume -> marked(volume, marks)).toList());
+    return new WorkloadView(statefulSet, pods, marked, nodes, initialCluster, causes, risks);
   }
 
   private static VolumeView marked(VolumeView volume, List<VolumeMark> marks) {

@@ -45,7 +45,6 @@ public record KnownMember(
     return new KnownMember(id, name, learner, volumeUid, nextNode, revision, seenAt, strandedSince);
   }
 
-  /** Returns a copy with another volume. */
   public KnownMember onVolume(Optional<String> uid) {
     return new KnownMember(id, name, learner, uid, node, revision, seenAt);
   }

@@ -29,12 +29,10 @@ public record LastKnown(
     members = members.stream().sorted(Comparator.comparing(KnownMember::id)).toList();
   }
 
-  /** Returns a copy with other members. */
   public LastKnown withMembers(List<KnownMember> next) {
     return new LastKnown(bootstrapped, clusterId, next, dataDirectory);
   }
 
-  /** Nothing is known yet. */
   public static LastKnown nothing() {
     return new LastKnown(false, Optional.empty(), List.of());
   }

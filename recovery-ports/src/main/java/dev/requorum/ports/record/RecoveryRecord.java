@@ -78,7 +78,6 @@ public record RecoveryRecord(
     return new RecoveryRecord(attempts, incident, history, next);
   }
 
-  /** Returns a copy with one more attempt. */
   public RecoveryRecord withOneMoreAttempt() {
     return new RecoveryRecord(attempts + 1, incident, history, lastKnown);
   }

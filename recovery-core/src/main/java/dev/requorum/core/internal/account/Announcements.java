@@ -59,12 +59,11 @@ public final class Announcements {
             new Announcement(id + "-scaling-out", false, Reason.RECOVERY_SCALING_OUT, serves, at));
       }
     }
-    incident.completedAt().ifPresent(at -> all.add(completed(id, at)));
-  }
-
-  private static Announcement completed(String id, Instant at) {
-    return new Announcement(
-        id + "-completed", false, Reason.RECOVERY_COMPLETED, "All members are back", at);
+    if (!incident.ongoing()) {
+      String back = "All members are back";
+      Instant at = incident.completedAt().orElseThrow();
+      all.add(new Announcement(id + "-completed", false, Reason.RECOVERY_COMPLETED, back, at));
+    }
   }
 
   private static Optional<Announcement> acknowledgement(Incident incident) {

@@ -103,7 +103,6 @@ final class GrowthContext {
     return member.peerUrls().contains(peerUrl(member));
   }
 
-  /** Whether it has ever answered. */
   boolean wasSeen(MemberId member) {
     return known.member(member).flatMap(KnownMember::seenAt).isPresent();
   }

@@ -106,7 +106,7 @@ record Learners(GrowthContext context, Seal seal, LostVolumes lostVolumes) {
           "Learner %s cannot start, since its claim%s has data of member %s of cluster %s. If nobody needs that data, delete the claim and the pod"
               .formatted(pod, claim, other.get().id(), other.get().clusterId()));
     }
-    if (backingOff(pod).isPresent()) {
+    if (context.workload.pod(pod).filter(Learners::waitsLong).isPresent()) {
       return hold(
           Reason.MEMBER_UNHEALTHY,
           "Learner %s does not start: %s. If its data is damaged, remove it (etcdctl member remove %s), and delete its claim and pod"
@@ -126,12 +126,10 @@ record Learners(GrowthContext context, Seal seal, LostVolumes lostVolumes) {
         : "its pod does not exist yet";
   }
 
-  private Optional<PodView> backingOff(String name) {
-    return context
-        .workload
-        .pod(name)
-        .filter(pod -> pod.detail().contains("CrashLoopBackOff") && !pod.terminating())
-        .filter(pod -> pod.restarts() >= RESTARTS_BEFORE_LONG_WAITS);
+  private static boolean waitsLong(PodView pod) {
+    return pod.detail().contains("CrashLoopBackOff")
+        && pod.restarts() >= RESTARTS_BEFORE_LONG_WAITS
+        && !pod.terminating();
   }
 
   /**
@@ -189,12 +187,14 @@ record Learners(GrowthContext context, Seal seal, LostVolumes lostVolumes) {
    * may back off for minutes. A new pod resets the back-off for the learner.
    */
   private Optional<NextStep> restartRefused(String name) {
+    Optional<PodView> pod = context.workload.pod(name).filter(Learners::waitsLong);
+    if (pod.isEmpty() || context.workload.doomedClaim(name).isPresent()) {
+      return Optional.empty();
+    }
+    Action restart = new Action.RestartPod(name, pod.get().uid());
     String message =
-        "Restarting %s before it is added as a learner, since it waits after a crash"
-            .formatted(name);
-    return backingOff(name)
-        .filter(pod -> context.workload.doomedClaim(pod.name()).isEmpty())
-        .map(pod -> act(new Action.RestartPod(name, pod.uid()), Reason.STARTING_LEARNER, message));
+        "Restarting " + name + " before it is added as a learner, since it waits after a crash";
+    return Optional.of(act(restart, Reason.STARTING_LEARNER, message));
   }
 
   private int distanceFromWindow(int ordinal) {

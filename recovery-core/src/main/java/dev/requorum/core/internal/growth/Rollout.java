@@ -30,7 +30,7 @@ import java.util.Optional;
  * is being deleted, and all are in sync with the leader. Pods that do not run are not waited for
  * here: see {@link UnstartedPod}.
  */
-public final class Rollout {
+public record Rollout(Observation seen, Assessment assessment) {
 
   /**
    * By how many raft entries a member may lag behind the leader. Under load there are always some,
@@ -39,14 +39,6 @@ public final class Rollout {
    * that needs older ones; a fifth of them leaves room for what is written while a pod restarts.
    */
   private static final long LARGEST_LAG = 1000;
-
-  private final Observation seen;
-  private final Assessment assessment;
-
-  private Rollout(Observation seen, Assessment assessment) {
-    this.seen = seen;
-    this.assessment = assessment;
-  }
 
   /**
    * The next step; empty if no pod is to be restarted.

@@ -27,7 +27,6 @@ public final class UnstartedPod {
 
   private UnstartedPod() {}
 
-  /** Recreates the first such pod, if any. */
   public static Optional<NextStep> makeAnew(Observation seen, LastKnown known) {
     return seen.workload().pods().value().orElse(List.of()).stream()
         .filter(pod -> seen.workload().doomedClaim(pod.name()).isEmpty() && !hasData(pod, known))

@@ -120,7 +120,7 @@ public final class IncidentDraft {
   }
 
   public IncidentDraft acknowledged(Instant at) {
-    acknowledgedAt = acknowledgedAt.or(() -> Optional.of(at));
+    acknowledgedAt = Optional.of(at);
     return this;
   }
 

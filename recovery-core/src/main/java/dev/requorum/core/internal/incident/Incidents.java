@@ -124,7 +124,6 @@ public final class Incidents {
         .withHistory(record.history().stream().map(acknowledge).toList());
   }
 
-  /** Returns the incident whose rebuild is under way. */
   public static Optional<Incident> rebuilding(RecoveryRecord record) {
     return record.incident().filter(incident -> incident.phase() == Phase.REBUILDING);
   }

@@ -56,7 +56,6 @@ public final class LastKnownUpdate {
             .or(before::clusterId);
     boolean bootstrapped = before.bootstrapped() || complete(seen, members, assessment);
     LastKnown after = new LastKnown(bootstrapped, clusterId, known, dataDirectory(seen, before));
-
     boolean worthIt = !withoutProgress(after).equals(withoutProgress(before));
     return worthIt || progressIsDue(seen.at(), after, before, interval) ? after : before;
   }

@@ -60,11 +60,12 @@ public final class LastBackup {
     if (newest(now).isEmpty()) {
       return Plan.blocked(Reason.NO_SURVIVOR, Words.noSurvivor());
     }
-    return left(now.record(), remains.value().orElseThrow().volumes())
-        .map(
+    Optional<String> volume = left(now.record(), remains.value().orElseThrow().volumes());
+    return volume.isEmpty()
+        ? Optional.empty()
+        : fresher(
             "The last backup is older than PersistentVolume %s, which a member had. Bring it back with a claim for that member, or delete it with its claim if the data is lost"
-                ::formatted)
-        .flatMap(LastBackup::fresher);
+                .formatted(volume.get()));
   }
 
   /**

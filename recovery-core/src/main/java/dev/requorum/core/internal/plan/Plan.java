@@ -73,7 +73,6 @@ public record Plan(Optional<RecoveryPlan> plan, Optional<NextStep> hold) {
         .flatMap(message -> blocked(Reason.ACT_REFUSED, message));
   }
 
-  /** Blocks if one of the facts is unknown. */
   public static Optional<NextStep> unreadable(String what, Fact<?>... facts) {
     return Words.unreadable(what, facts).flatMap(why -> blocked(Reason.EVIDENCE_INCOMPLETE, why));
   }

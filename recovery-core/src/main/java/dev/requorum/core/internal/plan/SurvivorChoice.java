@@ -117,18 +117,15 @@ public final class SurvivorChoice {
       ClusterRef cluster, Assessment assessment, LastKnown known) {
     int others = assessment.voters().size() - 1;
     boolean allOthersAreGone = others > 0 && assessment.missing(Missing.GONE).size() == others;
-    if (!allOthersAreGone || !isLastKnown(assessment, known)) {
+    Optional<Voter> voter = waiting(assessment).findFirst();
+    if (voter.isEmpty() || !allOthersAreGone || !isLastKnown(assessment, known)) {
       return Optional.empty();
     }
-    return waiting(assessment).findFirst().flatMap(voter -> lastSeen(cluster, voter, known));
-  }
-
-  private static Optional<Survivor> lastSeen(ClusterRef cluster, Voter voter, LastKnown known) {
-    int ordinal = cluster.ordinalOf(voter.name()).orElseThrow();
-    return known
-        .member(voter.id())
-        .filter(member -> member.revision() > 0)
-        .map(member -> Survivor.lastSeenAt(voter.id(), voter.name(), ordinal, member.revision()));
+    KnownMember last = known.member(voter.get().id()).orElseThrow();
+    int ordinal = cluster.ordinalOf(voter.get().name()).orElseThrow();
+    return last.revision() > 0
+        ? Optional.of(Survivor.lastSeenAt(last.id(), voter.get().name(), ordinal, last.revision()))
+        : Optional.empty();
   }
 
   /** Whether the voters match the record. No member answers that could report newer ones. */

@@ -43,7 +43,6 @@ public final class QuorumAssessor {
     this.known = known;
   }
 
-  /** The verdict on this observation. */
   public static Assessment assess(Observation observation, LastKnown known) {
     return new QuorumAssessor(observation, known).assess();
   }

@@ -8,7 +8,6 @@ public final class QuorumRule {
 
   private QuorumRule() {}
 
-  /** Returns the size of a majority. */
   public static int majority(int voters) {
     return voters / 2 + 1;
   }

@@ -26,13 +26,7 @@ import java.util.Optional;
  * unmet one. That depends only on the observation and the record, so a new process can continue at
  * any point. {@link dev.requorum.ports.record.Step} is informational.
  */
-public final class Rebuild {
-
-  private final RebuildContext context;
-
-  Rebuild(RebuildContext context) {
-    this.context = context;
-  }
+public record Rebuild(RebuildContext context) {
 
   public static Decision next(Situation now, SurvivorHealth health) {
     WorkloadView workload = now.workload();

@@ -173,7 +173,6 @@ final class RebuildContext {
     return noting(draft -> draft.entering(step, now.seen().at()));
   }
 
-  /** Changes what was last known of the survivor. */
   RebuildContext knowingSurvivor(UnaryOperator<KnownMember> change) {
     List<KnownMember> members =
         known.members().stream()

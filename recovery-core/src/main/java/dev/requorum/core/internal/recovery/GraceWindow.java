@@ -41,7 +41,6 @@ import java.util.List;
  */
 record GraceWindow(Duration observed, Duration length) {
 
-  /** The window after this observation. */
   static GraceWindow after(Situation now) {
     LossEvidence before = now.incident().evidence();
     Duration observed =
