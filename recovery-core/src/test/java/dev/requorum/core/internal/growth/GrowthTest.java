@@ -75,7 +75,8 @@ class GrowthTest {
       1 down                 | wait                          | MEMBER_UNHEALTHY
       1 gone; VOLUMES hidden | wait                          | MEMBER_UNHEALTHY
       1 new volume           | wait                          | AS_DESIRED
-      1 restarted            | wait                          | MEMBER_UNHEALTHY | Waiting for member demo-1: its etcd runs, but serves no clients yet
+      # the end waits also for a voter that was just promoted
+      1 restarted; on record | wait | MEMBER_UNHEALTHY | Waiting for member demo-1: its etcd runs, but serves no clients yet
       # the others find a member where its pod serves, and it keeps its host
       2 serves over TLS; 1 down                    | UpdatePeerUrl 102 https://...               | ROLLING_OUT
       2 serves over TLS; 2 listed at: demo-2.short | UpdatePeerUrl 102 https://demo-2.short:2380 | ROLLING_OUT

@@ -55,8 +55,9 @@ class QuorumAssessorTest {
       no leader; 0 gone; 1 answers as member 9              | UNDETERMINED | ...(member 9 answers there)
       no leader; 0 gone; 1 pod waits; 1 answers as member 9 | LOST
       0 1 gone; 2 answers as of cluster 9                   | LOST
-      # whoever refuses a connection over TLS is alive, whatever Kubernetes says
-      no leader; 0 gone; 1 pod waits; 1 certificate expired | UNDETERMINED
+      # whoever refuses a connection over TLS is alive, unless its volume is gone
+      no leader; 0 gone; 1 pod waits; 1 certificate expired; 1 new volume | LOST
+      no leader; 0 gone; 1 pod waits; 1 certificate expired               | UNDETERMINED
       # Kubernetes knows nothing of a voter in no pod of this cluster
       2 voters; 7 votes elsewhere; no leader; 1 gone | UNDETERMINED
       # a voter that awaits a leader votes, but an only one would lead itself

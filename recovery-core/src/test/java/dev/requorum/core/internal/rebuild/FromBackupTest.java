@@ -29,6 +29,8 @@ class FromBackupTest {
 
   @Table(
       """
+      # all pods are stopped, though demo-0 has no data that could be checked
+      pods 0 to 0                                   | STOP    | Resize [0, 0)            | STOP    | STOPPING
       # its volume is replaced if no node can mount it
       0 new volume; 0 stranded; 0 no pod            | STOP    | ReplaceVolume demo-0 new | RESTORE | RESTORING
       0 new volume; 0 in an empty zone; 0 no pod    | STOP    | ReplaceVolume demo-0 new | RESTORE | RESTORING
