@@ -49,7 +49,6 @@ import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * One look at a cluster, and what is on record of it. It begins as a healthy, sealed cluster with
@@ -109,9 +108,7 @@ public final class Look {
 
   /** Changes this look as the phrases say. */
   public Look but(String phrases) {
-    Stream.of(phrases.split("; *"))
-        .filter(one -> !one.isEmpty())
-        .forEach(one -> Phrases.apply(this, one));
+    Phrases.apply(this, phrases);
     return this;
   }
 

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.MatchResult;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -33,8 +33,10 @@ final class Phrases {
   private static final Pattern PHRASE = Pattern.compile("((?:\\d+ )*)([^:]+:?) ?(.*)");
   private static final Pattern NUMBER = Pattern.compile("(?<!\\w)-?\\d+");
 
-  /** A phrase without its ordinals, taken apart. */
-  record Phrase(String form, List<Integer> numbers, String text) {
+  /** The properties say the same for many thousands of looks. */
+  private static final Map<String, List<Phrase>> PARSED = new ConcurrentHashMap<>();
+
+  record Phrase(List<Integer> members, String form, List<Integer> numbers, String text) {
 
     int number() {
       return numbers.get(0);
@@ -44,17 +46,29 @@ final class Phrases {
   private Phrases() {}
 
   static void apply(Look look, String words) {
-    MatchResult parts = PHRASE.matcher(words).results().findFirst().orElseThrow();
-    List<Integer> numbers =
-        NUMBER.matcher(parts.group(2)).results().map(one -> Integer.valueOf(one.group())).toList();
-    Phrase phrase =
-        new Phrase(NUMBER.matcher(parts.group(2)).replaceAll("#"), numbers, parts.group(3));
-    if (parts.group(1).isEmpty()) {
-      ofEtcd(look, phrase);
-    } else {
-      Stream.of(parts.group(1).split(" "))
-          .forEach(one -> new MemberPhrases(look, Integer.parseInt(one), phrase).apply());
+    for (Phrase phrase : PARSED.computeIfAbsent(words, Phrases::parse)) {
+      if (phrase.members().isEmpty()) {
+        ofEtcd(look, phrase);
+      }
+      phrase.members().forEach(member -> new MemberPhrases(look, member, phrase).apply());
     }
+  }
+
+  private static List<Phrase> parse(String words) {
+    return Stream.of(words.split("; *"))
+        .flatMap(phrase -> PHRASE.matcher(phrase).results())
+        .map(
+            parts ->
+                new Phrase(
+                    numbers(parts.group(1)),
+                    NUMBER.matcher(parts.group(2)).replaceAll("#"),
+                    numbers(parts.group(2)),
+                    parts.group(3)))
+        .toList();
+  }
+
+  private static List<Integer> numbers(String words) {
+    return NUMBER.matcher(words).results().map(one -> Integer.valueOf(one.group())).toList();
   }
 
   private static void ofEtcd(Look look, Phrase phrase) {
