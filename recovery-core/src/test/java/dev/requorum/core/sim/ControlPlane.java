@@ -26,12 +26,6 @@ import java.util.stream.Stream;
 /** What the API server stores of one cluster, and the controllers that work upon it. */
 final class ControlPlane {
 
-  /** For how long a node is taken for reporting after it fell silent, in seconds. */
-  static final int SILENCE_NOTICED_AFTER = 8;
-
-  /** For how long a node is silent before the pods on it are deleted, in seconds. */
-  private static final int EVICTED_AFTER = 20;
-
   /** For how long pods stay after their node was deleted, in seconds. */
   private static final int COLLECTED_AFTER = 10;
 
@@ -77,14 +71,15 @@ final class ControlPlane {
   /** What the controllers do in a second. */
   void control() {
     second++;
+    machines.forEach(machine -> machine.silentFor++);
     for (Pod pod : everyPod()) {
       Optional<Machine> machine = pod.node.flatMap(this::machine);
-      pod.ready &= machine.map(this::reports).orElse(true);
+      pod.ready &= machine.map(Machine::reports).orElse(true);
       boolean wanted = pod instanceof RestorePod || window.contains(pod.ordinal);
-      pod.terminating |= !wanted || machine.filter(this::isEvicted).isPresent();
+      pod.terminating |= !wanted || machine.filter(Machine::isEvicted).isPresent();
       pod.leftOver = pod.node.isPresent() && machine.isEmpty() ? pod.leftOver + 1 : 0;
       boolean nobodyEndsIt =
-          (pod.node.isEmpty() && pod.terminating) || machine.filter(this::isOff).isPresent();
+          (pod.node.isEmpty() && pod.terminating) || machine.filter(Machine::isOff).isPresent();
       if (nobodyEndsIt || pod.leftOver > COLLECTED_AFTER) {
         remove(pod);
       }
@@ -138,7 +133,7 @@ final class ControlPlane {
     Volume volume = pod.claim.volume;
     Optional<Machine> found =
         machines.stream()
-            .filter(one -> takesPods(one) && volume.canBeOn(one))
+            .filter(one -> one.takesPods() && volume.canBeOn(one))
             .min(
                 Comparator.comparing((Machine one) -> podsOn(one).size())
                     .thenComparing(
@@ -146,10 +141,6 @@ final class ControlPlane {
     pod.detail = found.isPresent() ? "" : "Unschedulable";
     pod.node = found.map(one -> one.node);
     found.ifPresent(volume::provision);
-  }
-
-  boolean takesPods(Machine machine) {
-    return reports(machine) && !machine.outOfService && !machine.cordoned;
   }
 
   /** Whether its volume is on its node by now. One that a silent node has is left there. */
@@ -192,30 +183,13 @@ final class ControlPlane {
     return machines.stream().filter(one -> one.exists && one.node.equals(node)).findFirst();
   }
 
-  long silentFor(Machine machine) {
-    return second - machine.lastContact;
-  }
-
-  boolean reports(Machine machine) {
-    return machine.exists && silentFor(machine) < SILENCE_NOTICED_AFTER;
-  }
-
   private boolean isSilent(String node) {
-    return machine(node).filter(one -> !reports(one)).isPresent();
+    return machine(node).filter(one -> !one.reports()).isPresent();
   }
 
   /** Whether the node is gone or off, so that nothing runs there. */
   private boolean isDead(String node) {
-    return machine(node).map(this::isOff).orElse(true);
-  }
-
-  /** Tainted as out of service, and silent: Kubernetes ignores the taint before. */
-  boolean isOff(Machine machine) {
-    return machine.outOfService && !reports(machine);
-  }
-
-  boolean isEvicted(Machine machine) {
-    return silentFor(machine) >= EVICTED_AFTER;
+    return machine(node).map(Machine::isOff).orElse(true);
   }
 
   boolean has(Pod pod) {
@@ -228,17 +202,17 @@ final class ControlPlane {
 
   /** Nobody of the StatefulSet can run. Pods that are left over from deleted nodes cannot. */
   boolean rests() {
-
     return window.replicas() == 0
         && pods.values().stream().allMatch(pod -> pod.node.filter(this::isDead).isPresent());
   }
 
   WorkloadView view() {
+    List<NodeView> nodes = machines.stream().filter(one -> one.exists).map(Machine::view).toList();
     return new WorkloadView(
         fact(WorkloadPart.STATEFUL_SET, Optional.of(statefulSet())),
         fact(WorkloadPart.PODS, pods.values().stream().map(pod -> pod.view(template)).toList()),
         fact(WorkloadPart.VOLUMES, claims.keySet().stream().map(this::volumeView).toList()),
-        fact(WorkloadPart.NODES, nodeViews()),
+        fact(WorkloadPart.NODES, nodes),
         fact(WorkloadPart.INITIAL_CLUSTER, initialCluster));
   }
 
@@ -256,20 +230,13 @@ final class ControlPlane {
         Set.of());
   }
 
-  private List<NodeView> nodeViews() {
-    return machines.stream()
-        .filter(machine -> machine.exists)
-        .map(m -> new NodeView(m.node, reports(m), isOff(m)))
-        .toList();
-  }
-
   private VolumeView volumeView(String member) {
     Claim claim = claims.get(member);
     Volume volume = claim.volume;
     Fact<Reach> reach = fact(WorkloadPart.NODES, reachOf(volume));
     // Where a node reports, its volumes are those of its pods.
     Optional<String> silentNode =
-        volume.node.filter(node -> volume.isAttachable() && isSilent(node));
+        volume.isAttachable() ? volume.node.filter(this::isSilent) : Optional.empty();
     return new VolumeView(
         "etcd-data-" + member,
         member,
@@ -289,7 +256,7 @@ final class ControlPlane {
     if (nodes.isEmpty() && !volume.isAttachable()) {
       return Reach.GONE;
     }
-    return nodes.stream().allMatch(this::isOff) ? Reach.NO_NODE : Reach.MOUNTABLE;
+    return nodes.stream().allMatch(Machine::isOff) ? Reach.NO_NODE : Reach.MOUNTABLE;
   }
 
   <T> Fact<T> fact(WorkloadPart part, T value) {

@@ -112,6 +112,7 @@ final class Disks {
     boolean calm = record.lastKnown().bootstrapped() && record.ongoing().isEmpty();
     if (calm && world.directory().equals(record.lastKnown().dataDirectory())) {
       world.kube.claims.values().stream()
+          .filter(claim -> !claim.marks.kept().isEmpty())
           .filter(claim -> !claim.terminating && !record.volumesToKeep().contains(claim.uid))
           .forEach(this::cleanUp);
     }

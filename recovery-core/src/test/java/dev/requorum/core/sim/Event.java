@@ -66,23 +66,20 @@ record Event(Kind kind, int a, int b, int c) {
     DELETE_POD("the pod of member %d is deleted", deletable(m -> m.pod().ifPresent(Pod::delete))),
     FORCE_DELETE_POD(
         "the pod of member %d is deleted by force", deletable(Replica::deletePodByForce)),
-    SLOW("machine %d is slow", (w, e) -> w.machine(e.a).pace = 1),
-    FAST("machine %d is as fast as ever", (w, e) -> w.machine(e.a).pace = Integer.MAX_VALUE),
+    SLOW("machine %d is slow", machine(m -> m.pace = 1)),
+    FAST("machine %d is as fast as ever", machine(m -> m.pace = Integer.MAX_VALUE)),
     STUCK(
-        "containers on machine %d do not end when they are told to",
-        (w, e) -> w.machine(e.a).stuck = true),
-    FREE(
-        "containers on machine %d end when they are told to",
-        (w, e) -> w.machine(e.a).stuck = false),
-    POWER_OFF("machine %d loses power", machine(Kubelets::powerOff)),
-    POWER_ON("machine %d is on and known to Kubernetes", (w, e) -> w.machine(e.a).powerOn()),
-    DELETE_NODE("machine %d is switched off and its node deleted", machine(Kubelets::deleteNode)),
+        "containers on machine %d do not end when they are told to", machine(m -> m.stuck = true)),
+    FREE("containers on machine %d end when they are told to", machine(m -> m.stuck = false)),
+    POWER_OFF("machine %d loses power", kubelet(Kubelets::powerOff)),
+    POWER_ON("machine %d is on and known to Kubernetes", machine(Machine::powerOn)),
+    DELETE_NODE("machine %d is switched off and its node deleted", kubelet(Kubelets::deleteNode)),
     OUT_OF_SERVICE(
         "machine %d is switched off and tainted out-of-service",
-        machine(Kubelets::takeOutOfService)),
-    DRAIN("machine %d is drained: its pods are to run elsewhere", machine(Kubelets::drain)),
-    WIPE("machine %d is off, and its disks are replaced by empty ones", machine(Kubelets::wipe)),
-    BURN("machine %d burns: its node is deleted, and another one comes", machine(Kubelets::burn)),
+        kubelet(Kubelets::takeOutOfService)),
+    DRAIN("machine %d is drained: its pods are to run elsewhere", kubelet(Kubelets::drain)),
+    WIPE("machine %d is off, and its disks are replaced by empty ones", kubelet(Kubelets::wipe)),
+    BURN("machine %d burns: its node is deleted, and another one comes", kubelet(Kubelets::burn)),
     LOSE_ZONE(
         e -> "the disks of zone %d are lost".formatted(e.a % Machine.ZONES),
         (w, e) -> w.kubelets.loseZone(e.a % Machine.ZONES)),
@@ -143,8 +140,13 @@ record Event(Kind kind, int a, int b, int c) {
     return member(one -> one.unlessStartingAlone().ifPresent(effect));
   }
 
-  private static BiConsumer<World, Event> machine(BiConsumer<Kubelets, Machine> effect) {
-    return (world, event) -> effect.accept(world.kubelets, world.machine(event.a));
+  private static BiConsumer<World, Event> machine(Consumer<Machine> effect) {
+    return kubelet((kubelets, machine) -> effect.accept(machine));
+  }
+
+  private static BiConsumer<World, Event> kubelet(BiConsumer<Kubelets, Machine> effect) {
+    return (world, event) ->
+        effect.accept(world.kubelets, world.machine(event.a % Network.MACHINES));
   }
 
   private static Function<Event, String> link(String format) {

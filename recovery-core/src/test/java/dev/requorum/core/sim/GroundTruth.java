@@ -24,7 +24,7 @@ record GroundTruth(boolean majorityLives, boolean witnessesAllowIt, boolean sile
     boolean silenceNoticed = true;
     for (Etcd one : world.etcd.running) {
       boolean inTouch = world.net.talk(one.machine.place, Network.API);
-      boolean reports = world.kube.reports(one.machine);
+      boolean reports = one.machine.reports();
       silenceNoticed &= inTouch || !reports;
       // A kubelet that hears of a deletion ends the process, and the fence waits for that.
       boolean ending = inTouch && reports && (one.pod.terminating || !world.kube.has(one.pod));
@@ -77,7 +77,7 @@ record GroundTruth(boolean majorityLives, boolean witnessesAllowIt, boolean sile
    * and operators do not ask a process that its kubelet is about to end.
    */
   static boolean isHeard(World world, Etcd one, OperatorProcess operator) {
-    boolean ending = one.pod.terminating && world.kube.reports(one.machine);
+    boolean ending = one.pod.terminating && one.machine.reports();
     boolean reached = world.kube.has(one.pod) && world.net.talk(operator.place, one.machine.place);
     return reached && !ending && one.serves && !one.hangs;
   }
@@ -86,7 +86,7 @@ record GroundTruth(boolean majorityLives, boolean witnessesAllowIt, boolean sile
   private static boolean mayRun(World world, Member voter) {
     Replica slot = world.member(voter.podName());
     Predicate<DataDir> its = data -> data.id.equals(voter.id());
-    Predicate<Machine> silent = one -> !world.kube.reports(one) && !one.outOfService;
+    Predicate<Machine> silent = one -> !one.reports() && !one.outOfService;
     Optional<Machine> ofPod = slot.pod().flatMap(pod -> pod.node).flatMap(world.kube::machine);
     Optional<Machine> ofDisk = slot.volume().flatMap(one -> one.node).flatMap(world.kube::machine);
     Optional<Pod> runs = slot.pod().filter(pod -> pod.ready || (pod.running && !pod.terminating));

@@ -25,7 +25,7 @@ record Kubelets(World world, ControlPlane kube, EtcdRuntime etcd) {
   }
 
   private void hearAndObey(Machine machine) {
-    machine.lastContact = kube.second;
+    machine.silentFor = 0;
     List<Pod> bound = kube.podsOn(machine);
     for (Etcd one : etcd.running) {
       if (one.machine == machine && !bound.contains(one.pod)) {

@@ -1,6 +1,7 @@
 package dev.requorum.core.sim;
 
 import dev.requorum.ports.kubernetes.InitialCluster;
+import dev.requorum.ports.kubernetes.NodeView;
 import java.util.List;
 import java.util.Optional;
 
@@ -9,6 +10,12 @@ final class Machine {
 
   /** Zones have the machines in turn. */
   static final int ZONES = 3;
+
+  /** For how long a node is taken for reporting after it fell silent, in seconds. */
+  static final int SILENCE_NOTICED_AFTER = 8;
+
+  /** For how long a node is silent before the pods on it are deleted, in seconds. */
+  private static final int EVICTED_AFTER = 20;
 
   /** Its place in the network. */
   final int place;
@@ -34,8 +41,8 @@ final class Machine {
   /** A container that is told to end goes on, for as long as its pod's object is there. */
   boolean stuck;
 
-  /** When the API server last heard of it, in seconds. */
-  long lastContact;
+  /** For how long the API server has not heard of it, in seconds. */
+  int silentFor;
 
   /** The pods that it was last told to run. */
   List<Pod> assigned = List.of();
@@ -57,5 +64,26 @@ final class Machine {
     exists = true;
     outOfService = false;
     cordoned = false;
+  }
+
+  boolean reports() {
+    return exists && silentFor < SILENCE_NOTICED_AFTER;
+  }
+
+  /** Tainted as out of service, and silent: Kubernetes ignores the taint before. */
+  boolean isOff() {
+    return outOfService && !reports();
+  }
+
+  boolean isEvicted() {
+    return silentFor >= EVICTED_AFTER;
+  }
+
+  boolean takesPods() {
+    return reports() && !outOfService && !cordoned;
+  }
+
+  NodeView view() {
+    return new NodeView(node, reports(), isOff());
   }
 }

@@ -105,17 +105,17 @@ final class OperatorProcess implements TurnListener, Interceptor {
   }
 
   private boolean leaseRanOut() {
-    return world.kube.silentFor(world.machine(place)) >= LEASE_SECONDS;
+    return world.machine(place).silentFor >= LEASE_SECONDS;
   }
 
   /** Kubernetes creates another pod if the node is gone, or silent for too long. */
   private void reschedule() {
     Machine machine = world.machine(place);
-    if (machine.on || (machine.exists && !world.kube.isEvicted(machine))) {
+    if (machine.on || (machine.exists && !machine.isEvicted())) {
       return;
     }
     for (Machine next : world.kube.machines) {
-      if (world.kube.takesPods(next) && next.place != other().place) {
+      if (next.takesPods() && next.place != other().place) {
         world.report.count("operators started on another machine");
         place = next.place;
         return;

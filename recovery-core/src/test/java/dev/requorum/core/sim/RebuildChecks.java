@@ -141,8 +141,7 @@ final class RebuildChecks {
    * The API server has the pod, or its node has been silent for so long that every look shows it.
    */
   private boolean isKnown(Pod pod, Machine machine) {
-    boolean silent =
-        world.kube.silentFor(machine) >= ControlPlane.SILENCE_NOTICED_AFTER + World.STALEST;
+    boolean silent = machine.silentFor >= Machine.SILENCE_NOTICED_AFTER + World.STALEST;
     return machine.exists && !machine.outOfService && (world.kube.has(pod) || silent);
   }
 }

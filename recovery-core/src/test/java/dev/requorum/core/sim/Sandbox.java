@@ -175,7 +175,7 @@ public final class Sandbox {
   /** Nobody but others that are cut off reaches the member's node; what runs there runs on. */
   public void cutOff(int ordinal) {
     island |= 1 << ordinal;
-    world.machine(ordinal).lastContact = world.kube.second - ControlPlane.SILENCE_NOTICED_AFTER;
+    world.machine(ordinal).silentFor = Machine.SILENCE_NOTICED_AFTER;
     rewire();
   }
 

@@ -46,7 +46,7 @@ public final class Simulator {
       return;
     }
     try {
-      Report report = Simulator.play(StoryGenerator.of(seed), false);
+      Report report = play(StoryGenerator.of(seed), false);
       total.addCounts(report);
       if (report.failed()) {
         failures.put(seed, report.firstWrong());
@@ -57,7 +57,7 @@ public final class Simulator {
   }
 
   private static Report tell(long seed) {
-    Report report = Simulator.play(StoryGenerator.of(seed), true);
+    Report report = play(StoryGenerator.of(seed), true);
     report.told.forEach(System.out::println);
     if (report.failed()) {
       shorten(seed, true);
@@ -69,7 +69,7 @@ public final class Simulator {
   private static void shorten(long seed, boolean tells) {
     Story shortest = StoryGenerator.of(seed).shortened(Simulator::firstWrong);
     System.out.printf("%nSeed %d, shortened to %d events.%n", seed, shortest.events().size());
-    Report report = Simulator.play(shortest, tells);
+    Report report = play(shortest, tells);
     (tells ? report.told : report.wrongs).forEach(System.out::println);
     System.out.println("As a file for KeptStoriesTest:");
     shortest.lines().forEach(System.out::println);
@@ -80,7 +80,6 @@ public final class Simulator {
     Report report = new Report(tells);
     World world = new World(story.setup(), story.seed(), report);
     world.keepsLooks = story.events().stream().anyMatch(one -> one.kind() == Kind.STALE_LOOKS);
-
     report.tell("%s", story.setup());
     begin(world, world.operator(0));
     for (int i = 0; i < story.events().size() && !report.failed(); i++) {

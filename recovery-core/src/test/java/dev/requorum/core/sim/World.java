@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** Everything but the operators: machines, network, etcd, API server, clients, and the time. */
+/** All that is simulated: machines, network, etcd, Kubernetes, operators, clients and the time. */
 final class World {
 
   static final ClusterRef CLUSTER = new ClusterRef("etcd", "demo");
@@ -190,7 +190,7 @@ final class World {
   }
 
   Machine machine(int place) {
-    return kube.machines.get(place % Network.MACHINES);
+    return kube.machines.get(place);
   }
 
   Replica member(int ordinal) {
