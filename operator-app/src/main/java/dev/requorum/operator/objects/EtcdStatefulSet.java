@@ -1,5 +1,6 @@
 package dev.requorum.operator.objects;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.requorum.fabric8.internal.EtcdContainer;
 import dev.requorum.fabric8.internal.JsonPatch;
 import dev.requorum.fabric8.internal.StatefulSets;
@@ -15,7 +16,6 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetPersistentVolumeClaimRetentionPolicy;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetUpdateStrategy;
-import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -34,6 +34,8 @@ public final class EtcdStatefulSet {
 
   /** Which CAs the members trust. They restart to trust others. */
   public static final String TRUST = "operator.etcd.io/trusted-cas";
+
+  private static final ObjectMapper JSON = new ObjectMapper();
 
   private EtcdStatefulSet() {}
 
@@ -131,7 +133,8 @@ public final class EtcdStatefulSet {
     PodTemplateSpec next =
         new EtcdPod(request, isOrdered(live), EtcdContainer.of(live).serving()).placing(template);
     JsonPatch patch = new JsonPatch();
-    if (!Serialization.clone(next).equals(template)) { // as it is read: with empty lists for null
+    // equals tells null from an empty list, and throws on an invalid quantity
+    if (!JSON.valueToTree(next).equals(JSON.valueToTree(template))) {
       Map<String, String> annotations = new TreeMap<>(live.getMetadata().getAnnotations());
       annotations.putIfAbsent(StatefulSets.SAME_BUT_SERVING, live.getStatus().getUpdateRevision());
       patch.set("/spec/template", next).set("/metadata/annotations", annotations);

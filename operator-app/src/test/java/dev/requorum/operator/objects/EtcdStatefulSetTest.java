@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.requorum.fabric8.internal.EtcdContainer;
 import dev.requorum.fabric8.internal.StatefulSets;
 import dev.requorum.operator.spec.SpecReader;
+import dev.requorum.ports.Reason;
 import dev.requorum.ports.kubernetes.OrdinalWindow;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;
@@ -93,6 +94,9 @@ class EtcdStatefulSetTest extends ObjectsFixture {
 
     assertThat(etcd().getArgs()).contains("--debug");
     assertThat(StatefulSets.annotation(statefulSet(), StatefulSets.SAME_BUT_SERVING)).isEmpty();
+
+    ask("podTemplate: {spec: {resources: {limits: {cpu: lots}}}}");
+    refusal(Reason.ACT_REFUSED, ensure(request(cluster), NEW, true));
   }
 
   @Test
