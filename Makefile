@@ -126,7 +126,7 @@ chaos: ready
 	@REQUORUM_WORLD_LOGS=target/chaos/logs $(in_the_world) dev.requorum.e2e.hunt.Chaos
 
 crashpoints: ready
-	@REQUORUM_WORLD_LOGS=target/crashpoints/logs $(in_the_world) dev.requorum.e2e.hunt.CrashPoints
+	@REQUORUM_WORLD_LOGS=target/crashpoints/logs $(in_the_world) dev.requorum.e2e.hunt.CrashHunt
 
 # In which steps the operators of both earlier formats end (docs/decisions/0019-stored-formats.md). Others are over within a turn, and
 # were never stored.

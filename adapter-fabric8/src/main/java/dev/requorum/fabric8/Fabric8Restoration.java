@@ -3,11 +3,11 @@ package dev.requorum.fabric8;
 import dev.requorum.fabric8.internal.ApiServer;
 import dev.requorum.fabric8.internal.ClaimAnnotations;
 import dev.requorum.fabric8.internal.ClusterReader;
+import dev.requorum.fabric8.internal.DryRun;
 import dev.requorum.fabric8.internal.JsonPatch;
-import dev.requorum.fabric8.internal.OneRun;
-import dev.requorum.fabric8.internal.Rehearsal;
 import dev.requorum.fabric8.internal.RestorePod;
 import dev.requorum.fabric8.internal.StatefulSets;
+import dev.requorum.fabric8.internal.TaskResult;
 import dev.requorum.fabric8.internal.Volumes;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Fact;
@@ -79,12 +79,12 @@ public final class Fabric8Restoration implements Restoration {
   }
 
   private RestoreView view(ClusterRef cluster, Pod pod) {
-    OneRun run = OneRun.of(pod);
+    TaskResult run = TaskResult.of(pod);
     String detail = run.detail();
     // A pod is also Pending while it fetches a backup. Its Events are of no use then.
     if (run.state() == State.UNDER_WAY
         && "Pending".equals(pod.getStatus().getPhase())
-        && OneRun.started(pod).isEmpty()) {
+        && TaskResult.started(pod).isEmpty()) {
       detail = new ClusterReader(api, cluster).startTrouble(pod).orElse(detail);
     }
     return new RestoreView(
@@ -124,7 +124,7 @@ public final class Fabric8Restoration implements Restoration {
   @Override
   public Fact<Optional<String>> rehearse(ClusterRef cluster, Strategy strategy) {
     Function<StatefulSet, Optional<String>> refusal =
-        set -> new Rehearsal(api, cluster, set).refusal(strategy, operatorImage);
+        set -> new DryRun(api, cluster, set).refusal(strategy, operatorImage);
     return ApiServer.fact(() -> new ClusterReader(api, cluster).statefulSet().flatMap(refusal));
   }
 

@@ -105,7 +105,7 @@ public final class EtcdChannels implements AutoCloseable {
   /** Asks one question, and waits for the answer. */
   <Q, R> Fact<R> ask(
       MemberEndpoint member, MethodDescriptor<Q, R> method, Q request, Duration bound) {
-    Limit limit = Limit.of(bound);
+    TimeLimit limit = TimeLimit.of(bound);
     try (MemberChannel channel = open(member)) {
       return limit.answer(channel.ask(method, request, limit));
     }
@@ -129,7 +129,7 @@ public final class EtcdChannels implements AutoCloseable {
   }
 
   /** The cluster that a member names at its peer port; empty where it does not in time. */
-  CompletableFuture<PeerPort.Answer> askPeerPort(MemberEndpoint endpoint, Limit limit) {
+  CompletableFuture<PeerPort.Answer> askPeerPort(MemberEndpoint endpoint, TimeLimit limit) {
     return endpoint
         .peerUrl()
         .map(url -> new PeerPort(url, MemberTls.of(identities, endpoint, url)).ask(io, limit))

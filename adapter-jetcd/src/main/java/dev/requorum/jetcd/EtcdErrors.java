@@ -38,7 +38,7 @@ final class EtcdErrors {
   private EtcdErrors() {}
 
   /** Says the same each time for the same trouble, so that it can stand in a status. */
-  static String describe(Throwable error, Limit limit) {
+  static String describe(Throwable error, TimeLimit limit) {
     Status status = Status.fromThrowable(error);
     if (status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
       return limit.passed();

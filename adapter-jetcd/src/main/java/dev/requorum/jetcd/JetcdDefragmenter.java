@@ -23,7 +23,7 @@ public record JetcdDefragmenter(EtcdChannels channels) {
     DefragmentRequest request = DefragmentRequest.getDefaultInstance();
     MemberChannel channel = channels.open(member);
     return channel
-        .ask(MaintenanceGrpc.getDefragmentMethod(), request, Limit.of(BOUND))
+        .ask(MaintenanceGrpc.getDefragmentMethod(), request, TimeLimit.of(BOUND))
         .thenApply(Fact::why)
         .whenComplete((why, failure) -> channel.close());
   }

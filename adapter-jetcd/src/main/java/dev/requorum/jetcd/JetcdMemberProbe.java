@@ -38,8 +38,8 @@ public final class JetcdMemberProbe implements MemberProbe {
     if (endpoints.isEmpty()) {
       return EtcdView.nothingAsked();
     }
-    Limit perMember = Limit.of(limits.perMember());
-    Limit list = Limit.of(limits.memberList());
+    TimeLimit perMember = TimeLimit.of(limits.perMember());
+    TimeLimit list = TimeLimit.of(limits.memberList());
     Stream<MemberLook> looks =
         endpoints.stream().map(one -> new MemberLook(one, perMember, list).askAll(channels));
     return view(looks.toList(), perMember, list);
@@ -48,14 +48,14 @@ public final class JetcdMemberProbe implements MemberProbe {
   /** Asks each member for its status, and only the leader for a list. */
   @Override
   public EtcdView probeAgain(EtcdView healthy, ProbeLimits limits) {
-    Limit limit = Limit.of(limits.perMember());
+    TimeLimit limit = TimeLimit.of(limits.perMember());
     Stream<MemberLook> looks =
         healthy.answers().values().stream()
             .map(one -> new MemberLook(one.endpoint(), limit, limit).askAgain(channels, one));
     return view(looks.toList(), limit, limit);
   }
 
-  private static EtcdView view(List<MemberLook> looks, Limit perMember, Limit list) {
+  private static EtcdView view(List<MemberLook> looks, TimeLimit perMember, TimeLimit list) {
     try {
       var answered = all(looks, MemberLook::answered);
       // a new member serves only its peers for seconds. Beside a quorum, it is not waited for

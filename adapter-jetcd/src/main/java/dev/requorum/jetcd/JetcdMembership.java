@@ -131,7 +131,7 @@ public final class JetcdMembership implements Membership {
   public Outcome moveLeader(MemberEndpoint leader, MemberId successor) {
     String what = "move the leadership to " + successor;
     var request = MoveLeaderRequest.newBuilder().setTargetID(successor.bits());
-    Limit limit = Limit.of(bound);
+    TimeLimit limit = TimeLimit.of(bound);
     try (Order order = new Order(what, channels.open(leader), List.of(), limit)) {
       Fact<MemberStatus> said = limit.answer(order.channel().status(limit));
       return EtcdErrors.orFail(what, said).leader().equals(Optional.of(successor))
@@ -142,7 +142,7 @@ public final class JetcdMembership implements Membership {
 
   /** Asks all members at once, so that a dead one costs nothing. */
   private Order throughQuorum(List<MemberEndpoint> endpoints, String what) {
-    Limit limit = Limit.of(bound);
+    TimeLimit limit = TimeLimit.of(bound);
     List<MemberLook> looks = new ArrayList<>();
     try {
       endpoints.forEach(one -> looks.add(new MemberLook(one, limit, limit).askQuorum(channels)));
@@ -166,7 +166,7 @@ public final class JetcdMembership implements Membership {
    * @param what the change in words
    * @param members as a quorum confirmed them just before
    */
-  private record Order(String what, MemberChannel channel, List<Member> members, Limit limit)
+  private record Order(String what, MemberChannel channel, List<Member> members, TimeLimit limit)
       implements AutoCloseable {
 
     private static final Duration PAUSE = Duration.ofMillis(200);
@@ -201,7 +201,7 @@ public final class JetcdMembership implements Membership {
           if (!EtcdErrors.isTooEarly(status) || !limit.leaves(TIME_TO_ANSWER.plus(PAUSE))) {
             return refused(channel.why(e, limit));
           }
-          limit.await(Limit.timer(PAUSE));
+          limit.await(TimeLimit.timer(PAUSE));
         }
       }
     }

@@ -72,18 +72,18 @@ final class MemberChannel implements AutoCloseable {
   }
 
   /** What the member says, or why it is unknown; the future itself never fails. */
-  <Q, R> CompletableFuture<Fact<R>> ask(MethodDescriptor<Q, R> method, Q request, Limit limit) {
+  <Q, R> CompletableFuture<Fact<R>> ask(MethodDescriptor<Q, R> method, Q request, TimeLimit limit) {
     return fact(call(method, request, limit, new Metadata()), limit);
   }
 
-  CompletableFuture<Fact<MemberStatus>> status(Limit limit) {
+  CompletableFuture<Fact<MemberStatus>> status(TimeLimit limit) {
     StatusRequest request = StatusRequest.getDefaultInstance();
     var reply = call(MaintenanceGrpc.getStatusMethod(), request, limit, new Metadata());
     return fact(reply.thenApply(MemberChannel::readStatus), limit);
   }
 
   /** The members as this one knows them, with or without a quorum. */
-  CompletableFuture<Fact<List<Member>>> members(Limit limit) {
+  CompletableFuture<Fact<List<Member>>> members(TimeLimit limit) {
     MemberListRequest request = MemberListRequest.getDefaultInstance();
     var reply = call(ClusterGrpc.getMemberListMethod(), request, limit, new Metadata());
     return fact(reply.thenApply(MemberChannel::readMembers), limit);
@@ -94,23 +94,23 @@ final class MemberChannel implements AutoCloseable {
    * only after 7 s, but at once if it is asked again.
    */
   @SuppressWarnings("FutureReturnValueIgnored") // a future of a Fact never fails
-  CompletableFuture<Fact<List<Member>>> confirmed(Limit limit) {
+  CompletableFuture<Fact<List<Member>>> confirmed(TimeLimit limit) {
     var reply = order(ClusterGrpc.getMemberListMethod(), LINEARIZABLE, limit);
     var list = fact(reply.thenApply(MemberChannel::readMembers), limit);
-    Limit.timer(ASK_AGAIN)
+    TimeLimit.timer(ASK_AGAIN)
         .thenCompose(now -> list.isDone() ? list : confirmed(limit))
         .thenAccept(list::complete);
     return list;
   }
 
   /** A call that needs a leader. It fails at once if the member knows none. */
-  <Q, R> CompletableFuture<R> order(MethodDescriptor<Q, R> method, Q request, Limit limit) {
+  <Q, R> CompletableFuture<R> order(MethodDescriptor<Q, R> method, Q request, TimeLimit limit) {
     Metadata headers = new Metadata();
     headers.put(HAS_LEADER, "true");
     return call(method, request, limit, headers);
   }
 
-  private <T> CompletableFuture<Fact<T>> fact(CompletableFuture<T> reply, Limit limit) {
+  private <T> CompletableFuture<Fact<T>> fact(CompletableFuture<T> reply, TimeLimit limit) {
     return reply.thenApply(Fact::known).exceptionally(error -> Fact.unknown(why(error, limit)));
   }
 
@@ -120,13 +120,13 @@ final class MemberChannel implements AutoCloseable {
   }
 
   /** Why a call to this member failed, with its name and address. */
-  String why(Throwable error, Limit limit) {
+  String why(Throwable error, TimeLimit limit) {
     return "%s at %s: %s"
         .formatted(endpoint.name(), endpoint.clientUrl(), EtcdErrors.describe(error, limit));
   }
 
   private <Q, R> CompletableFuture<R> call(
-      MethodDescriptor<Q, R> method, Q request, Limit limit, Metadata headers) {
+      MethodDescriptor<Q, R> method, Q request, TimeLimit limit, Metadata headers) {
     if (closed) {
       return CompletableFuture.failedFuture(Status.CANCELLED.asRuntimeException());
     }

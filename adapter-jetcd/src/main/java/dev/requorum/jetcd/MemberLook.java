@@ -26,8 +26,8 @@ final class MemberLook implements AutoCloseable {
   private static final int TIMES_PEER_PORT = 5;
 
   private final MemberEndpoint endpoint;
-  private final Limit perMember;
-  private final Limit list;
+  private final TimeLimit perMember;
+  private final TimeLimit list;
   private Optional<MemberChannel> channel = Optional.empty();
   private CompletableFuture<Fact<MemberStatus>> status = new CompletableFuture<>();
   private CompletableFuture<Fact<List<Member>>> members = new CompletableFuture<>();
@@ -35,7 +35,7 @@ final class MemberLook implements AutoCloseable {
   private CompletableFuture<PeerPort.Answer> peers = new CompletableFuture<>();
   private CompletableFuture<Void> servesPeersOnly = new CompletableFuture<>();
 
-  MemberLook(MemberEndpoint endpoint, Limit perMember, Limit list) {
+  MemberLook(MemberEndpoint endpoint, TimeLimit perMember, TimeLimit list) {
     this.endpoint = endpoint;
     this.perMember = perMember;
     this.list = list;
@@ -96,7 +96,7 @@ final class MemberLook implements AutoCloseable {
     Duration wait = Duration.ofMillis(Math.max(GREETING_MILLIS, TIMES_PEER_PORT * took.toMillis()));
     return answer.cluster().isEmpty()
         ? never
-        : Limit.timer(wait).thenCompose(now -> isServed() ? never : completedFuture(null));
+        : TimeLimit.timer(wait).thenCompose(now -> isServed() ? never : completedFuture(null));
   }
 
   /** The first look whose list a quorum confirms; empty when no more lists can come. */

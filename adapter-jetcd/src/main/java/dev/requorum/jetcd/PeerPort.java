@@ -47,7 +47,7 @@ final class PeerPort extends SimpleChannelInboundHandler<ByteBuf> {
   }
 
   /** The future never fails, and is done within the limit. To stop asking, complete it. */
-  CompletableFuture<Answer> ask(EventLoopGroup io, Limit limit) {
+  CompletableFuture<Answer> ask(EventLoopGroup io, TimeLimit limit) {
     String host = String.valueOf(url.getHost());
     if (!InetAddresses.isUriInetAddress(host) || url.getPort() < 1) {
       return CompletableFuture.completedFuture(Answer.NONE);

@@ -73,7 +73,7 @@ class EtcdChannelsTest {
 
   private ManagedChannel use(MemberEndpoint member) {
     try (MemberChannel channel = cluster.channels.open(member)) {
-      channel.status(Limit.of(WAIT_MAX)).join();
+      channel.status(TimeLimit.of(WAIT_MAX)).join();
       return channel.channel();
     }
   }

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @DisplayName("A failed call is read for what it says")
 class EtcdErrorsTest {
 
-  private static final Limit LIMIT = Limit.of(Duration.ofSeconds(2));
+  private static final TimeLimit LIMIT = TimeLimit.of(Duration.ofSeconds(2));
 
   @ParameterizedTest(name = "{0} \"{1}\" is a refusal: {2}")
   @CsvSource({

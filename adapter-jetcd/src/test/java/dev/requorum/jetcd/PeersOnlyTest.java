@@ -72,11 +72,11 @@ class PeersOnlyTest {
 
   private Optional<ClusterId> named(URI peer) {
     MemberEndpoint member = new MemberEndpoint("m0", peer, Optional.of(peer));
-    return channels.askPeerPort(member, Limit.of(Duration.ofSeconds(1))).join().cluster();
+    return channels.askPeerPort(member, TimeLimit.of(Duration.ofSeconds(1))).join().cluster();
   }
 
   private MemberLook look(URI client, URI peer, Duration time) {
     MemberEndpoint member = new MemberEndpoint("m0", client, Optional.of(peer));
-    return new MemberLook(member, Limit.of(time), Limit.of(time)).askAll(channels);
+    return new MemberLook(member, TimeLimit.of(time), TimeLimit.of(time)).askAll(channels);
   }
 }

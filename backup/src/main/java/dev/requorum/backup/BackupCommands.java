@@ -7,7 +7,7 @@ import java.io.PrintStream;
 import java.util.List;
 
 /** Runs a command of a pod that makes, fetches or lists backups. */
-public record BackupCommands(Workplace place, PrintStream out, PrintStream err) {
+public record BackupCommands(PodFiles place, PrintStream out, PrintStream err) {
 
   /** Takes a {@link MakeBackupCommand} as JSON. Its termination message is the result. */
   public static final String MAKE = "make-backup";

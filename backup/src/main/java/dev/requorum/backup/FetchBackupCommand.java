@@ -39,7 +39,7 @@ public record FetchBackupCommand(
   private static final int GZIP = 0x1f8b;
   private static final int DATABASE_UNIT = 512;
 
-  void run(Workplace place) throws IOException {
+  void run(PodFiles place) throws IOException {
     try (Bucket bucket = new Bucket(destination)) {
       Catalog catalog = new Catalog(bucket);
       String path = file.orElseGet(() -> newest(catalog).snapshot());
@@ -65,7 +65,7 @@ public record FetchBackupCommand(
         .orElseThrow(() -> new BackupFailure(none + when));
   }
 
-  private void fetch(Bucket bucket, BackupDescription backup, Workplace place) throws IOException {
+  private void fetch(Bucket bucket, BackupDescription backup, PodFiles place) throws IOException {
     if (minor(backup.etcdVersion()) > minor(etcdVersion)) {
       throw new BackupFailure(
           "backup %s is of etcd %s, and etcd %s cannot read it: set spec.version to %s or newer"
@@ -85,7 +85,7 @@ public record FetchBackupCommand(
   }
 
   /** Returns the SHA-256 of the file as it is stored; empty if it cannot be unpacked. */
-  private static Optional<String> unpack(Bucket bucket, String path, Workplace place) {
+  private static Optional<String> unpack(Bucket bucket, String path, PodFiles place) {
     try (var stored = new HashingInputStream(Hashing.sha256(), bucket.stream(path))) {
       BufferedInputStream content = new BufferedInputStream(stored);
       Files.copy(unpacked(content), place.snapshot(), StandardCopyOption.REPLACE_EXISTING);

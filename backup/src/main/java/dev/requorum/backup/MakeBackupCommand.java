@@ -56,7 +56,7 @@ public record MakeBackupCommand(
     }
   }
 
-  void run(Workplace place) throws IOException {
+  void run(PodFiles place) throws IOException {
     Optional<TlsIdentity> identity = place.identity();
     try (Bucket bucket = new Bucket(destination);
         EtcdChannels channels = new EtcdChannels(any -> identity)) {
@@ -65,7 +65,7 @@ public record MakeBackupCommand(
       List<MemberEndpoint> living =
           members.entrySet().stream().map(one -> endpoint(one.getKey(), one.getValue())).toList();
       String scheme = living.get(0).clientUrl().getScheme();
-      URI restored = URI.create(scheme + "://127.0.0.1:" + Workplace.PORT);
+      URI restored = URI.create(scheme + "://127.0.0.1:" + PodFiles.PORT);
       MemberContent content = new MemberContent(channels);
       Proof proof = new Proof(content, endpoint(cluster.memberName(0), restored));
       BackupName name = new BackupName(directory, takenAt, proof.revision());

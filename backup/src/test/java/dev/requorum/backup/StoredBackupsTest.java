@@ -34,7 +34,7 @@ class StoredBackupsTest {
 
   private final Path directory;
   private final Destination claim;
-  private final Workplace place;
+  private final PodFiles place;
   @AutoClose private final Bucket bucket;
   private final Catalog catalog;
   private String etcdVersion = "3.6.16";
@@ -42,7 +42,7 @@ class StoredBackupsTest {
   StoredBackupsTest(@TempDir Path directory, @TempDir Path scratch) {
     this.directory = directory;
     claim = new Destination("claim backups", "", "fs", Map.of("root", directory.toString()));
-    place = new Workplace(scratch, scratch.resolve("none"), scratch.resolve("message"));
+    place = new PodFiles(scratch, scratch.resolve("none"), scratch.resolve("message"));
     bucket = new Bucket(claim);
     catalog = new Catalog(bucket);
   }

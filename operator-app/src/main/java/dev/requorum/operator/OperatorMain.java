@@ -1,7 +1,7 @@
 package dev.requorum.operator;
 
 import dev.requorum.backup.BackupCommands;
-import dev.requorum.backup.Workplace;
+import dev.requorum.backup.PodFiles;
 import dev.requorum.core.engine.Ports;
 import dev.requorum.core.engine.TurnListener;
 import dev.requorum.operator.backup.ListingPodCommand;
@@ -49,7 +49,7 @@ public final class OperatorMain {
       case VolumeCommands.COPY, VolumeCommands.REMOVE, VolumeCommands.CHECK ->
           new VolumeCommands(out, err).run(arguments);
       case BackupCommands.MAKE, BackupCommands.FETCH, BackupCommands.LIST ->
-          new BackupCommands(Workplace.POD, out, err).run(arguments);
+          new BackupCommands(PodFiles.POD, out, err).run(arguments);
       default -> {
         err.printf("%s: no such command. The operator takes no arguments.%n", arguments.get(0));
         yield 2;

@@ -67,7 +67,7 @@ class DependencyRulesTest {
     "backup, Backups|ListingPodCommand",
     "volumes, VolumeUpkeep|VolumeCommands",
     "database, Databases|Quota",
-    "certificates, ClusterCertificates|Secured",
+    "certificates, ClusterCertificates|CertificateState",
     "objects, ClusterObjects|OperatorImage|Ensured|MemberDomains|Ownership"
   })
   @DisplayName("The shell of the operator uses each subject only through its door")

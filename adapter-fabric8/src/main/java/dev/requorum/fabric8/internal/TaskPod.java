@@ -15,7 +15,7 @@ import java.util.Map;
 
 /**
  * Builds a pod that runs once as the user of the members: to restore, copy, check, remove or back
- * up their data. {@link OneRun} reads its result.
+ * up their data. {@link TaskResult} reads its result.
  */
 public final class TaskPod {
 

@@ -1,11 +1,11 @@
 package dev.requorum.e2e.bench;
 
 import com.google.common.util.concurrent.Uninterruptibles;
-import dev.requorum.e2e.scenario.LocalSite;
-import dev.requorum.e2e.scenario.OperatorHandle;
-import dev.requorum.e2e.scenario.Program;
-import dev.requorum.e2e.scenario.Site;
-import dev.requorum.e2e.scenario.TestCluster;
+import dev.requorum.e2e.fixture.LocalSite;
+import dev.requorum.e2e.fixture.OperatorHandle;
+import dev.requorum.e2e.fixture.Program;
+import dev.requorum.e2e.fixture.Site;
+import dev.requorum.e2e.fixture.TestCluster;
 import dev.requorum.e2e.world.World;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,10 +1,10 @@
 package dev.requorum.e2e.bench;
 
-import dev.requorum.e2e.scenario.ClusterSite;
-import dev.requorum.e2e.scenario.OperatorDeployment;
-import dev.requorum.e2e.scenario.Program;
-import dev.requorum.e2e.scenario.TestCluster;
-import dev.requorum.e2e.scenario.TestMember;
+import dev.requorum.e2e.fixture.ClusterSite;
+import dev.requorum.e2e.fixture.OperatorDeployment;
+import dev.requorum.e2e.fixture.Program;
+import dev.requorum.e2e.fixture.TestCluster;
+import dev.requorum.e2e.fixture.TestMember;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;

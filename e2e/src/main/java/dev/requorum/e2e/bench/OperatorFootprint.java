@@ -1,10 +1,10 @@
 package dev.requorum.e2e.bench;
 
-import static dev.requorum.e2e.scenario.OperatorDeployment.NAME;
-import static dev.requorum.e2e.scenario.OperatorDeployment.NAMESPACE;
+import static dev.requorum.e2e.fixture.OperatorDeployment.NAME;
+import static dev.requorum.e2e.fixture.OperatorDeployment.NAMESPACE;
 
-import dev.requorum.e2e.scenario.OperatorDeployment;
-import dev.requorum.e2e.scenario.TestCluster;
+import dev.requorum.e2e.fixture.OperatorDeployment;
+import dev.requorum.e2e.fixture.TestCluster;
 import dev.requorum.fabric8.controlplane.Await;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.regex.Matcher;

@@ -1,6 +1,6 @@
 package dev.requorum.e2e.bench;
 
-import dev.requorum.e2e.scenario.TestCluster;
+import dev.requorum.e2e.fixture.TestCluster;
 import dev.requorum.e2e.world.BackupBucket;
 
 /** Times recoveries of clusters of three, and deletes the clusters. */

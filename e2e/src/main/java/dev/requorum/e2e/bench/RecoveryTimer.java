@@ -1,8 +1,8 @@
 package dev.requorum.e2e.bench;
 
-import dev.requorum.e2e.scenario.HeldDown;
-import dev.requorum.e2e.scenario.TestCluster;
-import dev.requorum.e2e.scenario.TestMember;
+import dev.requorum.e2e.fixture.DiskLoss;
+import dev.requorum.e2e.fixture.TestCluster;
+import dev.requorum.e2e.fixture.TestMember;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -24,7 +24,7 @@ public final class RecoveryTimer {
   /** Deletes the other two members with their volumes, until the rebuild has begun. */
   public static RecoveryTimer loseAllBut(TestMember survivor) {
     List<Integer> lost = Stream.of(0, 1, 2).filter(other -> other != survivor.ordinal()).toList();
-    try (HeldDown held = HeldDown.of(survivor.cluster(), lost)) {
+    try (DiskLoss held = DiskLoss.of(survivor.cluster(), lost)) {
       RecoveryTimer timer = new RecoveryTimer(survivor);
       held.awaitRebuilding();
       return timer;

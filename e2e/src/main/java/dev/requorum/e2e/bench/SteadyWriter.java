@@ -1,8 +1,8 @@
 package dev.requorum.e2e.bench;
 
 import dev.requorum.e2e.clients.Member;
-import dev.requorum.e2e.scenario.Repeater;
-import dev.requorum.e2e.scenario.TestMember;
+import dev.requorum.e2e.fixture.Repeater;
+import dev.requorum.e2e.fixture.TestMember;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,9 +1,9 @@
 package dev.requorum.e2e.clients;
 
 import com.google.common.collect.Iterables;
-import dev.requorum.e2e.scenario.Repeater;
-import dev.requorum.e2e.scenario.TestCluster;
-import dev.requorum.e2e.scenario.TestMember;
+import dev.requorum.e2e.fixture.Repeater;
+import dev.requorum.e2e.fixture.TestCluster;
+import dev.requorum.e2e.fixture.TestMember;
 import java.net.ConnectException;
 import java.time.Duration;
 import java.util.ArrayList;

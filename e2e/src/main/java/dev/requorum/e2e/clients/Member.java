@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.io.BaseEncoding;
 import dev.requorum.e2e.clients.Answer.Entry;
-import dev.requorum.e2e.scenario.TestMember;
+import dev.requorum.e2e.fixture.TestMember;
 import dev.requorum.e2e.world.WorldException;
 import java.io.IOException;
 import java.net.ConnectException;

@@ -1,6 +1,6 @@
 package dev.requorum.e2e.hunt;
 
-import dev.requorum.e2e.scenario.Program;
+import dev.requorum.e2e.fixture.Program;
 import dev.requorum.e2e.world.World;
 import dev.requorum.e2e.world.WorldPod;
 import java.time.Duration;

@@ -2,8 +2,8 @@ package dev.requorum.e2e.hunt;
 
 import dev.requorum.e2e.clients.Clients;
 import dev.requorum.e2e.clients.Member;
-import dev.requorum.e2e.scenario.TestCluster;
-import dev.requorum.e2e.scenario.TestMember;
+import dev.requorum.e2e.fixture.TestCluster;
+import dev.requorum.e2e.fixture.TestMember;
 import dev.requorum.fabric8.controlplane.Await;
 import dev.requorum.fabric8.status.RecoveryStatus.KnownMember;
 import io.fabric8.kubernetes.api.model.Pod;

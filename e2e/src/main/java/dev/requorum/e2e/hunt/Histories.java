@@ -1,7 +1,7 @@
 package dev.requorum.e2e.hunt;
 
 import dev.requorum.e2e.clients.Linearizability;
-import dev.requorum.e2e.scenario.Program;
+import dev.requorum.e2e.fixture.Program;
 import dev.requorum.e2e.world.World;
 import dev.requorum.fabric8.controlplane.Binaries;
 import java.nio.file.Path;

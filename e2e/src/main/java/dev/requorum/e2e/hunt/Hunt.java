@@ -1,7 +1,7 @@
 package dev.requorum.e2e.hunt;
 
 import com.google.common.util.concurrent.Futures;
-import dev.requorum.e2e.scenario.LocalSite;
+import dev.requorum.e2e.fixture.LocalSite;
 import dev.requorum.e2e.world.World;
 import java.util.Collection;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.requorum.e2e.hunt;
 
+import dev.requorum.e2e.fixture.TestCluster;
 import dev.requorum.e2e.hunt.Step.Moment;
-import dev.requorum.e2e.scenario.TestCluster;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,8 +1,8 @@
 package dev.requorum.e2e.hunt;
 
 import com.google.common.collect.Multimaps;
-import dev.requorum.e2e.surroundings.CrashPoint;
-import dev.requorum.e2e.surroundings.CrashPoint.When;
+import dev.requorum.e2e.instrumented.CrashPoint;
+import dev.requorum.e2e.instrumented.CrashPoint.When;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.requorum.e2e.hunt;
 
 import dev.requorum.e2e.clients.Loss;
-import dev.requorum.e2e.scenario.Repeater;
-import dev.requorum.e2e.scenario.TestCluster;
+import dev.requorum.e2e.fixture.Repeater;
+import dev.requorum.e2e.fixture.TestCluster;
 import dev.requorum.fabric8.status.IncidentStatus;
 import dev.requorum.fabric8.status.RecoveryStatus;
 import io.fabric8.kubernetes.api.model.Event;

@@ -1,10 +1,10 @@
 package dev.requorum.e2e.hunt;
 
-import dev.requorum.e2e.scenario.HeldDown;
-import dev.requorum.e2e.scenario.LocalOperator;
-import dev.requorum.e2e.scenario.TestCluster;
-import dev.requorum.e2e.scenario.TestMember;
-import dev.requorum.e2e.surroundings.ApiProxy.Trouble;
+import dev.requorum.e2e.fixture.DiskLoss;
+import dev.requorum.e2e.fixture.LocalOperator;
+import dev.requorum.e2e.fixture.TestCluster;
+import dev.requorum.e2e.fixture.TestMember;
+import dev.requorum.e2e.instrumented.ApiProxy.Trouble;
 import dev.requorum.e2e.world.Command;
 import dev.requorum.e2e.world.Party;
 import dev.requorum.e2e.world.World;
@@ -116,7 +116,7 @@ final class Strike {
 
   private void loseDisksAgainAndAgain() {
     noteEndOfProcesses();
-    ends.add(HeldDown.of(cluster, members.stream().map(TestMember::ordinal).toList())::close);
+    ends.add(DiskLoss.of(cluster, members.stream().map(TestMember::ordinal).toList())::close);
   }
 
   private void emptyDisks() {

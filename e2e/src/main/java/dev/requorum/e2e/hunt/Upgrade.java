@@ -1,12 +1,12 @@
 package dev.requorum.e2e.hunt;
 
 import com.google.common.collect.Lists;
-import dev.requorum.e2e.scenario.AdmissionPolicy;
-import dev.requorum.e2e.scenario.Baseline;
-import dev.requorum.e2e.scenario.HeldDown;
-import dev.requorum.e2e.scenario.LocalOperator;
-import dev.requorum.e2e.scenario.Site;
-import dev.requorum.e2e.scenario.TestCluster;
+import dev.requorum.e2e.fixture.AdmissionPolicy;
+import dev.requorum.e2e.fixture.Baseline;
+import dev.requorum.e2e.fixture.DiskLoss;
+import dev.requorum.e2e.fixture.LocalOperator;
+import dev.requorum.e2e.fixture.Site;
+import dev.requorum.e2e.fixture.TestCluster;
 import dev.requorum.e2e.world.World;
 import dev.requorum.operator.OperatorMain;
 import dev.requorum.operator.api.EtcdCluster;
@@ -99,7 +99,7 @@ public final class Upgrade {
           "recovery: {gracePeriod: 3s, downGracePeriod: 30s, strategy: %s}".formatted(stop[0]),
           stop.length > 2 ? "tls: {provider: auto}" : "");
       before = Baseline.of(cluster, 0);
-      HeldDown lost = HeldDown.of(cluster, List.of(1, 2));
+      DiskLoss lost = DiskLoss.of(cluster, List.of(1, 2));
       try (lost) {
         cluster.await(
             "the operator wants to leave " + step,

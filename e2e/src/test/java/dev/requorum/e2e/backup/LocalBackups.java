@@ -7,7 +7,7 @@ import dev.requorum.backup.Destination;
 import dev.requorum.backup.FetchBackupCommand;
 import dev.requorum.backup.Json;
 import dev.requorum.backup.MakeBackupCommand;
-import dev.requorum.backup.Workplace;
+import dev.requorum.backup.PodFiles;
 import dev.requorum.e2e.world.S3Server;
 import dev.requorum.fabric8.controlplane.Binaries;
 import dev.requorum.fabric8.controlplane.Daemon;
@@ -41,18 +41,18 @@ final class LocalBackups {
       new S3Server.Access("GK0123456789abcdef01234567", "0123456789abcdef".repeat(4));
 
   private static final ClusterRef DEMO = new ClusterRef("default", "demo");
-  private static final URI ETCD = URI.create("http://127.0.0.1:" + Workplace.PORT);
+  private static final URI ETCD = URI.create("http://127.0.0.1:" + PodFiles.PORT);
   private static Daemon etcd;
 
   private final Destination to;
-  private final Workplace place;
+  private final PodFiles place;
 
   /** Each backup gets a second of its own, since all have the same revision. */
   private Instant takenAt = Instant.now().truncatedTo(ChronoUnit.SECONDS);
 
   LocalBackups(Destination to, Path scratch) {
     this.to = to;
-    this.place = new Workplace(scratch, scratch.resolve("none"), scratch.resolve("message"));
+    this.place = new PodFiles(scratch, scratch.resolve("none"), scratch.resolve("message"));
   }
 
   /** Makes a backup and fetches it, given an endpoint and a directory with a snapshot. */

@@ -2,7 +2,7 @@ package dev.requorum.e2e.hunt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.requorum.e2e.surroundings.CrashPoint;
+import dev.requorum.e2e.instrumented.CrashPoint;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;

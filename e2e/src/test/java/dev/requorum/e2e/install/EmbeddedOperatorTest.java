@@ -2,7 +2,7 @@ package dev.requorum.e2e.install;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.requorum.e2e.scenario.TestCluster;
+import dev.requorum.e2e.fixture.TestCluster;
 import dev.requorum.e2e.stage.Scenario;
 import dev.requorum.e2e.world.WorldProcess;
 import dev.requorum.fabric8.controlplane.Await;

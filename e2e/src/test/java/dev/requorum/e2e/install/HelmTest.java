@@ -4,9 +4,9 @@ import static dev.requorum.e2e.install.Terminal.shown;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.requorum.e2e.scenario.InstalledOperator;
-import dev.requorum.e2e.scenario.OverwriteGuard;
-import dev.requorum.e2e.scenario.ShippedManifest;
+import dev.requorum.e2e.fixture.InstalledOperator;
+import dev.requorum.e2e.fixture.OverwriteGuard;
+import dev.requorum.e2e.fixture.ShippedManifest;
 import dev.requorum.e2e.stage.OnRealNodes;
 import dev.requorum.e2e.stage.OwnCluster;
 import dev.requorum.e2e.world.S3Server;

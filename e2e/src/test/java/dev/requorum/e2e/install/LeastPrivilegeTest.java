@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Lists;
 import com.google.common.collect.Sets;
-import dev.requorum.e2e.scenario.BackupOnDemand;
-import dev.requorum.e2e.scenario.ShippedManifest;
-import dev.requorum.e2e.scenario.Yaml;
+import dev.requorum.e2e.fixture.BackupOnDemand;
+import dev.requorum.e2e.fixture.ShippedManifest;
+import dev.requorum.e2e.fixture.Yaml;
 import dev.requorum.e2e.stage.CertManager;
 import dev.requorum.e2e.stage.Scenario;
 import dev.requorum.e2e.world.AuditLog;

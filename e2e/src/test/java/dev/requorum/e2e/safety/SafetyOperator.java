@@ -4,7 +4,7 @@ import dev.requorum.core.Decision;
 import dev.requorum.core.Observation;
 import dev.requorum.core.engine.Ports;
 import dev.requorum.core.engine.TurnListener;
-import dev.requorum.e2e.scenario.TestCluster;
+import dev.requorum.e2e.fixture.TestCluster;
 import dev.requorum.fabric8.controlplane.Await;
 import dev.requorum.operator.OperatorMain;
 import dev.requorum.ports.record.RecoveryRecord;

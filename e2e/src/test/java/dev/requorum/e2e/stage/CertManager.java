@@ -2,8 +2,8 @@ package dev.requorum.e2e.stage;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.requorum.e2e.scenario.Site;
-import dev.requorum.e2e.scenario.TestCluster;
+import dev.requorum.e2e.fixture.Site;
+import dev.requorum.e2e.fixture.TestCluster;
 import dev.requorum.e2e.world.WorldProcess;
 import dev.requorum.fabric8.controlplane.Await;
 import dev.requorum.fabric8.controlplane.Binaries;

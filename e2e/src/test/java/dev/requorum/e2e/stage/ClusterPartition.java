@@ -1,11 +1,11 @@
 package dev.requorum.e2e.stage;
 
 import com.google.common.collect.Sets;
-import dev.requorum.e2e.scenario.OperatorDeployment;
-import dev.requorum.e2e.scenario.OperatorHandle;
-import dev.requorum.e2e.scenario.Repeater;
-import dev.requorum.e2e.scenario.TestCluster;
-import dev.requorum.e2e.scenario.TestMember;
+import dev.requorum.e2e.fixture.OperatorDeployment;
+import dev.requorum.e2e.fixture.OperatorHandle;
+import dev.requorum.e2e.fixture.Repeater;
+import dev.requorum.e2e.fixture.TestCluster;
+import dev.requorum.e2e.fixture.TestMember;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
 import java.util.HashMap;

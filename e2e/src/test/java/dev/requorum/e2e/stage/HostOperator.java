@@ -1,8 +1,8 @@
 package dev.requorum.e2e.stage;
 
-import dev.requorum.e2e.scenario.OperatorDeployment;
-import dev.requorum.e2e.scenario.OperatorHandle;
-import dev.requorum.e2e.scenario.Site;
+import dev.requorum.e2e.fixture.OperatorDeployment;
+import dev.requorum.e2e.fixture.OperatorHandle;
+import dev.requorum.e2e.fixture.Site;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -3,8 +3,8 @@ package dev.requorum.e2e.stage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.requorum.e2e.scenario.OverwriteGuard;
-import dev.requorum.e2e.scenario.TestCluster;
+import dev.requorum.e2e.fixture.OverwriteGuard;
+import dev.requorum.e2e.fixture.TestCluster;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;

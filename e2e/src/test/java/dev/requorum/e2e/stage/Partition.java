@@ -1,7 +1,7 @@
 package dev.requorum.e2e.stage;
 
-import dev.requorum.e2e.scenario.LocalOperator;
-import dev.requorum.e2e.scenario.TestCluster;
+import dev.requorum.e2e.fixture.LocalOperator;
+import dev.requorum.e2e.fixture.TestCluster;
 import dev.requorum.e2e.world.Party;
 import dev.requorum.e2e.world.World;
 import java.util.ArrayList;

@@ -3,9 +3,9 @@ package dev.requorum.e2e.stage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Suppliers;
-import dev.requorum.e2e.scenario.Repeater;
-import dev.requorum.e2e.scenario.TestCluster;
-import dev.requorum.e2e.scenario.TestMember;
+import dev.requorum.e2e.fixture.Repeater;
+import dev.requorum.e2e.fixture.TestCluster;
+import dev.requorum.e2e.fixture.TestMember;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;

@@ -7,14 +7,14 @@ import com.google.common.base.CaseFormat;
 import com.google.common.collect.ObjectArrays;
 import com.google.common.io.Closer;
 import com.google.common.util.concurrent.AtomicLongMap;
+import dev.requorum.e2e.fixture.DiskLoss;
+import dev.requorum.e2e.fixture.FailureBundle;
+import dev.requorum.e2e.fixture.LocalOperator;
+import dev.requorum.e2e.fixture.OperatorHandle;
+import dev.requorum.e2e.fixture.Site;
+import dev.requorum.e2e.fixture.TestCluster;
+import dev.requorum.e2e.fixture.TestMember;
 import dev.requorum.e2e.safety.SafetyOperator;
-import dev.requorum.e2e.scenario.FailureBundle;
-import dev.requorum.e2e.scenario.HeldDown;
-import dev.requorum.e2e.scenario.LocalOperator;
-import dev.requorum.e2e.scenario.OperatorHandle;
-import dev.requorum.e2e.scenario.Site;
-import dev.requorum.e2e.scenario.TestCluster;
-import dev.requorum.e2e.scenario.TestMember;
 import dev.requorum.e2e.world.World;
 import dev.requorum.fabric8.controlplane.Await;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -132,8 +132,8 @@ public abstract class Scenario {
   }
 
   /** Deletes the pods and claims of members until a rebuild begins, or the test ends. */
-  protected HeldDown keepDeleting(List<Integer> ordinals) {
-    HeldDown held = HeldDown.of(cluster, ordinals);
+  protected DiskLoss keepDeleting(List<Integer> ordinals) {
+    DiskLoss held = DiskLoss.of(cluster, ordinals);
     afterTest(held::close);
     return held;
   }

@@ -1,6 +1,6 @@
 package dev.requorum.e2e.stage;
 
-import dev.requorum.e2e.scenario.Site;
+import dev.requorum.e2e.fixture.Site;
 import java.util.Set;
 import org.junit.jupiter.api.parallel.ResourceAccessMode;
 import org.junit.jupiter.api.parallel.ResourceLocksProvider;

@@ -3,11 +3,11 @@ package dev.requorum.operator.backup;
 import dev.requorum.backup.BackupCommands;
 import dev.requorum.backup.Json;
 import dev.requorum.backup.MakeBackupCommand;
-import dev.requorum.backup.Workplace;
+import dev.requorum.backup.PodFiles;
 import dev.requorum.fabric8.internal.ClusterReader;
 import dev.requorum.fabric8.internal.EtcdContainer;
-import dev.requorum.fabric8.internal.OneRun;
 import dev.requorum.fabric8.internal.TaskPod;
+import dev.requorum.fabric8.internal.TaskResult;
 import dev.requorum.jetcd.TlsIdentities;
 import dev.requorum.jetcd.TlsIdentity;
 import dev.requorum.operator.api.EtcdBackup;
@@ -50,7 +50,7 @@ record BackupPod(ClusterApi api, String image, TlsIdentities identities) {
           "restoring it",
           "starting etcd with it",
           "comparing it with the members, and storing it");
-  private static final String RESTORED = "--data-dir=" + Workplace.POD.scratch() + "/restored";
+  private static final String RESTORED = "--data-dir=" + PodFiles.POD.scratch() + "/restored";
   private static final long SHORTEST_LIMIT_SECONDS = 3600;
 
   /** Says which EtcdBackups a pod is for, by their uids. */
@@ -102,11 +102,11 @@ record BackupPod(ClusterApi api, String image, TlsIdentities identities) {
     TaskPod pod = new TaskPod(template);
     VolumeMount scratch = SnapshotFetch.scratch(pod);
     boolean tls = "https".equals(members.source().getScheme());
-    String url = members.source().getScheme() + "://127.0.0.1:" + Workplace.PORT;
+    String url = members.source().getScheme() + "://127.0.0.1:" + PodFiles.PORT;
     ContainerBuilder save = SnapshotFetch.save(pod, members.source().toString(), tls);
     save.withVolumeMounts(scratch);
     ContainerBuilder restore = pod.etcd("restore", "etcdutl").withVolumeMounts(scratch);
-    restore.withArgs("snapshot", "restore", Workplace.POD.snapshot().toString(), RESTORED);
+    restore.withArgs("snapshot", "restore", PodFiles.POD.snapshot().toString(), RESTORED);
     ContainerBuilder etcd =
         pod.etcd("etcd", "etcd")
             .withRestartPolicy("Always") // a sidecar, which ends with the last container
@@ -123,7 +123,7 @@ record BackupPod(ClusterApi api, String image, TlsIdentities identities) {
     if (tls) {
       pod.spec().addAllToVolumes(EtcdTls.volumes(cluster()));
       etcd.addAllToArgs(EtcdTls.clientArgs().toList()).addAllToVolumeMounts(EtcdTls.mounts());
-      var identity = pod.secret("client", name(), Workplace.POD.certificates().toString());
+      var identity = pod.secret("client", name(), PodFiles.POD.certificates().toString());
       save.addToVolumeMounts(identity);
       store.addToVolumeMounts(identity);
     }
@@ -143,12 +143,12 @@ record BackupPod(ClusterApi api, String image, TlsIdentities identities) {
 
   /** A pod that cannot start has failed after some minutes. */
   Progress progress(Pod pod, Instant now) {
-    OneRun run = OneRun.of(pod);
+    TaskResult run = TaskResult.of(pod);
     if (run.state() != State.UNDER_WAY) {
       String words = run.state() == State.SUCCEEDED ? run.result() : run.failure();
       return new Progress(run.state(), words);
     }
-    int last = OneRun.started(pod).stream().mapToInt(CONTAINERS::indexOf).max().orElse(-1);
+    int last = TaskResult.started(pod).stream().mapToInt(CONTAINERS::indexOf).max().orElse(-1);
     if (last >= 0) { // other containers may be injected
       String step = "step %d of %d: %s".formatted(last + 1, STEPS.size(), STEPS.get(last));
       return new Progress(State.UNDER_WAY, step);

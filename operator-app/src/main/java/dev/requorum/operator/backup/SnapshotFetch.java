@@ -4,7 +4,7 @@ import com.google.common.base.Strings;
 import dev.requorum.backup.BackupCommands;
 import dev.requorum.backup.FetchBackupCommand;
 import dev.requorum.backup.Json;
-import dev.requorum.backup.Workplace;
+import dev.requorum.backup.PodFiles;
 import dev.requorum.fabric8.internal.EtcdContainer;
 import dev.requorum.fabric8.internal.TaskPod;
 import dev.requorum.operator.api.BootstrapSpec;
@@ -70,7 +70,7 @@ record SnapshotFetch(String image, EtcdCluster cluster, PodSpec restore) {
     ContainerBuilder save = save(pod, url, from.secretRef != null && url.startsWith("https:"));
     if (from.secretRef != null) {
       String secret = from.secretRef.getName();
-      var keys = pod.secret("source-keys", secret, Workplace.POD.certificates().toString());
+      var keys = pod.secret("source-keys", secret, PodFiles.POD.certificates().toString());
       save.withVolumeMounts(url.startsWith("https:") ? List.of(keys) : List.of());
       for (String name : List.of("ETCDCTL_USER", "ETCDCTL_PASSWORD")) {
         var optional = new EnvVarSourceBuilder().withNewSecretKeyRef(name, secret, true).build();
@@ -90,14 +90,14 @@ record SnapshotFetch(String image, EtcdCluster cluster, PodSpec restore) {
     ContainerBuilder save = pod.etcd("save", "etcdctl").withArgs("--endpoints=" + url);
     if (withCertificates) {
       for (String option : List.of("--cacert=%s/ca.crt", "--cert=%s/tls.crt", "--key=%s/tls.key")) {
-        save.addToArgs(option.formatted(Workplace.POD.certificates()));
+        save.addToArgs(option.formatted(PodFiles.POD.certificates()));
       }
     }
-    return save.addToArgs("snapshot", "save", Workplace.POD.snapshot().toString());
+    return save.addToArgs("snapshot", "save", PodFiles.POD.snapshot().toString());
   }
 
   /** Where all containers of a pod find the snapshot. */
   static VolumeMount scratch(TaskPod pod) {
-    return pod.scratch(Workplace.POD.scratch().toString());
+    return pod.scratch(PodFiles.POD.scratch().toString());
   }
 }

@@ -33,7 +33,7 @@ record CaReplacement(
    *
    * @param isNew whether a certificate comes from the newest CAs
    */
-  CaReplacement advance(Round round, ClusterSecrets secrets, Predicate<X509Certificate> isNew) {
+  CaReplacement advance(TlsRound round, ClusterSecrets secrets, Predicate<X509Certificate> isNew) {
     Instant now = round.now().truncatedTo(ChronoUnit.SECONDS);
     if (!isUnderWay()) {
       return this;
@@ -56,7 +56,7 @@ record CaReplacement(
   }
 
   /** The earliest time for the next step. */
-  Instant nextStep(Round round) {
+  Instant nextStep(TlsRound round) {
     return since.plus(round.overlap());
   }
 }

@@ -25,28 +25,33 @@ import java.util.Set;
  */
 final class CertManagerIssuer {
 
-  private static final List<Use> USES = List.of(Use.SERVER, Use.PEER, Use.CLIENT, Use.OPERATOR);
+  private static final List<CertificateUse> USES =
+      List.of(
+          CertificateUse.SERVER,
+          CertificateUse.PEER,
+          CertificateUse.CLIENT,
+          CertificateUse.OPERATOR);
 
   /** cert-manager issues a certificate within this time. */
   private static final Duration SOON = Duration.ofSeconds(10);
 
-  private final Round round;
+  private final TlsRound round;
   private final ClusterSecrets secrets;
   private final CertManagerObjects objects;
   private final List<Instant> due = new ArrayList<>();
 
-  CertManagerIssuer(Round round) {
+  CertManagerIssuer(TlsRound round) {
     this.round = round;
     this.secrets = new ClusterSecrets(round, USES);
     this.objects = new CertManagerObjects(round);
   }
 
   /** Asks cert-manager for what is missing, and hands out what it issued. */
-  Round.Result issue(Issuer named) {
+  TlsRound.Result issue(Issuer named) {
     if (secrets.isEmpty() && !round.accepted()) {
-      return Round.Result.NO_CERTIFICATES;
+      return TlsRound.Result.NO_CERTIFICATES;
     }
-    Map<Use, TlsIdentity> issued = new EnumMap<>(Use.class);
+    Map<CertificateUse, TlsIdentity> issued = new EnumMap<>(CertificateUse.class);
     List<GenericKubernetesResource> pending = new ArrayList<>();
     try {
       Optional<GenericKubernetesResource> live = objects.find(named.kind(), named.name());
@@ -54,7 +59,7 @@ final class CertManagerIssuer {
         return keep(notIssued(missing(named)));
       }
       Issuer issuer = live.get().get("spec", "selfSigned") == null ? named : ownIssuer(named);
-      for (Use use : USES) {
+      for (CertificateUse use : USES) {
         secrets.issued(use).ifPresent(found -> issued.put(use, found));
         GenericKubernetesResource certificate = objects.write(use, issuer);
         if (!issued.containsKey(use) || !CertManagerObjects.isSettled(certificate)) {
@@ -78,8 +83,8 @@ final class CertManagerIssuer {
 
   /** Members cannot trust certificates that sign themselves, so such an issuer signs only a CA. */
   private Issuer ownIssuer(Issuer selfSigned) {
-    secrets.issued(Use.CA); // checks and sets its owner
-    objects.write(Use.CA, selfSigned);
+    secrets.issued(CertificateUse.CA); // checks and sets its owner
+    objects.write(CertificateUse.CA, selfSigned);
     return objects.ownIssuer();
   }
 
@@ -89,7 +94,7 @@ final class CertManagerIssuer {
    *
    * @param issued the newest certificates, each with its CA
    */
-  Round.Result handOut(Map<Use, TlsIdentity> issued) {
+  TlsRound.Result handOut(Map<CertificateUse, TlsIdentity> issued) {
     Set<X509Certificate> certificates =
         X509.parse(issued.values().stream().map(TlsIdentity::certificate));
     CaReplacement state = replacement(issued).advance(round, secrets, certificates::contains);
@@ -112,9 +117,10 @@ final class CertManagerIssuer {
     return result(secrets.handedOut(state.trusted(), progress));
   }
 
-  private CaReplacement replacement(Map<Use, TlsIdentity> issued) {
+  private CaReplacement replacement(Map<CertificateUse, TlsIdentity> issued) {
     Set<X509Certificate> newest = X509.parse(issued.values().stream().map(TlsIdentity::trusted));
-    Set<X509Certificate> stored = secrets.trusted(List.of(Use.PEER, Use.CLIENT));
+    Set<X509Certificate> stored =
+        secrets.trusted(List.of(CertificateUse.PEER, CertificateUse.CLIENT));
     Set<X509Certificate> trusted = stored.isEmpty() ? newest : stored;
     // cert-manager issues one certificate after the other, so they can come from different CAs
     boolean sameCa =
@@ -126,7 +132,7 @@ final class CertManagerIssuer {
   }
 
   /** Whether the certificate in use is this one, or has the same signer. */
-  private boolean isRenewal(Use use, TlsIdentity issued) {
+  private boolean isRenewal(CertificateUse use, TlsIdentity issued) {
     X509Certificate inUse = secrets.certificates().get(use);
     List<X509Certificate> chain = X509.parse(issued.certificate() + "\n" + issued.trusted());
     return inUse != null
@@ -137,15 +143,18 @@ final class CertManagerIssuer {
   }
 
   /** A cluster that has its certificates keeps them while cert-manager issues none. */
-  private Round.Result keep(Ensured otherwise) {
+  private TlsRound.Result keep(Ensured otherwise) {
     due.add(round.now().plus(SOON));
-    Ensured ensured = Use.MOUNTED.stream().allMatch(secrets::has) ? new Ensured.Done() : otherwise;
+    Ensured ensured =
+        CertificateUse.MOUNTED.stream().allMatch(secrets::has) ? new Ensured.Done() : otherwise;
     return result(secrets.report(ensured, secrets.storedTrustId(), ""));
   }
 
-  private Round.Result result(Secured secured) {
-    return new Round.Result(
-        secured, secrets.identity(Use.OPERATOR).or(() -> secrets.identity(Use.CLIENT)), due);
+  private TlsRound.Result result(CertificateState secured) {
+    return new TlsRound.Result(
+        secured,
+        secrets.identity(CertificateUse.OPERATOR).or(() -> secrets.identity(CertificateUse.CLIENT)),
+        due);
   }
 
   private String missing(Issuer issuer) {

@@ -24,7 +24,7 @@ import org.bouncycastle.asn1.x500.style.IETFUtils;
  * <p>RBAC: {@code certificates} get, create, patch; {@code issuers} get, create; {@code
  * clusterissuers} get.
  */
-record CertManagerObjects(Round round) {
+record CertManagerObjects(TlsRound round) {
 
   static final String GROUP = "cert-manager.io";
 
@@ -35,13 +35,13 @@ record CertManagerObjects(Round round) {
   /** Creates the issuer that signs with the CA of the cluster, if it is missing. */
   Issuer ownIssuer() {
     Issuer own = new Issuer("Issuer", round.cluster().name() + "-ca");
-    String secret = Use.CA.issuedSecret(round.cluster());
+    String secret = CertificateUse.CA.issuedSecret(round.cluster());
     findOrCreate(own.kind(), own.name(), Map.of("ca", Map.of("secretName", secret)));
     return own;
   }
 
   /** Creates a Certificate, or replaces what it asks for. */
-  GenericKubernetesResource write(Use use, Issuer issuer) {
+  GenericKubernetesResource write(CertificateUse use, Issuer issuer) {
     Map<String, Object> spec = spec(use, issuer);
     GenericKubernetesResource live = findOrCreate("Certificate", use.secret(round.cluster()), spec);
     String patch = new JsonPatch().set("/spec", spec).lockedTo(live);
@@ -50,9 +50,9 @@ record CertManagerObjects(Round round) {
         : all(live.getKind()).resource(live).patch(JsonPatch.CONTEXT, patch);
   }
 
-  /** The {@link Profile} as the {@code spec} of a Certificate. */
-  private Map<String, Object> spec(Use use, Issuer issuer) {
-    Profile profile = Profile.of(use, round);
+  /** The {@link CertificateProfile} as the {@code spec} of a Certificate. */
+  private Map<String, Object> spec(CertificateUse use, Issuer issuer) {
+    CertificateProfile profile = CertificateProfile.of(use, round);
     Map<String, Object> spec = new TreeMap<>();
     // with the escapes of RFC 2253: without them, an existing cluster would get another user name
     spec.put("commonName", IETFUtils.valueToString(new DERUTF8String(profile.commonName())));
@@ -61,14 +61,14 @@ record CertManagerObjects(Round round) {
     spec.put("secretName", use.issuedSecret(round.cluster()));
     spec.put("issuerRef", Map.of("group", GROUP, "kind", issuer.kind(), "name", issuer.name()));
     // a CA keeps its key, so that what it signed stays valid. The operator reads only PKCS#8
-    String rotation = use == Use.CA ? "Never" : "Always";
+    String rotation = use == CertificateUse.CA ? "Never" : "Always";
     spec.put(
         "privateKey",
         Map.of("algorithm", "ECDSA", "size", 256, "encoding", "PKCS8", "rotationPolicy", rotation));
     if (!profile.organizations().isEmpty()) {
       spec.put("subject", Map.of("organizations", profile.organizations()));
     }
-    if (use == Use.CA) {
+    if (use == CertificateUse.CA) {
       spec.put("isCA", true);
       spec.put("usages", List.of("cert sign", "crl sign"));
     } else if (profile.dnsNames().isEmpty()) {

@@ -95,28 +95,29 @@ public final class ClusterCertificates implements TlsIdentities {
    *     no CA is replaced
    * @throws PortFailure if the API server could not be asked
    */
-  public Secured ensure(EtcdCluster cluster, boolean accepted) {
+  public CertificateState ensure(EtcdCluster cluster, boolean accepted) {
     Optional<TlsAsked> asked = TlsAsked.by(cluster);
     if (asked.isEmpty()) {
-      return Secured.only(new Ensured.Done());
+      return CertificateState.only(new Ensured.Done());
     }
     var members = new LiveMembers(new ClusterApi(api, cluster), workload, presented);
     String domain = domains.apply(cluster);
     Instant now = clock.instant();
     try {
       return issue(
-          new Round(api.client(), cluster, asked.get(), domain, accepted, now, overlap, members));
+          new TlsRound(
+              api.client(), cluster, asked.get(), domain, accepted, now, overlap, members));
     } catch (NotWrittenException e) {
-      return Secured.only(e.result);
+      return CertificateState.only(e.result);
     } catch (KubernetesClientException e) {
-      return Secured.unread(answer(cluster.ref(), e));
+      return CertificateState.unread(answer(cluster.ref(), e));
     }
   }
 
-  private Secured issue(Round round) {
+  private CertificateState issue(TlsRound round) {
     ClusterRef cluster = round.cluster().ref();
     Optional<TlsIdentity> before = find(cluster);
-    Round.Result result =
+    TlsRound.Result result =
         round.asked().issuer().isPresent()
             ? new CertManagerIssuer(round).issue(round.asked().issuer().get())
             : new OwnIssuer(round).issue(before);

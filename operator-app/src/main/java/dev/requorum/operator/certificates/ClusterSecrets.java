@@ -39,19 +39,19 @@ final class ClusterSecrets {
   private static final String TRUSTED = "ca.crt";
   private static final String CA_STEP_AT = "operator.etcd.io/ca-step-at";
 
-  private final Round round;
+  private final TlsRound round;
   private final EtcdCluster cluster;
-  private final Map<Use, Secret> live = new EnumMap<>(Use.class);
+  private final Map<CertificateUse, Secret> live = new EnumMap<>(CertificateUse.class);
   private final Map<String, String> notes = new TreeMap<>();
 
   /** More CAs whose clients are accepted; empty if the manifest names a Secret that has none. */
   private final Optional<String> bundle;
 
   /** Reads the Secrets. Throws {@link NotWrittenException} if one has another owner. */
-  ClusterSecrets(Round round, List<Use> uses) {
+  ClusterSecrets(TlsRound round, List<CertificateUse> uses) {
     this.round = round;
     this.cluster = round.cluster();
-    for (Use use : uses) {
+    for (CertificateUse use : uses) {
       find(use.secret(cluster))
           .ifPresent(found -> live.put(use, Ownership.requireOwned(cluster, found)));
     }
@@ -68,33 +68,33 @@ final class ClusterSecrets {
     return live.isEmpty();
   }
 
-  boolean has(Use use) {
+  boolean has(CertificateUse use) {
     return live.containsKey(use);
   }
 
   /** What the Secret says, even if that is no certificate. */
-  Optional<TlsIdentity> identity(Use use) {
+  Optional<TlsIdentity> identity(CertificateUse use) {
     return Optional.ofNullable(live.get(use)).map(secret -> read(secret, TLS));
   }
 
-  Optional<KeyedCertificate> keyed(Use use, String pair) {
+  Optional<KeyedCertificate> keyed(CertificateUse use, String pair) {
     return Optional.ofNullable(live.get(use))
         .flatMap(secret -> KeyedCertificate.parse(read(secret, pair)));
   }
 
   /** The usable certificates, except for that of the CA. */
-  Map<Use, X509Certificate> certificates() {
-    Map<Use, X509Certificate> all = new EnumMap<>(Use.class);
+  Map<CertificateUse, X509Certificate> certificates() {
+    Map<CertificateUse, X509Certificate> all = new EnumMap<>(CertificateUse.class);
     live.keySet().forEach(use -> keyed(use, TLS).ifPresent(one -> all.put(use, one.certificate())));
-    all.remove(Use.CA);
+    all.remove(CertificateUse.CA);
     return all;
   }
 
-  Set<X509Certificate> trusted(List<Use> by) {
+  Set<X509Certificate> trusted(List<CertificateUse> by) {
     return X509.parse(by.stream().flatMap(use -> trusted(use).stream()));
   }
 
-  private Optional<String> trusted(Use by) {
+  private Optional<String> trusted(CertificateUse by) {
     return identity(by).map(TlsIdentity::trusted);
   }
 
@@ -120,7 +120,7 @@ final class ClusterSecrets {
    *
    * @throws NotWrittenException if it is another Secret, which cert-manager would overwrite
    */
-  Optional<TlsIdentity> issued(Use use) {
+  Optional<TlsIdentity> issued(CertificateUse use) {
     Secret secret = find(use.issuedSecret(cluster)).orElse(null);
     if (secret == null) {
       return Optional.empty();
@@ -138,8 +138,8 @@ final class ClusterSecrets {
   }
 
   /** Writes a certificate with its key and these CAs, unless the Secret has them. */
-  void handOut(Use use, TlsIdentity pair, Set<X509Certificate> cas) {
-    String trusted = use == Use.SERVER ? withBundle(cas) : X509.pem(cas);
+  void handOut(CertificateUse use, TlsIdentity pair, Set<X509Certificate> cas) {
+    String trusted = use == CertificateUse.SERVER ? withBundle(cas) : X509.pem(cas);
     TlsIdentity wanted = new TlsIdentity(pair.certificate(), pair.key(), trusted);
     if (!identity(use).equals(Optional.of(wanted))) {
       write(use, Map.of(TLS, pair), trusted);
@@ -147,7 +147,7 @@ final class ClusterSecrets {
   }
 
   /** Creates the Secret, or replaces all its data. */
-  void write(Use use, Map<String, TlsIdentity> pairs, String trusted) {
+  void write(CertificateUse use, Map<String, TlsIdentity> pairs, String trusted) {
     Map<String, String> data = new TreeMap<>(Map.of(TRUSTED, trusted));
     pairs.forEach((name, pair) -> data.put(name + ".crt", pair.certificate()));
     pairs.forEach((name, pair) -> data.put(name + ".key", pair.key()));
@@ -166,7 +166,7 @@ final class ClusterSecrets {
   }
 
   /** Reports that all Secrets have these CAs. {@code progress} says how far a CA is replaced. */
-  Secured handedOut(Set<X509Certificate> cas, String progress) {
+  CertificateState handedOut(Set<X509Certificate> cas, String progress) {
     Ensured result = bundle.isPresent() ? new Ensured.Done() : missingBundle(round.asked());
     return report(result, Optional.of(trustId(cas)), progress);
   }
@@ -178,13 +178,15 @@ final class ClusterSecrets {
   }
 
   /** Adds the validity of the certificate that ends first. */
-  Secured report(Ensured result, Optional<String> trust, String progress) {
+  CertificateState report(Ensured result, Optional<String> trust, String progress) {
     var first = certificates().entrySet().stream().min(comparing(e -> e.getValue().getNotAfter()));
-    return new Secured(
+    return new CertificateState(
         result,
         trust,
         first.map(
-            e -> Secured.validity(e.getKey().secret(cluster), e.getValue(), round.now(), progress)),
+            e ->
+                CertificateState.validity(
+                    e.getKey().secret(cluster), e.getValue(), round.now(), progress)),
         first.map(e -> e.getValue().getNotAfter().toInstant()));
   }
 
@@ -194,7 +196,8 @@ final class ClusterSecrets {
   }
 
   Optional<String> storedTrustId() {
-    return trusted(Use.SERVER).flatMap(cas -> trusted(Use.PEER).map(peers -> digest(cas + peers)));
+    return trusted(CertificateUse.SERVER)
+        .flatMap(cas -> trusted(CertificateUse.PEER).map(peers -> digest(cas + peers)));
   }
 
   private static String digest(String cas) {
@@ -203,7 +206,10 @@ final class ClusterSecrets {
 
   /** While the bundle is missing, members accept the same clients as before. */
   private String withBundle(Set<X509Certificate> cas) {
-    return bundle.map(X509.pem(cas)::concat).or(() -> trusted(Use.SERVER)).orElse(X509.pem(cas));
+    return bundle
+        .map(X509.pem(cas)::concat)
+        .or(() -> trusted(CertificateUse.SERVER))
+        .orElse(X509.pem(cas));
   }
 
   private Optional<Secret> find(String name) {

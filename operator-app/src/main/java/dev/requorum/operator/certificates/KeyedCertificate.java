@@ -74,12 +74,13 @@ record KeyedCertificate(X509Certificate certificate, PrivateKey key) {
 
   /** Creates a CA whose subject no other CA has. */
   static KeyedCertificate newCa(String cluster, Instant now) {
-    Profile profile = Profile.ofCa("%s CA %08x".formatted(cluster, RANDOM.nextInt()));
+    CertificateProfile profile =
+        CertificateProfile.ofCa("%s CA %08x".formatted(cluster, RANDOM.nextInt()));
     return sign(profile, now, now.plus(profile.validity()), null);
   }
 
   /** Issues a certificate with a new key. It does not outlive this CA. */
-  KeyedCertificate issue(Profile profile, Instant now) {
+  KeyedCertificate issue(CertificateProfile profile, Instant now) {
     Instant end = certificate.getNotAfter().toInstant();
     return sign(profile, now, Comparators.min(now.plus(profile.validity()), end), this);
   }
@@ -91,7 +92,7 @@ record KeyedCertificate(X509Certificate certificate, PrivateKey key) {
 
   /** Without a CA, the certificate is that of a new CA, and signs itself. */
   private static KeyedCertificate sign(
-      Profile profile, Instant now, Instant end, @Nullable KeyedCertificate ca) {
+      CertificateProfile profile, Instant now, Instant end, @Nullable KeyedCertificate ca) {
     try {
       KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
       generator.initialize(new ECGenParameterSpec("secp256r1"));
@@ -124,7 +125,7 @@ record KeyedCertificate(X509Certificate certificate, PrivateKey key) {
     }
   }
 
-  private static void addUsages(Profile profile, X509v3CertificateBuilder draft)
+  private static void addUsages(CertificateProfile profile, X509v3CertificateBuilder draft)
       throws IOException {
     KeyPurposeId[] purposes = {KeyPurposeId.id_kp_clientAuth};
     if (!profile.dnsNames().isEmpty()) {

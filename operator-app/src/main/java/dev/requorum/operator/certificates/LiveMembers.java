@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 
 /** Asks Kubernetes and the ports of the members. */
 record LiveMembers(ClusterApi api, Workload workload, PresentedCertificates presented)
-    implements Round.Members {
+    implements TlsRound.Members {
 
   @Override
   public boolean servePlainText() {

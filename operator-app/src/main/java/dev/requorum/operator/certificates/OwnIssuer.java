@@ -20,17 +20,24 @@ final class OwnIssuer {
   /** In the Secret of the CA, during the first step of a replacement. */
   private static final String NEXT = "next";
 
-  private final Round round;
+  private final TlsRound round;
   private final ClusterSecrets secrets;
   private final List<X509Certificate> inUse;
   private final List<Instant> due = new ArrayList<>();
   private Optional<KeyedCertificate> signer;
 
-  OwnIssuer(Round round) {
+  OwnIssuer(TlsRound round) {
     this.round = round;
-    this.secrets = new ClusterSecrets(round, List.of(Use.CA, Use.SERVER, Use.PEER, Use.CLIENT));
+    this.secrets =
+        new ClusterSecrets(
+            round,
+            List.of(
+                CertificateUse.CA,
+                CertificateUse.SERVER,
+                CertificateUse.PEER,
+                CertificateUse.CLIENT));
     this.inUse = List.copyOf(secrets.certificates().values());
-    this.signer = secrets.keyed(Use.CA, ClusterSecrets.TLS);
+    this.signer = secrets.keyed(CertificateUse.CA, ClusterSecrets.TLS);
   }
 
   /**
@@ -38,27 +45,27 @@ final class OwnIssuer {
    *
    * @param operator the operator's certificate until now, which is only in memory
    */
-  Round.Result issue(Optional<TlsIdentity> operator) {
-    Set<X509Certificate> stored = secrets.trusted(List.of(Use.CA));
+  TlsRound.Result issue(Optional<TlsIdentity> operator) {
+    Set<X509Certificate> stored = secrets.trusted(List.of(CertificateUse.CA));
     boolean unused =
         !inUse.stream().allMatch(one -> X509.signed(stored, one))
             && round.members().servePlainText();
-    boolean first = !secrets.has(Use.CA) && (secrets.isEmpty() || unused);
+    boolean first = !secrets.has(CertificateUse.CA) && (secrets.isEmpty() || unused);
     if (first && !round.accepted()) {
-      return Round.Result.NO_CERTIFICATES;
+      return TlsRound.Result.NO_CERTIFICATES;
     }
     if (first) {
       signer = Optional.of(KeyedCertificate.newCa(round.cluster().name(), round.now()));
     }
     Set<X509Certificate> trusted =
-        first || secrets.has(Use.CA) ? stored : secrets.trusted(Use.MOUNTED);
+        first || secrets.has(CertificateUse.CA) ? stored : secrets.trusted(CertificateUse.MOUNTED);
     Optional<KeyedCertificate> next = nextCa(trusted);
     if (signer.isEmpty() && next.isEmpty()) {
-      Secured asTheyAre = secrets.report(new Ensured.Done(), Optional.empty(), "");
-      return new Round.Result(asTheyAre, operator(operator, trusted), List.of());
+      CertificateState asTheyAre = secrets.report(new Ensured.Done(), Optional.empty(), "");
+      return new TlsRound.Result(asTheyAre, operator(operator, trusted), List.of());
     }
     CaReplacement state = advance(trusted, next);
-    for (Use use : Use.MOUNTED) {
+    for (CertificateUse use : CertificateUse.MOUNTED) {
       // members that use a certificate of an unknown CA would not accept a new one
       X509Certificate has = secrets.certificates().get(use);
       if (unused || has == null || X509.signed(state.trusted(), has)) {
@@ -66,13 +73,13 @@ final class OwnIssuer {
             .ifPresent(one -> secrets.handOut(use, one, state.trusted()));
       }
     }
-    Secured secured = secrets.handedOut(state.trusted(), progress(state));
-    return new Round.Result(secured, operator(operator, state.trusted()), due);
+    CertificateState secured = secrets.handedOut(state.trusted(), progress(state));
+    return new TlsRound.Result(secured, operator(operator, state.trusted()), due);
   }
 
   /** The CA that waits to be trusted. One replacement ends before another begins. */
   private Optional<KeyedCertificate> nextCa(Set<X509Certificate> trusted) {
-    Optional<KeyedCertificate> stored = secrets.keyed(Use.CA, NEXT);
+    Optional<KeyedCertificate> stored = secrets.keyed(CertificateUse.CA, NEXT);
     boolean underWay = stored.isPresent() || (signer.isPresent() && trusted.size() > 1);
     return !underWay && round.accepted() && isCaDue()
         ? Optional.of(KeyedCertificate.newCa(round.cluster().name(), round.now()))
@@ -105,7 +112,7 @@ final class OwnIssuer {
         signer = next;
       }
       cas.put(ClusterSecrets.TLS, signer.map(ca -> ca.pem()).orElse(new TlsIdentity("", "", "")));
-      secrets.write(Use.CA, cas, X509.pem(state.trusted()));
+      secrets.write(CertificateUse.CA, cas, X509.pem(state.trusted()));
     }
     signer.ifPresent(ca -> due.add(X509.renewal(ca.certificate())));
     if (state.isUnderWay()) {
@@ -115,13 +122,13 @@ final class OwnIssuer {
   }
 
   /** The same certificate if it is still good, or if no CA can sign another. */
-  private Optional<TlsIdentity> renewed(Use use, Optional<TlsIdentity> has) {
+  private Optional<TlsIdentity> renewed(CertificateUse use, Optional<TlsIdentity> has) {
     Optional<X509Certificate> readable =
         has.flatMap(KeyedCertificate::parse).map(KeyedCertificate::certificate);
     if (signer.isEmpty()) {
       return readable.isPresent() ? has : Optional.empty();
     }
-    Profile profile = Profile.of(use, round);
+    CertificateProfile profile = CertificateProfile.of(use, round);
     if (readable.isPresent()
         && X509.signed(Set.of(signer.get().certificate()), readable.get())
         && profile.isMetBy(readable.get(), round.now())) {
@@ -138,7 +145,9 @@ final class OwnIssuer {
    * too.
    */
   private Optional<TlsIdentity> operator(Optional<TlsIdentity> has, Set<X509Certificate> trusted) {
-    return (signer.isPresent() ? renewed(Use.OPERATOR, has) : secrets.identity(Use.SERVER))
+    return (signer.isPresent()
+            ? renewed(CertificateUse.OPERATOR, has)
+            : secrets.identity(CertificateUse.SERVER))
         .map(one -> new TlsIdentity(one.certificate(), one.key(), X509.pem(trusted)));
   }
 

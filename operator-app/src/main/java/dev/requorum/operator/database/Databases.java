@@ -103,7 +103,7 @@ public final class Databases {
 
   /** Only the round of its cluster uses it. */
   private final class Database {
-    private final Space space = new Space();
+    private final SpaceLeft space = new SpaceLeft();
     private final Map<String, Instant> ended = new HashMap<>();
     private Optional<Running> running = Optional.empty();
     private Optional<String> trouble = Optional.empty();

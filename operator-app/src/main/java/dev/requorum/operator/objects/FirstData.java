@@ -6,8 +6,8 @@ import com.google.common.collect.Maps;
 import dev.requorum.fabric8.internal.ClaimAnnotations;
 import dev.requorum.fabric8.internal.ClusterReader;
 import dev.requorum.fabric8.internal.JsonPatch;
-import dev.requorum.fabric8.internal.OneRun;
 import dev.requorum.fabric8.internal.RestorePod;
+import dev.requorum.fabric8.internal.TaskResult;
 import dev.requorum.operator.api.BootstrapSpec;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.objects.Ensured.Refusal;
@@ -80,7 +80,7 @@ record FirstData(ClusterApi api, ClusterRequest request, OperatorImage image) {
 
   private Ensured follow(
       Pod pod, Map<Integer, PersistentVolumeClaim> claims, int target, Instant now) {
-    OneRun run = OneRun.of(pod);
+    TaskResult run = TaskResult.of(pod);
     return switch (run.state()) {
       case UNDER_WAY -> WAITING;
       case SUCCEEDED -> {

@@ -5,7 +5,7 @@ import dev.requorum.core.RecoveryPolicy;
 import dev.requorum.core.engine.Turn;
 import dev.requorum.core.internal.account.Words;
 import dev.requorum.operator.api.EtcdCluster;
-import dev.requorum.operator.certificates.Secured;
+import dev.requorum.operator.certificates.CertificateState;
 import dev.requorum.operator.objects.Ensured;
 import dev.requorum.operator.objects.Ensured.Refusal;
 import dev.requorum.operator.spec.ClusterRequest;
@@ -29,7 +29,10 @@ import org.jspecify.annotations.Nullable;
  * exists is still recovered.
  */
 record ClusterRound(
-    Wiring wiring, EtcdCluster cluster, Optional<ClusterRequest> request, Secured secured) {
+    Wiring wiring,
+    EtcdCluster cluster,
+    Optional<ClusterRequest> request,
+    CertificateState secured) {
 
   private static final int TURNS_AT_ONCE = 10;
   private static final Duration AT_ONCE = Duration.ofMillis(100);
@@ -62,7 +65,7 @@ record ClusterRound(
       return Optional.empty();
     }
     boolean followed = wiring.specs.refusal(cluster).isEmpty() && !cluster.paused();
-    Secured secured = wiring.certificates.ensure(cluster, followed);
+    CertificateState secured = wiring.certificates.ensure(cluster, followed);
     return Optional.of(new ClusterRound(wiring, cluster, wiring.specs.request(cluster), secured));
   }
 

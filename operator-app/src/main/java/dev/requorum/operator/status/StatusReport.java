@@ -40,7 +40,7 @@ public final class StatusReport {
 
   public static StatusReport of(Turn turn) {
     StatusReport report = new StatusReport(Optional.of(turn));
-    Findings.of(turn).forEach(report::set);
+    TurnConditions.of(turn).forEach(report::set);
     return report;
   }
 

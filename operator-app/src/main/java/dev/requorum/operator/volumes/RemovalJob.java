@@ -5,8 +5,8 @@ import static dev.requorum.fabric8.internal.ClaimAnnotations.TOP;
 import com.google.common.base.Preconditions;
 import dev.requorum.fabric8.internal.ApiFailure;
 import dev.requorum.fabric8.internal.ClaimAnnotations;
-import dev.requorum.fabric8.internal.OneRun;
 import dev.requorum.fabric8.internal.TaskPod;
+import dev.requorum.fabric8.internal.TaskResult;
 import dev.requorum.operator.objects.ClusterApi;
 import dev.requorum.operator.objects.EtcdPod;
 import dev.requorum.operator.objects.Ownership;
@@ -132,7 +132,7 @@ record RemovalJob(ClusterApi api, String image) {
     var all = api.server().client().pods().inNamespace(api.cluster().namespace());
     var own = all.withLabel("batch.kubernetes.io/job-name", name());
     var pods = api.server().call("list the pods of Job " + name(), own::list).getItems();
-    Stream<String> lastWords = pods.stream().map(pod -> OneRun.of(pod).result());
+    Stream<String> lastWords = pods.stream().map(pod -> TaskResult.of(pod).result());
     return Stream.concat(lastWords, Stream.ofNullable(failed.getMessage()))
         .map(String::strip)
         .filter(message -> !message.isEmpty())

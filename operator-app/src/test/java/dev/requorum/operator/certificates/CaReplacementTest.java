@@ -25,9 +25,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each test starts from the Secrets that an earlier release stored. */
 @DisplayName("The replacement of a CA")
-class CaReplacementTest extends CertificatesFixture implements Round.Members {
+class CaReplacementTest extends CertificatesFixture implements TlsRound.Members {
 
-  record Released(String trust, Map<Use, Map<String, String>> secrets) {}
+  record Released(String trust, Map<CertificateUse, Map<String, String>> secrets) {}
 
   private static final Instant START = Instant.parse("2026-01-31T12:00:00Z");
   private static final Released[] AFTER_STEP =
@@ -35,7 +35,7 @@ class CaReplacementTest extends CertificatesFixture implements Round.Members {
           CaReplacementTest.class.getResourceAsStream("released-secrets.yaml"), Released[].class);
 
   /** What cert-manager issued; empty for a CA of the cluster's own. */
-  private final Map<Use, TlsIdentity> issued = new EnumMap<>(Use.class);
+  private final Map<CertificateUse, TlsIdentity> issued = new EnumMap<>(CertificateUse.class);
 
   /** The step whose Secrets the members use. */
   private int membersAt;
@@ -70,14 +70,15 @@ class CaReplacementTest extends CertificatesFixture implements Round.Members {
 
     membersAt = step;
     assertThat(look(!certManager).trust()).contains(AFTER_STEP[step + 1].trust());
-    Set<X509Certificate> newCa = Set.copyOf(X509.parse(released(3, Use.CA).certificate()));
-    for (Use use : Use.MOUNTED) {
+    Set<X509Certificate> newCa =
+        Set.copyOf(X509.parse(released(3, CertificateUse.CA).certificate()));
+    for (CertificateUse use : CertificateUse.MOUNTED) {
       assertThat(stored(use).trusted()).isEqualTo(released(step + 1, use).trusted());
       assertThat(X509.signed(newCa, certificate(use))).isTrue();
     }
     if (!certManager) {
       assertThat(secret("demo-ca-tls").getData())
-          .isEqualTo(AFTER_STEP[step + 1].secrets().get(Use.CA));
+          .isEqualTo(AFTER_STEP[step + 1].secrets().get(CertificateUse.CA));
     }
   }
 
@@ -104,9 +105,9 @@ class CaReplacementTest extends CertificatesFixture implements Round.Members {
   @DisplayName("begins with trust alone, also if cert-manager has issued only one new certificate")
   void oneIssued() {
     restore(0, true);
-    Use.MOUNTED.forEach(use -> issued.put(use, released(0, use)));
+    CertificateUse.MOUNTED.forEach(use -> issued.put(use, released(0, use)));
     assertStays(0, true);
-    issued.put(Use.PEER, released(3, Use.PEER));
+    issued.put(CertificateUse.PEER, released(3, CertificateUse.PEER));
     assertBegins();
     assertStays(1, true);
   }
@@ -142,21 +143,22 @@ class CaReplacementTest extends CertificatesFixture implements Round.Members {
   void renewal() {
     restore(2, true);
     membersAt = 0;
-    KeyedCertificate ca = KeyedCertificate.parse(released(3, Use.CA)).orElseThrow();
-    TlsIdentity pair = ca.issue(Profile.ofCa("renewed"), now).pem();
+    KeyedCertificate ca = KeyedCertificate.parse(released(3, CertificateUse.CA)).orElseThrow();
+    TlsIdentity pair = ca.issue(CertificateProfile.ofCa("renewed"), now).pem();
     issued.put(
-        Use.PEER, new TlsIdentity(pair.certificate(), pair.key(), issued.get(Use.PEER).trusted()));
+        CertificateUse.PEER,
+        new TlsIdentity(pair.certificate(), pair.key(), issued.get(CertificateUse.PEER).trusted()));
 
     look(true);
 
-    assertThat(stored(Use.PEER).certificate()).isEqualTo(pair.certificate());
+    assertThat(stored(CertificateUse.PEER).certificate()).isEqualTo(pair.certificate());
   }
 
   private void assertBegins() {
     look(true);
-    TlsIdentity before = released(0, Use.PEER);
-    assertThat(stored(Use.PEER).certificate()).isEqualTo(before.certificate());
-    assertThat(stored(Use.PEER).trusted())
+    TlsIdentity before = released(0, CertificateUse.PEER);
+    assertThat(stored(CertificateUse.PEER).certificate()).isEqualTo(before.certificate());
+    assertThat(stored(CertificateUse.PEER).trusted())
         .startsWith(before.trusted())
         .isNotEqualTo(before.trusted());
   }
@@ -164,12 +166,13 @@ class CaReplacementTest extends CertificatesFixture implements Round.Members {
   /** No member restarts, and no Secret changes. */
   private void assertStays(int step, boolean accepted) {
     assertThat(look(accepted).trust()).contains(AFTER_STEP[step].trust());
-    Use.MOUNTED.forEach(use -> assertThat(stored(use)).isEqualTo(released(step, use)));
+    CertificateUse.MOUNTED.forEach(use -> assertThat(stored(use)).isEqualTo(released(step, use)));
   }
 
-  private Secured look(boolean accepted) {
+  private CertificateState look(boolean accepted) {
     TlsAsked asked = TlsAsked.by(cluster).orElseThrow();
-    Round round = new Round(operator, cluster, asked, "cluster.local", accepted, now, HOUR, this);
+    TlsRound round =
+        new TlsRound(operator, cluster, asked, "cluster.local", accepted, now, HOUR, this);
     return issued.isEmpty()
         ? new OwnIssuer(round).issue(Optional.empty()).secured()
         : new CertManagerIssuer(round).handOut(issued).secured();
@@ -183,16 +186,16 @@ class CaReplacementTest extends CertificatesFixture implements Round.Members {
     membersAt = step;
     now = START.plus(HOUR.multipliedBy(step));
     if (certManager) {
-      Use.MOUNTED.forEach(use -> issued.put(use, released(3, use)));
+      CertificateUse.MOUNTED.forEach(use -> issued.put(use, released(3, use)));
       now = Instant.now(); // that release stored no time, so the creation of the Secrets counts
     }
   }
 
-  private TlsIdentity released(int step, Use use) {
+  private TlsIdentity released(int step, CertificateUse use) {
     return ClusterSecrets.read(secretAfter(step, use), "tls");
   }
 
-  private Secret secretAfter(int step, Use use) {
+  private Secret secretAfter(int step, CertificateUse use) {
     return new SecretBuilder()
         .withMetadata(Ownership.metadata(cluster, use.secret(cluster)))
         .withData(AFTER_STEP[step].secrets().get(use))
@@ -211,6 +214,6 @@ class CaReplacementTest extends CertificatesFixture implements Round.Members {
 
   @Override
   public boolean present(Predicate<X509Certificate> wanted) {
-    return wanted.test(X509.parse(released(membersAt, Use.PEER).certificate()).get(0));
+    return wanted.test(X509.parse(released(membersAt, CertificateUse.PEER).certificate()).get(0));
   }
 }

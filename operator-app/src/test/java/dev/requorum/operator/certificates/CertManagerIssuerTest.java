@@ -70,9 +70,10 @@ class CertManagerIssuerTest extends CertificatesFixture {
     await(() -> ensure().result() instanceof Ensured.Done);
 
     assertOptions();
-    Instant start = certificate(Use.SERVER).getNotBefore().toInstant();
-    assertThat(certificate(Use.SERVER).getNotAfter()).isEqualTo(start.plus(Duration.ofDays(30)));
-    assertThat(certificates.find(cluster.ref())).contains(stored(Use.OPERATOR));
+    Instant start = certificate(CertificateUse.SERVER).getNotBefore().toInstant();
+    assertThat(certificate(CertificateUse.SERVER).getNotAfter())
+        .isEqualTo(start.plus(Duration.ofDays(30)));
+    assertThat(certificates.find(cluster.ref())).contains(stored(CertificateUse.OPERATOR));
     assertThat(secret("demo-server-issued").hasOwnerReferenceFor(cluster)).isTrue();
 
     String trust = ensure().trust().orElseThrow();
@@ -80,7 +81,10 @@ class CertManagerIssuerTest extends CertificatesFixture {
     await(
         () -> {
           assertThat(ensure().trust()).as("no member has to restart").contains(trust);
-          return certificate(Use.PEER).getSubjectX500Principal().getName().contains("CN=another");
+          return certificate(CertificateUse.PEER)
+              .getSubjectX500Principal()
+              .getName()
+              .contains("CN=another");
         });
   }
 
@@ -99,9 +103,9 @@ class CertManagerIssuerTest extends CertificatesFixture {
 
     admin.resource(foreign).delete();
     await(() -> ensure().result() instanceof Ensured.Done);
-    assertThat(stored(Use.SERVER).trusted()).isEqualTo(ca.certificate());
+    assertThat(stored(CertificateUse.SERVER).trusted()).isEqualTo(ca.certificate());
 
-    Secured before = ensure();
+    CertificateState before = ensure();
     admin.resource(issuer).delete();
     assertThat(ensure()).isEqualTo(before);
   }

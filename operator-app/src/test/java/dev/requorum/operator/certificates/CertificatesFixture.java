@@ -32,7 +32,7 @@ abstract class CertificatesFixture extends ObjectsFixture {
     return new ClusterCertificates(user, () -> now, HOUR, any -> "k8s.example");
   }
 
-  Secured ensure() {
+  CertificateState ensure() {
     return certificates.ensure(cluster, true);
   }
 
@@ -65,15 +65,15 @@ abstract class CertificatesFixture extends ObjectsFixture {
     return operator.secrets().inNamespace(namespace).withName(name).get();
   }
 
-  TlsIdentity stored(Use use) {
+  TlsIdentity stored(CertificateUse use) {
     return ClusterSecrets.read(secret(use.secret(cluster)), "tls");
   }
 
-  X509Certificate certificate(Use use) {
+  X509Certificate certificate(CertificateUse use) {
     return KeyedCertificate.parse(stored(use)).orElseThrow().certificate();
   }
 
-  List<String> names(Use use) throws GeneralSecurityException {
+  List<String> names(CertificateUse use) throws GeneralSecurityException {
     return certificate(use).getSubjectAlternativeNames().stream().map(n -> "" + n.get(1)).toList();
   }
 
@@ -81,18 +81,19 @@ abstract class CertificatesFixture extends ObjectsFixture {
   void assertOptions() throws GeneralSecurityException {
     String local = "demo.%s.svc.cluster.local".formatted(namespace);
     String own = "demo.%s.svc.k8s.example".formatted(namespace);
-    assertThat(names(Use.PEER)).containsExactly("*." + local, local, "*." + own, own);
-    assertThat(names(Use.SERVER))
-        .containsAll(names(Use.PEER))
+    assertThat(names(CertificateUse.PEER)).containsExactly("*." + local, local, "*." + own, own);
+    assertThat(names(CertificateUse.SERVER))
+        .containsAll(names(CertificateUse.PEER))
         .contains("etcd.example.com", "localhost", "192.0.2.1");
-    assertThat(certificate(Use.CLIENT).getSubjectAlternativeNames()).isNull();
-    List<X509Certificate> cas = X509.parse(stored(Use.PEER).trusted());
+    assertThat(certificate(CertificateUse.CLIENT).getSubjectAlternativeNames()).isNull();
+    List<X509Certificate> cas = X509.parse(stored(CertificateUse.PEER).trusted());
     assertThat(cas).hasSize(1);
-    for (Use use : Use.MOUNTED) {
+    for (CertificateUse use : CertificateUse.MOUNTED) {
       certificate(use).verify(cas.get(0).getPublicKey());
       assertThat(stored(use).trusted()).isEqualTo(X509.pem(cas));
       assertThat(certificate(use).getSubjectX500Principal()).hasToString("CN=etcd, O=ours");
-      assertThat(certificate(use).getExtendedKeyUsage()).hasSize(use == Use.CLIENT ? 1 : 2);
+      assertThat(certificate(use).getExtendedKeyUsage())
+          .hasSize(use == CertificateUse.CLIENT ? 1 : 2);
     }
     TlsIdentity identity = certificates.find(cluster.ref()).orElseThrow();
     assertThat(KeyedCertificate.parse(identity).orElseThrow()).hasToString("CN=requorum, O=ours");

@@ -27,7 +27,7 @@ class ClusterCertificatesTest extends CertificatesFixture {
   @DisplayName("are made once, and again without a restart if the manifest asks for others")
   void made() throws Exception {
     ask("tls: {}");
-    Secured secured = ensure();
+    CertificateState secured = ensure();
     Secret server = secret("demo-server-tls");
     assertThat(secured.result()).isEqualTo(DONE);
     assertThat(ensure()).isEqualTo(secured);
@@ -44,33 +44,34 @@ class ClusterCertificatesTest extends CertificatesFixture {
   @DisplayName("are renewed when a third of their time is left, also while the manifest is refused")
   void renewed() {
     ask("tls: {}");
-    Secured secured = ensure();
-    X509Certificate server = certificate(Use.SERVER);
+    CertificateState secured = ensure();
+    X509Certificate server = certificate(CertificateUse.SERVER);
     assertThat(certificates.areDue(cluster.ref())).isFalse();
 
     now = server.getNotBefore().toInstant().plus(Duration.ofHours(365 * 16)).minusSeconds(1);
     assertThat(certificates.areDue(cluster.ref())).as("a look at the Secrets").isTrue();
     ensure();
-    assertThat(certificate(Use.SERVER)).isEqualTo(server);
+    assertThat(certificate(CertificateUse.SERVER)).isEqualTo(server);
     assertThat(certificates.areDue(cluster.ref())).isFalse();
 
     now = now.plusSeconds(1);
     assertThat(certificates.areDue(cluster.ref())).isTrue();
     assertThat(certificates.ensure(cluster, false).trust()).isEqualTo(secured.trust());
-    assertThat(certificate(Use.SERVER).getNotAfter()).isEqualTo(now.plus(Duration.ofDays(365)));
+    assertThat(certificate(CertificateUse.SERVER).getNotAfter())
+        .isEqualTo(now.plus(Duration.ofDays(365)));
     assertThat(certificates.areDue(cluster.ref())).isFalse();
   }
 
   @Test
   @DisplayName("are not made in plain text, for a refused manifest, or beside a foreign Secret")
   void notMade() {
-    assertThat(ensure()).isEqualTo(Secured.only(DONE));
+    assertThat(ensure()).isEqualTo(CertificateState.only(DONE));
     ask("tls: {}");
-    assertThat(certificates.ensure(cluster, false)).isEqualTo(Secured.only(DONE));
+    assertThat(certificates.ensure(cluster, false)).isEqualTo(CertificateState.only(DONE));
     TlsIdentity foreign = selfSigned("demo-peer-tls", false);
     assertThat(refusal(Reason.NAME_TAKEN)).contains(namespace + "/demo-peer-tls belongs to");
 
-    assertThat(stored(Use.PEER)).isEqualTo(foreign);
+    assertThat(stored(CertificateUse.PEER)).isEqualTo(foreign);
     assertThat(secret("demo-ca-tls")).isNull();
   }
 
@@ -85,14 +86,14 @@ class ClusterCertificatesTest extends CertificatesFixture {
     assertThat(certificates.find(cluster.ref())).contains(theirs);
     assertThat(secret("demo-ca-tls")).isNull();
 
-    now = X509.renewal(certificate(Use.SERVER));
+    now = X509.renewal(certificate(CertificateUse.SERVER));
     assertThat(condition()).contains("valid until 20", "step 1 of 3");
-    assertThat(stored(Use.SERVER).certificate()).isEqualTo(theirs.certificate());
-    assertThat(X509.parse(stored(Use.SERVER).trusted()))
+    assertThat(stored(CertificateUse.SERVER).certificate()).isEqualTo(theirs.certificate());
+    assertThat(X509.parse(stored(CertificateUse.SERVER).trusted()))
         .hasSize(2)
-        .contains(certificate(Use.SERVER));
+        .contains(certificate(CertificateUse.SERVER));
 
-    now = certificate(Use.SERVER).getNotAfter().toInstant().minusSeconds(1);
+    now = certificate(CertificateUse.SERVER).getNotAfter().toInstant().minusSeconds(1);
     assertThat(condition()).contains("TRUE", "demo-server-tls ends at");
     now = now.plusSeconds(1);
     assertThat(condition()).contains("FALSE", "demo-server-tls expired at " + now);
@@ -110,7 +111,7 @@ class ClusterCertificatesTest extends CertificatesFixture {
     ask("tls: {}");
 
     assertThat(ensure().trust()).isPresent();
-    certificate(Use.SERVER).verify(certificate(Use.CA).getPublicKey());
+    certificate(CertificateUse.SERVER).verify(certificate(CertificateUse.CA).getPublicKey());
   }
 
   @Test
@@ -121,7 +122,8 @@ class ClusterCertificatesTest extends CertificatesFixture {
     String corporate = selfSigned("corporate", false).trusted();
 
     assertThat(ensure().result()).isEqualTo(DONE);
-    assertThat(stored(Use.SERVER).trusted()).isEqualTo(stored(Use.PEER).trusted() + corporate);
+    assertThat(stored(CertificateUse.SERVER).trusted())
+        .isEqualTo(stored(CertificateUse.PEER).trusted() + corporate);
   }
 
   @Test

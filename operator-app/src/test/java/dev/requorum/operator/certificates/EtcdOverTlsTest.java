@@ -51,8 +51,8 @@ class EtcdOverTlsTest {
       peerUrl = url(peer);
     }
     directory = Files.createTempDirectory("requorum-tls");
-    write(Use.SERVER, Instant.now());
-    write(Use.PEER, Instant.now());
+    write(CertificateUse.SERVER, Instant.now());
+    write(CertificateUse.PEER, Instant.now());
     String options =
         """
         --data-dir=%1$s/data --unsafe-no-fsync --initial-cluster=default=%3$s
@@ -90,32 +90,34 @@ class EtcdOverTlsTest {
   @Test
   @DisplayName("cannot be asked once its certificate has expired, and takes a new one at once")
   void expired() throws IOException {
-    write(Use.SERVER, Instant.now().minus(Duration.ofDays(366)));
+    write(CertificateUse.SERVER, Instant.now().minus(Duration.ofDays(366)));
     assertThat(ask(CA, DEMO, clientUrl).status().why().orElseThrow())
         .endsWith("its certificate has expired");
 
-    write(Use.SERVER, Instant.now());
+    write(CertificateUse.SERVER, Instant.now());
     assertThat(ask(CA, DEMO, clientUrl).status().why()).isEmpty();
   }
 
   private static MemberAnswer ask(KeyedCertificate signer, ClusterRef cluster, URI client) {
     var member = new MemberEndpoint("demo-0", client, Optional.of(peerUrl), Optional.of(cluster));
     ProbeLimits limits = new ProbeLimits(Duration.ofSeconds(2), Duration.ofSeconds(2));
-    Optional<TlsIdentity> identity = Optional.of(issue(signer, Use.OPERATOR, Instant.now()));
+    Optional<TlsIdentity> identity =
+        Optional.of(issue(signer, CertificateUse.OPERATOR, Instant.now()));
     try (EtcdChannels channels = new EtcdChannels(any -> identity)) {
       return new JetcdMemberProbe(channels).probe(List.of(member), limits).answers().get("demo-0");
     }
   }
 
-  private static TlsIdentity issue(KeyedCertificate signer, Use use, Instant at) {
+  private static TlsIdentity issue(KeyedCertificate signer, CertificateUse use, Instant at) {
     EtcdCluster cluster = SampleClusters.cluster("tls: {}");
     TlsAsked asked = TlsAsked.by(cluster).orElseThrow();
-    Round round = new Round(null, cluster, asked, "cluster.local", true, at, Duration.ZERO, null);
-    TlsIdentity pem = signer.issue(Profile.of(use, round), at).pem();
+    TlsRound round =
+        new TlsRound(null, cluster, asked, "cluster.local", true, at, Duration.ZERO, null);
+    TlsIdentity pem = signer.issue(CertificateProfile.of(use, round), at).pem();
     return new TlsIdentity(pem.certificate(), pem.key(), CA.pem().certificate());
   }
 
-  private static void write(Use use, Instant at) throws IOException {
+  private static void write(CertificateUse use, Instant at) throws IOException {
     TlsIdentity pem = issue(CA, use, at);
     Files.writeString(directory.resolve(use.name()), pem.certificate() + pem.key());
     Files.writeString(directory.resolve("CA"), pem.trusted());

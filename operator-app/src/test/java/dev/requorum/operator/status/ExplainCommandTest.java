@@ -38,8 +38,8 @@ class ExplainCommandTest {
     StringBuilder page = new StringBuilder();
     for (States state : States.values()) {
       page.append("== %s%n".formatted(state));
-      for (Finding one : Findings.of(state.turn)) {
-        if (state == States.CALM || !Findings.of(States.CALM.turn).contains(one)) {
+      for (Finding one : TurnConditions.of(state.turn)) {
+        if (state == States.CALM || !TurnConditions.of(States.CALM.turn).contains(one)) {
           page.append("%s=%s ".formatted(one.type().word(), one.truth().word()));
           page.append("%s: %s%n".formatted(one.reason().word(), one.message()));
         }

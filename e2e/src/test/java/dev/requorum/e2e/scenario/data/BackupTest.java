@@ -2,8 +2,8 @@ package dev.requorum.e2e.scenario.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.requorum.e2e.scenario.BackupOnDemand;
-import dev.requorum.e2e.scenario.TestCluster;
+import dev.requorum.e2e.fixture.BackupOnDemand;
+import dev.requorum.e2e.fixture.TestCluster;
 import dev.requorum.e2e.stage.InOrder;
 import dev.requorum.e2e.stage.Scenario;
 import dev.requorum.e2e.world.BackupBucket;

@@ -3,8 +3,8 @@ package dev.requorum.e2e.scenario.data;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.io.MoreFiles;
-import dev.requorum.e2e.scenario.Baseline;
-import dev.requorum.e2e.scenario.TestCluster;
+import dev.requorum.e2e.fixture.Baseline;
+import dev.requorum.e2e.fixture.TestCluster;
 import dev.requorum.e2e.stage.Scenario;
 import dev.requorum.e2e.world.Command;
 import java.io.IOException;

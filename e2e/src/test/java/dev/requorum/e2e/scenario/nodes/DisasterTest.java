@@ -3,10 +3,10 @@ package dev.requorum.e2e.scenario.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
-import dev.requorum.e2e.scenario.Baseline;
-import dev.requorum.e2e.scenario.OperatorDeployment;
-import dev.requorum.e2e.scenario.TestCluster;
-import dev.requorum.e2e.scenario.TestMember;
+import dev.requorum.e2e.fixture.Baseline;
+import dev.requorum.e2e.fixture.OperatorDeployment;
+import dev.requorum.e2e.fixture.TestCluster;
+import dev.requorum.e2e.fixture.TestMember;
 import dev.requorum.e2e.stage.OnRealNodes;
 import dev.requorum.e2e.stage.Scenario;
 import java.time.Duration;

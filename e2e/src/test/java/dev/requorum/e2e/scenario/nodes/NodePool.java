@@ -1,9 +1,9 @@
 package dev.requorum.e2e.scenario.nodes;
 
 import com.google.common.collect.ObjectArrays;
-import dev.requorum.e2e.scenario.OperatorDeployment;
-import dev.requorum.e2e.scenario.Site;
-import dev.requorum.e2e.scenario.Yaml;
+import dev.requorum.e2e.fixture.OperatorDeployment;
+import dev.requorum.e2e.fixture.Site;
+import dev.requorum.e2e.fixture.Yaml;
 import dev.requorum.e2e.stage.OwnCluster;
 import java.io.Closeable;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package dev.requorum.e2e.scenario.nodes;
 
-import dev.requorum.e2e.scenario.Site;
-import dev.requorum.e2e.scenario.TestCluster;
-import dev.requorum.e2e.scenario.TestMember;
+import dev.requorum.e2e.fixture.Site;
+import dev.requorum.e2e.fixture.TestCluster;
+import dev.requorum.e2e.fixture.TestMember;
 import dev.requorum.e2e.stage.OwnCluster;
 import dev.requorum.e2e.world.Party;
 import dev.requorum.fabric8.controlplane.Await;

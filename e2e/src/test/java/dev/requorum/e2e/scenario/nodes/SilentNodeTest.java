@@ -3,11 +3,11 @@ package dev.requorum.e2e.scenario.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.requorum.e2e.fixture.Baseline;
+import dev.requorum.e2e.fixture.Site;
+import dev.requorum.e2e.fixture.TestMember;
+import dev.requorum.e2e.fixture.Yaml;
 import dev.requorum.e2e.safety.SafetyOperator;
-import dev.requorum.e2e.scenario.Baseline;
-import dev.requorum.e2e.scenario.Site;
-import dev.requorum.e2e.scenario.TestMember;
-import dev.requorum.e2e.scenario.Yaml;
 import dev.requorum.e2e.stage.AcknowledgedWrites;
 import dev.requorum.e2e.stage.Scenario;
 import dev.requorum.e2e.stage.WithOwnOperator;

@@ -2,8 +2,8 @@ package dev.requorum.e2e.scenario.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.requorum.e2e.scenario.Baseline;
-import dev.requorum.e2e.scenario.ShippedManifest;
+import dev.requorum.e2e.fixture.Baseline;
+import dev.requorum.e2e.fixture.ShippedManifest;
 import dev.requorum.e2e.stage.EtcdHttpClient;
 import dev.requorum.e2e.stage.InOrder;
 import dev.requorum.e2e.stage.Scenario;

@@ -3,9 +3,9 @@ package dev.requorum.e2e.scenario.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.requorum.e2e.scenario.Baseline;
-import dev.requorum.e2e.scenario.TestCluster;
-import dev.requorum.e2e.scenario.Yaml;
+import dev.requorum.e2e.fixture.Baseline;
+import dev.requorum.e2e.fixture.TestCluster;
+import dev.requorum.e2e.fixture.Yaml;
 import dev.requorum.e2e.stage.InOrder;
 import dev.requorum.e2e.stage.OnAnySite;
 import dev.requorum.e2e.stage.Scenario;

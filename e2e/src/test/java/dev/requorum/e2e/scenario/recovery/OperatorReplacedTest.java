@@ -3,9 +3,9 @@ package dev.requorum.e2e.scenario.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.requorum.e2e.scenario.Baseline;
-import dev.requorum.e2e.scenario.LocalOperator;
-import dev.requorum.e2e.scenario.Site;
+import dev.requorum.e2e.fixture.Baseline;
+import dev.requorum.e2e.fixture.LocalOperator;
+import dev.requorum.e2e.fixture.Site;
 import dev.requorum.e2e.stage.Scenario;
 import dev.requorum.e2e.stage.WithOwnOperator;
 import dev.requorum.e2e.world.Party;

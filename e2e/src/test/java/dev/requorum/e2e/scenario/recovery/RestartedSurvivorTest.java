@@ -2,8 +2,8 @@ package dev.requorum.e2e.scenario.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.requorum.e2e.scenario.Baseline;
-import dev.requorum.e2e.scenario.TestMember;
+import dev.requorum.e2e.fixture.Baseline;
+import dev.requorum.e2e.fixture.TestMember;
 import dev.requorum.e2e.stage.OnAnySite;
 import dev.requorum.e2e.stage.Scenario;
 import java.util.Collections;

@@ -2,7 +2,7 @@ package dev.requorum.e2e.scenario.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.requorum.e2e.scenario.Baseline;
+import dev.requorum.e2e.fixture.Baseline;
 import dev.requorum.e2e.stage.EtcdHttpClient;
 import dev.requorum.e2e.stage.Scenario;
 import dev.requorum.fabric8.internal.ClaimAnnotations;

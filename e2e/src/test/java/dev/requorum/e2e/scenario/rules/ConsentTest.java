@@ -2,9 +2,9 @@ package dev.requorum.e2e.scenario.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.requorum.e2e.fixture.Baseline;
 import dev.requorum.e2e.safety.Rule;
 import dev.requorum.e2e.safety.SafetyOperator;
-import dev.requorum.e2e.scenario.Baseline;
 import dev.requorum.e2e.stage.AcknowledgedWrites;
 import dev.requorum.e2e.stage.Scenario;
 import dev.requorum.e2e.stage.WithOwnOperator;

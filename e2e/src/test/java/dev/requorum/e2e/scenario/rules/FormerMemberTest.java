@@ -2,8 +2,8 @@ package dev.requorum.e2e.scenario.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.requorum.e2e.scenario.Baseline;
-import dev.requorum.e2e.scenario.TestCluster;
+import dev.requorum.e2e.fixture.Baseline;
+import dev.requorum.e2e.fixture.TestCluster;
 import dev.requorum.e2e.stage.Scenario;
 import dev.requorum.e2e.world.Command;
 import dev.requorum.fabric8.controlplane.Binaries;

@@ -2,9 +2,9 @@ package dev.requorum.e2e.scenario.tls;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.requorum.e2e.scenario.Baseline;
-import dev.requorum.e2e.scenario.Site;
-import dev.requorum.e2e.scenario.TestCluster;
+import dev.requorum.e2e.fixture.Baseline;
+import dev.requorum.e2e.fixture.Site;
+import dev.requorum.e2e.fixture.TestCluster;
 import dev.requorum.e2e.stage.CertManager;
 import dev.requorum.e2e.stage.EtcdHttpClient;
 import dev.requorum.e2e.stage.OnAnySite;

@@ -3,7 +3,7 @@ package dev.requorum.e2e.scenario.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.requorum.e2e.scenario.Baseline;
+import dev.requorum.e2e.fixture.Baseline;
 import dev.requorum.e2e.stage.EtcdHttpClient;
 import dev.requorum.e2e.stage.RetryingClient;
 import dev.requorum.e2e.stage.Scenario;

@@ -1,6 +1,6 @@
 package dev.requorum.e2e.scenario.tls;
 
-import dev.requorum.e2e.scenario.TestCluster;
+import dev.requorum.e2e.fixture.TestCluster;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;

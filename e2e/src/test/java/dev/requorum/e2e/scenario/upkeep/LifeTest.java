@@ -2,11 +2,11 @@ package dev.requorum.e2e.scenario.upkeep;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.requorum.e2e.scenario.BackupOnDemand;
-import dev.requorum.e2e.scenario.Baseline;
-import dev.requorum.e2e.scenario.TestCluster;
-import dev.requorum.e2e.scenario.TestMember;
-import dev.requorum.e2e.scenario.Yaml;
+import dev.requorum.e2e.fixture.BackupOnDemand;
+import dev.requorum.e2e.fixture.Baseline;
+import dev.requorum.e2e.fixture.TestCluster;
+import dev.requorum.e2e.fixture.TestMember;
+import dev.requorum.e2e.fixture.Yaml;
 import dev.requorum.e2e.stage.InOrder;
 import dev.requorum.e2e.stage.OnAnySite;
 import dev.requorum.e2e.stage.Scenario;

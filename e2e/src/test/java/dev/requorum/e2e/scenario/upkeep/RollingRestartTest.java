@@ -3,10 +3,10 @@ package dev.requorum.e2e.scenario.upkeep;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Stopwatch;
-import dev.requorum.e2e.scenario.Site;
-import dev.requorum.e2e.scenario.TestCluster;
-import dev.requorum.e2e.scenario.TestMember;
-import dev.requorum.e2e.scenario.Yaml;
+import dev.requorum.e2e.fixture.Site;
+import dev.requorum.e2e.fixture.TestCluster;
+import dev.requorum.e2e.fixture.TestMember;
+import dev.requorum.e2e.fixture.Yaml;
 import dev.requorum.e2e.stage.EtcdHttpClient;
 import dev.requorum.e2e.stage.RetryingClient;
 import dev.requorum.e2e.stage.Scenario;

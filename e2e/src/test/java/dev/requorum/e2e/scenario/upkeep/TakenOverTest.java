@@ -2,9 +2,9 @@ package dev.requorum.e2e.scenario.upkeep;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.requorum.e2e.scenario.Baseline;
-import dev.requorum.e2e.scenario.TestMember;
-import dev.requorum.e2e.scenario.Yaml;
+import dev.requorum.e2e.fixture.Baseline;
+import dev.requorum.e2e.fixture.TestMember;
+import dev.requorum.e2e.fixture.Yaml;
 import dev.requorum.e2e.stage.EtcdHttpClient;
 import dev.requorum.e2e.stage.Scenario;
 import io.fabric8.kubernetes.api.model.ConfigMap;

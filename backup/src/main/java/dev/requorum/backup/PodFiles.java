@@ -1,0 +1,43 @@
+package dev.requorum.backup;
+
+import dev.requorum.jetcd.TlsIdentity;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * The files of a pod that makes or restores a backup.
+ *
+ * @param scratch a directory with room for the data
+ * @param certificates the directory with which members are asked over TLS: {@code tls.crt}, {@code
+ *     tls.key} and {@code ca.crt}. It does not exist if they serve in plain text
+ * @param message what becomes the termination message of the container
+ */
+public record PodFiles(Path scratch, Path certificates, Path message) {
+
+  /** The port of the etcd that serves the restored snapshot. */
+  public static final int PORT = 2379;
+
+  /** The layout of the operator's pods. */
+  public static final PodFiles POD =
+      new PodFiles(Path.of("/backup"), Path.of("/client"), Path.of("/dev/termination-log"));
+
+  public Path snapshot() {
+    return scratch.resolve("snapshot.db");
+  }
+
+  Optional<TlsIdentity> identity() throws IOException {
+    return Files.isDirectory(certificates)
+        ? Optional.of(
+            new TlsIdentity(
+                Files.readString(certificates.resolve("tls.crt")),
+                Files.readString(certificates.resolve("tls.key")),
+                Files.readString(certificates.resolve("ca.crt"))))
+        : Optional.empty();
+  }
+
+  void say(String words) throws IOException {
+    Files.writeString(message, words);
+  }
+}

@@ -1,0 +1,52 @@
+package dev.requorum.operator.certificates;
+
+import static dev.requorum.operator.status.Finding.Type.CERTIFICATES_VALID;
+
+import dev.requorum.operator.objects.Ensured;
+import dev.requorum.operator.status.Finding;
+import dev.requorum.ports.Reason;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * What became of a cluster's certificates.
+ *
+ * @param result {@link Ensured.Done} if the members have what they need to start
+ * @param trust identifies the CAs that the members trust; empty if they serve in plain text, or
+ *     another operator made their certificates
+ * @param condition {@code CertificatesValid}; empty if there are no certificates
+ * @param end when the first certificate ends, if that is known
+ */
+public record CertificateState(
+    Ensured result, Optional<String> trust, Optional<Finding> condition, Optional<Instant> end) {
+
+  static CertificateState only(Ensured result) {
+    return new CertificateState(result, Optional.empty(), Optional.empty(), Optional.empty());
+  }
+
+  static CertificateState unread(Ensured result) {
+    String why = "The Secrets with the certificates cannot be read.";
+    Finding unknown = CERTIFICATES_VALID.is(Finding.Truth.UNKNOWN, Reason.EVIDENCE_INCOMPLETE, why);
+    return new CertificateState(result, Optional.empty(), Optional.of(unknown), Optional.empty());
+  }
+
+  /** A certificate is ending when half of the time for its renewal has passed. */
+  static Finding validity(String secret, X509Certificate first, Instant now, String progress) {
+    Instant end = first.getNotAfter().toInstant();
+    Instant late = end.minus(Duration.between(X509.renewal(first), end).dividedBy(2));
+    Reason reason = Reason.CERTIFICATES_VALID;
+    String words = "All certificates are valid until %2$s or longer.";
+    if (!now.isBefore(end)) {
+      reason = Reason.CERTIFICATE_EXPIRED;
+      words =
+          "The certificate in Secret %s expired at %s. Members that lose their connections cannot connect again, so the cluster may have no quorum. No data is lost.";
+    } else if (!now.isBefore(late)) {
+      reason = Reason.CERTIFICATE_ENDING;
+      words = "The certificate in Secret %s ends at %s and was not renewed.";
+    }
+    String message = (words.formatted(secret, end) + " " + progress).strip();
+    return CERTIFICATES_VALID.is(now.isBefore(end), reason, message);
+  }
+}
