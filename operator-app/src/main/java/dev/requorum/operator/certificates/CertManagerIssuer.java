@@ -131,15 +131,23 @@ final class CertManagerIssuer {
     return new CaReplacement(trusted, newest, sameCa || renewed, secrets.lastStep());
   }
 
-  /** Whether the certificate in use is this one, or has the same signer. */
+  /** Whether the certificate in use is this one, or leads to its CA in the same way. */
   private boolean isRenewal(CertificateUse use, TlsIdentity issued) {
     X509Certificate inUse = secrets.certificates().get(use);
     List<X509Certificate> chain = X509.parse(issued.certificate() + "\n" + issued.trusted());
-    return inUse != null
-        && (chain.contains(inUse)
-            || chain.stream()
-                .map(Set::of)
-                .anyMatch(ca -> X509.signed(ca, inUse) && X509.signed(ca, chain.get(0))));
+    if (inUse == null || chain.contains(inUse)) {
+      return inUse != null;
+    }
+    // A CA can keep its key, and still get another name or another root.
+    return chain.stream()
+            .map(Set::of)
+            .anyMatch(ca -> X509.signed(ca, inUse) && X509.signed(ca, chain.get(0)))
+        && inUse.getIssuerX500Principal().equals(chain.get(0).getIssuerX500Principal())
+        && intermediates(secrets.identity(use).orElseThrow()).equals(intermediates(issued));
+  }
+
+  private static List<X509Certificate> intermediates(TlsIdentity identity) {
+    return X509.parse(identity.certificate()).stream().skip(1).toList();
   }
 
   /** A cluster that has its certificates keeps them while cert-manager issues none. */

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each test starts from the Secrets that an earlier release stored. */
 @DisplayName("The replacement of a CA")
@@ -152,6 +153,24 @@ class CaReplacementTest extends CertificatesFixture implements TlsRound.Members 
     look(true);
 
     assertThat(stored(CertificateUse.PEER).certificate()).isEqualTo(pair.certificate());
+  }
+
+  @ParameterizedTest(name = "renamed: {0}")
+  @ValueSource(booleans = {true, false})
+  @DisplayName(
+      "also begins with trust alone if the CA keeps its key, but gets another name or root")
+  void sameKey(boolean renamed) {
+    restore(0, true);
+    CertificateUse.MOUNTED.forEach(use -> issued.put(use, released(0, use)));
+    KeyedCertificate ca = KeyedCertificate.parse(released(0, CertificateUse.CA)).orElseThrow();
+    KeyedCertificate other = KeyedCertificate.newCa("other", now);
+    KeyedCertificate signer = renamed ? new KeyedCertificate(other.certificate(), ca.key()) : ca;
+    TlsIdentity pair = signer.issue(CertificateProfile.ofCa("renewed"), now).pem();
+    String cas = ca.pem().certificate() + other.pem().certificate();
+    String chain = pair.certificate() + (renamed ? "" : cas);
+    issued.put(CertificateUse.PEER, new TlsIdentity(chain, pair.key(), cas));
+
+    assertBegins();
   }
 
   private void assertBegins() {
