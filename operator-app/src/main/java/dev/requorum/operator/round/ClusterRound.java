@@ -134,6 +134,7 @@ record ClusterRound(
       tendData(turn, report, refusal.isEmpty());
     } catch (PortFailure e) {
       report = report(turn, ensured.urls()).failing(e);
+      refusal = ensured.refusal(); // a refusal after the turn would hide the failure
     }
     if (refusal.isPresent()) {
       report.refusing(refusal.get().reason(), refusal.get().why());

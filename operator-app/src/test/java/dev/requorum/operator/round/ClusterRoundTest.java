@@ -101,12 +101,7 @@ class ClusterRoundTest {
   @DisplayName("names an object of another owner, and takes a turn unless that is the StatefulSet")
   void foreign(Class<? extends HasMetadata> kind) {
     lived("");
-    OperatorWorld.edit(
-        demo.object(kind, ""),
-        object -> {
-          object.getMetadata().getOwnerReferences().get(0).setName("other");
-          object.getMetadata().getOwnerReferences().get(0).setUid("other");
-        });
+    giveAway(kind);
     run(demo.get());
     String start = kind == PodDisruptionBudget.class ? "False ActRefused: " : "False NameTaken: ";
     assertThat(demo.condition("Progressing")).startsWith(start + kind.getSimpleName());
@@ -120,6 +115,18 @@ class ClusterRoundTest {
     budgetsFail = true;
     run(demo.get());
     assertThat(demo.condition("Available")).startsWith("False QuorumLost");
+  }
+
+  @Test
+  @DisplayName("names a request that fails, though the PodDisruptionBudget is refused")
+  void failureBesideRefusal() {
+    lived("backup: {destination: {provider: volume, volume: {claimName: backups}}}");
+    giveAway(PodDisruptionBudget.class);
+    String pod =
+        "{apiVersion: v1, kind: Pod, metadata: {name: demo-backup}, spec: {containers: [{name: a, image: a}]}}";
+    demo.world().admin().resource("---\n" + pod).inNamespace(demo.namespace()).create();
+    run(demo.get());
+    assertThat(demo.condition("Progressing")).startsWith("True PortFailed").contains("demo-backup");
   }
 
   @Test
@@ -147,6 +154,15 @@ class ClusterRoundTest {
     var secrets = demo.world().admin().secrets().inNamespace(demo.namespace());
     assertThat(secrets.list().getItems().size()).isZero();
     assertThat(demo.get(StatefulSet.class)).isNull();
+  }
+
+  private void giveAway(Class<? extends HasMetadata> kind) {
+    OperatorWorld.edit(
+        demo.object(kind, ""),
+        object -> {
+          object.getMetadata().getOwnerReferences().get(0).setName("other");
+          object.getMetadata().getOwnerReferences().get(0).setUid("other");
+        });
   }
 
   private EtcdCluster withUnreadableRecord() {
