@@ -84,7 +84,7 @@ public final class Fabric8Restoration implements Restoration {
     // A pod is also Pending while it fetches a backup. Its Events are of no use then.
     if (run.state() == State.UNDER_WAY
         && "Pending".equals(pod.getStatus().getPhase())
-        && TaskResult.started(pod).isEmpty()) {
+        && !TaskResult.runs(pod)) {
       detail = new ClusterReader(api, cluster).startTrouble(pod).orElse(detail);
     }
     return new RestoreView(

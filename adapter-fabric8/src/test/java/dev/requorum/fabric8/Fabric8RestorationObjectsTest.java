@@ -99,6 +99,8 @@ class Fabric8RestorationObjectsTest {
   void pending() {
     restoreTop();
     kubectl.warn("demo-restore", "FailedMount", "secret s3 not found");
+    String fetched = "{name: fetch, state: {terminated: {exitCode: 0}}}";
+    Kubectl.patch(kubectl.pod("demo-restore"), "status: {initContainerStatuses: [%s]}", fetched);
 
     assertThat(pod().getSpec().getContainers().get(0).getArgs())
         .contains("/var/lib/etcd/member/snap/db");

@@ -69,6 +69,11 @@ public record TaskResult(State state, String words, String why, String result) {
     return new TaskResult(state, lastWords(log), Pods.detail(pod), firstMessage(ended.stream()));
   }
 
+  /** Whether one of its containers runs. */
+  public static boolean runs(Pod pod) {
+    return states(Pods.containers(pod).toList(), ContainerState::getRunning).findAny().isPresent();
+  }
+
   /** The names of the containers that run or have ended. */
   public static List<String> started(Pod pod) {
     return Pods.containers(pod)
