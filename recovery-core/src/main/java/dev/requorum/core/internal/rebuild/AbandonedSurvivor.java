@@ -72,10 +72,11 @@ record AbandonedSurvivor(RebuildContext context) {
   }
 
   private Optional<Decision> lost() {
-    return abandon(
-        Reason.SURVIVOR_LOST,
-        "%s lost its data before the point of no return, so another survivor is chosen"
-            .formatted(context.survivor.name()));
+    String how =
+        context.isPastNoReturn()
+            ? "after the point of no return, and only a backup is left"
+            : "before the point of no return, so another survivor is chosen";
+    return abandon(Reason.SURVIVOR_LOST, context.survivor.name() + " lost its data " + how);
   }
 
   private Optional<Decision> ifRefused() {

@@ -85,6 +85,7 @@ class FromBackupTest {
         Step.ABANDON,
         Reason.SURVIVOR_LOST,
         null);
+    assertThat(abandoned.incident().orElseThrow().message()).endsWith("only a backup is left");
   }
 
   @Test
