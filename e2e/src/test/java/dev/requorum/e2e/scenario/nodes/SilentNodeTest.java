@@ -99,8 +99,8 @@ class SilentNodeTest extends Scenario {
     before.assertRecovered();
     for (var volume : volumes) {
       assertThat(volume.require().getSpec().getPersistentVolumeReclaimPolicy()).isEqualTo("Retain");
-      assertThat(cluster.recovery().dataLoss.message)
-          .contains(volume.require().getMetadata().getName());
+      assertThat(cluster.recovery().dataLoss.lastSeen)
+          .anyMatch(seen -> volume.require().getMetadata().getName().equals(seen.volume));
     }
   }
 
