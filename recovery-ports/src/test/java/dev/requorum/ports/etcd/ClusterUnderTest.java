@@ -1,5 +1,7 @@
 package dev.requorum.ports.etcd;
 
+import static org.junit.jupiter.api.Assumptions.abort;
+
 import java.net.URI;
 import java.util.Arrays;
 import java.util.List;
@@ -34,7 +36,9 @@ public interface ClusterUnderTest extends AutoCloseable {
   void raise(Alarm alarm);
 
   /** Turns etcd's authentication on, without a user for the operator. */
-  void authenticate();
+  default void authenticate() {
+    abort("authenticate is not implemented");
+  }
 
   @Override
   void close();

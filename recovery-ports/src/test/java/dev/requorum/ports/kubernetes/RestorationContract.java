@@ -49,8 +49,7 @@ public abstract class RestorationContract extends WorkloadFixture {
   void nothing() {
     assertThat(restoration.find(cluster)).isEqualTo(ABSENT);
     assertThat(restoration.find(world.nothing())).isEqualTo(ABSENT);
-    Restoration blind = restores.restorationBlindTo(WorkloadPart.PODS);
-    assertThat(blind.find(cluster).why().orElseThrow()).isNotBlank();
+    assertThat(restores.blind().find(cluster).why().orElseThrow()).isNotBlank();
   }
 
   @ParameterizedTest

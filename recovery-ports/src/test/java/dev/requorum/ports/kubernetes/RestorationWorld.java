@@ -1,5 +1,7 @@
 package dev.requorum.ports.kubernetes;
 
+import static org.junit.jupiter.api.Assumptions.abort;
+
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.record.Backup;
 
@@ -9,8 +11,15 @@ public interface RestorationWorld {
   /** The port under test. */
   Restoration restoration();
 
+  /** The same port, which cannot read pods. */
+  default Restoration blind() {
+    return restorationBlindTo(WorkloadPart.PODS);
+  }
+
   /** The same port, which cannot read these objects. */
-  Restoration restorationBlindTo(WorkloadPart part);
+  default Restoration restorationBlindTo(WorkloadPart part) {
+    return abort("restorationBlindTo is not implemented");
+  }
 
   /** The same world, for whoever runs the members. */
   WorkloadWorld workloads();
@@ -18,7 +27,9 @@ public interface RestorationWorld {
   /**
    * From now on, new pods are refused in the cluster's namespace, with an answer of these words.
    */
-  String refusePods(ClusterRef cluster);
+  default String refusePods(ClusterRef cluster) {
+    return abort("refusePods is not implemented");
+  }
 
   /** The restore is bound to a node and runs. */
   void run(ClusterRef cluster);
@@ -33,13 +44,21 @@ public interface RestorationWorld {
   void doomVolume(ClusterRef cluster, String member);
 
   /** From now on this is the newest backup. */
-  void backUp(ClusterRef cluster, Backup backup);
+  default void backUp(ClusterRef cluster, Backup backup) {
+    abort("backUp is not implemented");
+  }
 
   /** The member's PersistentVolume outlives its claim. */
-  void keepVolume(ClusterRef cluster, String member);
+  default void keepVolume(ClusterRef cluster, String member) {
+    abort("keepVolume is not implemented");
+  }
 
   /** Somebody removes the claim from a PersistentVolume, so that another one can have it. */
-  void release(String persistentVolume);
+  default void release(String persistentVolume) {
+    abort("release is not implemented");
+  }
 
-  void deleteVolume(String persistentVolume);
+  default void deleteVolume(String persistentVolume) {
+    abort("deleteVolume is not implemented");
+  }
 }

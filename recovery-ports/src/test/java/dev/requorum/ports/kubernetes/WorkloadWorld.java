@@ -1,5 +1,7 @@
 package dev.requorum.ports.kubernetes;
 
+import static org.junit.jupiter.api.Assumptions.abort;
+
 import dev.requorum.ports.ClusterRef;
 
 /** What the contract of {@link Workload} needs around it: everybody else who touches a cluster. */
@@ -39,10 +41,14 @@ public interface WorkloadWorld {
   void bindVolumeToNode(ClusterRef cluster, String member);
 
   /** From now on only nodes in the zone of the member's node can mount its volume. */
-  void bindVolumeToZone(ClusterRef cluster, String member);
+  default void bindVolumeToZone(ClusterRef cluster, String member) {
+    abort("bindVolumeToZone is not implemented");
+  }
 
   /** The owner wants another volume for this member. */
-  void askForAnotherVolume(ClusterRef cluster, String member);
+  default void askForAnotherVolume(ClusterRef cluster, String member) {
+    abort("askForAnotherVolume is not implemented");
+  }
 
   /** Whether the PersistentVolume is there and outlives its claim. */
   boolean keeps(String persistentVolume);
@@ -56,7 +62,9 @@ public interface WorkloadWorld {
   void addNode(String node);
 
   /** Another node registers itself in the zone of this one, and reports. */
-  void addNodeInZoneOf(String node);
+  default void addNodeInZoneOf(String node) {
+    abort("addNodeInZoneOf is not implemented");
+  }
 
   /** The node's kubelet falls silent. */
   void silence(String node);
