@@ -65,6 +65,7 @@ class NextTurnTest {
     operator.turn();
 
     mustLook(marked);
+    assertThat(operator.engine().next(marked, Operator.POLICY)).isPresent();
   }
 
   @Test

@@ -31,6 +31,7 @@ class FormerVolumeTest {
       # a restore left it untouched
       i-1-1 |     | i-1 |                 | AddLearner demo-1                   | ADDING_LEARNER
       i-1-1 | 201 | i-1 | 1 a new learner | WriteInitialCluster demo-1 in i-1-1 | STARTING_LEARNER
+      i-1-1 |     | i-1 | 1 pod waits     | wait | DISCARDING_VOLUME | Waiting for pod demo-1 to be deleted
       # evidence stays until its loss is acknowledged
       i-1-1 | 101 | i-1     |  | wait | VOLUME_KEPT | ...incident i-1...Acknowledge...
             |     | i-1     |  | wait | VOLUME_KEPT | ...incident i-1...Acknowledge...

@@ -134,7 +134,7 @@ class GrowthTest {
       """
       # it is sealed in, and promoted from nine tenths of the leader's revision on
       1 admitted                         | WriteInitialCluster seal      | SEALING
-      VOLUMES hidden                     | wait                          | EVIDENCE_INCOMPLETE
+      VOLUMES hidden                     | wait                          | EVIDENCE_INCOMPLETE | The claim of learner demo-1...
       1 at 3/50/36                       | Promote 101                   | PROMOTING
       1 at 3/50/35                       | wait                          | LEARNER_CATCHING_UP
       1 serves over TLS                  | Promote 101                   | PROMOTING
