@@ -43,7 +43,7 @@
     <jspecify.version>1.0.0</jspecify.version>
     <!-- Tests -->
     <!-- Test runs are short, and share few cores with the servers that they start. -->
-    <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
+    <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m</argLine>
     <junit.version>5.14.1</junit.version>
     <jqwik.version>1.9.3</jqwik.version>
     <assertj.version>3.27.7</assertj.version>

@@ -83,6 +83,7 @@ public final class ControlPlaneLauncher {
         "--advertise-address=" + address,
         "--secure-port=" + port,
         "--endpoint-reconciler-type=none",
+        "--enable-priority-and-fairness=false",
         "--cert-dir=" + directory,
         "--token-auth-file=" + tokens,
         "--anonymous-auth=false",

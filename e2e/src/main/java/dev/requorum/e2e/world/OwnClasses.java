@@ -44,6 +44,7 @@ final class OwnClasses {
         OPTIONS,
         """
         -Xmx160m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -XX:MetaspaceSize=128m
+        -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 -Dio.netty.allocator.maxOrder=3
         -cp "%s:%s"
         """
             .formatted(jars, classPath(entries.stream().filter(File::isDirectory))));

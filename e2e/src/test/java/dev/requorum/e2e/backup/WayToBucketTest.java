@@ -63,7 +63,7 @@ class WayToBucketTest {
     var access = new S3Server.Access(ACCESS.accessKey(), ACCESS.secretKey(), ACCESS.region(), tls);
     server = S3Server.start("127.0.0.1", directory, access);
     server.createBucket(BUCKET);
-    new LocalBackups(LocalBackups.bucket(server.endpoint()), scratch).prepare(12);
+    new LocalBackups(LocalBackups.bucket(server.endpoint()), scratch).prepare(6);
     return server.endpoint().getAuthority();
   }
 

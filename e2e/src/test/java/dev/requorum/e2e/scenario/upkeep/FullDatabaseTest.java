@@ -15,7 +15,8 @@ class FullDatabaseTest extends Scenario {
   void heals() {
     start("etcdOptions: [--quota-backend-bytes=16000000], upkeep: {enabled: false}");
     var keys = member(0).writeSixKeys();
-    cluster.await("etcd refuses writes", this::fill);
+    EtcdHttpClient writer = EtcdHttpClient.of(cluster);
+    cluster.await("etcd refuses writes", () -> fill(writer));
     cluster.awaitCondition("Available", "False");
     cluster.awaitEvents("DatabaseFilling");
 
@@ -28,10 +29,10 @@ class FullDatabaseTest extends Scenario {
     assertThat(member(2).has(keys)).isTrue();
   }
 
-  /** Overwrites one key, and says whether the database is full. */
-  private boolean fill() {
+  /** Overwrites some keys, and says whether the database is full. */
+  private boolean fill(EtcdHttpClient writer) {
     try {
-      EtcdHttpClient.of(cluster).putMebibytes(member(0), 1);
+      writer.putMebibytes(member(0), 4);
       return false;
     } catch (UncheckedIOException e) {
       return e.getMessage().contains("database space exceeded");
