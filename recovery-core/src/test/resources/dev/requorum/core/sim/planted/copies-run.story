@@ -1,3 +1,3 @@
-seed 23
-setup size=5 strategy=FORCE_NEW_CLUSTER mode=AUTOMATIC openEarly=true busy=5 mended=true nodes=7 operator=0 storage=ZONAL
-COPY
+seed 34
+setup size=3 strategy=RESTORE mode=AUTOMATIC openEarly=false busy=40 mended=true nodes=11 operator=3 storage=NETWORK
+COPY                 # another cluster is made over copies of the volumes

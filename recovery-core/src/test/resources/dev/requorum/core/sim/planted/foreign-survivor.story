@@ -1,5 +1,4 @@
-seed 56
-setup size=5 strategy=RESTORE mode=AUTOMATIC openEarly=false busy=5 mended=false nodes=7 operator=3 storage=NETWORK
-FOREIGN 4
-BREAK 3
-LOSE_VOLUME 1
+seed 40
+setup size=3 strategy=FORCE_NEW_CLUSTER mode=AUTOMATIC openEarly=false busy=40 mended=true nodes=3 operator=2 storage=ZONAL
+FOREIGN 1            # member 1 is started on another cluster's data
+LOSE_VOLUME          # pod and claim of member 0 are deleted by force

@@ -1,3 +1,3 @@
-seed 19
-setup size=3 strategy=RESTORE mode=AUTOMATIC openEarly=true busy=100 mended=false nodes=3 operator=0 storage=NETWORK
-BREAK
+seed 119
+setup size=5 strategy=FORCE_NEW_CLUSTER mode=AUTOMATIC openEarly=true busy=40 mended=false nodes=7 operator=4 storage=LOCAL
+BREAK 2              # the etcd of member 2 dies, and at each start again

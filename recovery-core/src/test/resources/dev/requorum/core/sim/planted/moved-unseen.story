@@ -1,10 +1,10 @@
-seed 572
-setup size=3 strategy=RESTORE mode=AUTOMATIC openEarly=false busy=100 mended=true nodes=5 operator=2 storage=NETWORK
-DRAIN 2
-DRAIN 1
-WAIT 4
-ISOLATE 6
-WAIT 10
-FORCE_DELETE_POD 2
-FORCE_DELETE_POD 1
-TURN x 24
+seed 175
+setup size=3 strategy=FORCE_NEW_CLUSTER mode=AUTOMATIC openEarly=true busy=5 mended=true nodes=11 operator=3 storage=ZONAL
+DRAIN                # machine 0 is drained: its pods are to run elsewhere
+DRAIN 2              # machine 2 is drained: its pods are to run elsewhere
+WAIT 6               # 6 seconds pass, and no operator looks
+ISOLATE 5            # cut off with their machines: the members [0, 2]
+WAIT 10              # 10 seconds pass, and no operator looks
+FORCE_DELETE_POD     # the pod of member 0 is deleted by force
+FORCE_DELETE_POD 2   # the pod of member 2 is deleted by force
+UNTIL 0 8 45         # operator A takes turns until the recovery comes to scaling out, 45 at most

@@ -1,7 +1,11 @@
-seed 188
-setup size=2 strategy=RESTORE mode=AUTOMATIC openEarly=false busy=40 mended=true nodes=4 operator=0 storage=LOCAL
-PARTITION 2
-TURN 1 x 4
-TURN x 3
-LOSE_VOLUME 1
-TURN x 13
+seed 77
+setup size=2 strategy=RESTORE mode=AUTOMATIC openEarly=false busy=100 mended=false nodes=3 operator=0 storage=ZONAL
+BACK_UP              # a backup is taken, if there is a quorum
+PARTITION 1          # cut off from all others: machine 0
+TURN                 # operator A takes a turn
+REFUSE_PODS          # a quota refuses all new pods
+LOSE_VOLUME 1        # pod and claim of member 1 are deleted by force
+LOSE_VOLUME          # pod and claim of member 0 are deleted by force
+TURN x 11            # operator A takes a turn
+ACCEPT_PODS          # the quota is gone
+TURN x 9             # operator A takes a turn

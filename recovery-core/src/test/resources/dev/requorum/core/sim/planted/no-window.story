@@ -1,5 +1,4 @@
-seed 1
-setup size=3 strategy=RESTORE mode=AUTOMATIC openEarly=false busy=5 mended=true nodes=3 operator=2 storage=LOCAL
-BURN
-LOSE_VOLUME 2
-TURN x 2
+seed 3
+setup size=3 strategy=RESTORE mode=AUTOMATIC openEarly=false busy=5 mended=false nodes=5 operator=0 storage=LOCAL
+BREAK 1              # the etcd of member 1 dies, and at each start again
+BREAK 2              # the etcd of member 2 dies, and at each start again

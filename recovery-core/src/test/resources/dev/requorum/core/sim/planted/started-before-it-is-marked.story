@@ -1,5 +1,4 @@
-seed 2
-setup size=3 strategy=FORCE_NEW_CLUSTER mode=AUTOMATIC openEarly=true busy=5 mended=true nodes=3 operator=2 storage=NETWORK
-WIPE
-LOSE_VOLUME 1
-LOSE_VOLUME
+seed 10
+setup size=2 strategy=FORCE_NEW_CLUSTER mode=AUTOMATIC openEarly=false busy=100 mended=true nodes=2 operator=0 storage=ZONAL
+LOSE_VOLUME 1        # pod and claim of member 1 are deleted by force
+TURN 1               # operator B takes a turn

@@ -1,9 +1,5 @@
-seed 6
-setup size=5 strategy=FORCE_NEW_CLUSTER mode=APPROVE openEarly=true busy=5 mended=true nodes=5 operator=0 storage=LOCAL
-LOSE_VOLUME 2
-BREAK 4
-LOSE_VOLUME
-TURN 1 x 16
-BREAK 1
-TURN 1 x 6
-TURN x 4
+seed 17
+setup size=4 strategy=FORCE_NEW_CLUSTER mode=APPROVE openEarly=true busy=40 mended=true nodes=4 operator=1 storage=NETWORK
+BREAK                # the etcd of member 0 dies, and at each start again
+BREAK 1              # the etcd of member 1 dies, and at each start again
+UNTIL 0 1 45         # operator A takes turns until the recovery comes to Fence, 45 at most

@@ -1,9 +1,9 @@
 seed 69
 setup size=3 strategy=RESTORE mode=AUTOMATIC openEarly=false busy=40 mended=false nodes=3 operator=2 storage=ZONAL
-BACK_UP
-TURN 1
-LOSE_VOLUME
-TURN
-KEEP_VOLUME 1
-LOSE_VOLUME 1
-LOSE_VOLUME 2
+BACK_UP              # a backup is taken, if there is a quorum
+TURN 1               # operator B takes a turn
+LOSE_VOLUME          # pod and claim of member 0 are deleted by force
+TURN                 # operator A takes a turn
+KEEP_VOLUME 1        # the volume of member 1 outlives its claim from now on
+LOSE_VOLUME 1        # pod and claim of member 1 are deleted by force
+LOSE_VOLUME 2        # pod and claim of member 2 are deleted by force
