@@ -55,7 +55,7 @@ record Effects(Ports ports) {
     } else if (action instanceof Action.ClearAlarm clear) {
       return ports.membership().clearAlarm(asked(seen), clear.alarm());
     } else if (action instanceof Action.Promote promote) {
-      return ports.membership().promote(asked(seen), promote.learner());
+      return ports.membership().promote(leaderIfKnown(seen), promote.learner());
     } else if (action instanceof Action.Remove remove) {
       Outcome replaced = remove.lost().map(lost -> perform(seen, lost)).orElseGet(Outcome::done);
       return replaced.isDone() ? ports.membership().remove(asked(seen), remove.member()) : replaced;
@@ -73,6 +73,18 @@ record Effects(Ports ports) {
         .filter(answer -> answer.status().isKnown())
         .map(answer -> answer.endpoint())
         .toList();
+  }
+
+  /**
+   * A follower forwards a promotion without the user of the client's certificate. So with etcd's
+   * authentication on, only the leader can be asked for it.
+   */
+  private static List<MemberEndpoint> leaderIfKnown(Observation seen) {
+    List<MemberEndpoint> leaders =
+        asked(seen).stream()
+            .filter(one -> seen.etcd().status(one.name()).orElseThrow().leadsItself())
+            .toList();
+    return leaders.isEmpty() ? asked(seen) : leaders;
   }
 
   /** An announcement that fails is made at a later turn. It does not hold up the others. */

@@ -75,6 +75,20 @@ class RefusedActsTest {
     assertThat(operator.world().announcements()).as("it was not replaced").isEmpty();
   }
 
+  @Test
+  @DisplayName("only the leader is asked to promote a learner")
+  void askedOfTheLeader() {
+    Operator operator = Operator.ofSteady(2);
+    operator.world().askForSize(3);
+
+    operator
+        .through(call -> call.name().equals("promote") ? refuse(call) : call.proceed())
+        .until("a promotion", () -> !asked.isEmpty());
+
+    var etcd = operator.step().observation().etcd();
+    assertThat(asked).singleElement().matches(one -> etcd.status(one.name()).get().leadsItself());
+  }
+
   /** Before each turn that is carried out, there is one that every port refuses. */
   private void refuseEachOnceAfter(Consumer<Sandbox> change) {
     Operator operator = Operator.ofSteady(3);
