@@ -8,9 +8,7 @@ import java.util.function.Supplier;
 /** Waits for a condition. If the limit is over, an AssertionError shows the state at that time. */
 public final class Await {
   private static final long FIRST_PAUSE_MILLIS = 20;
-
-  /** Scenarios ask less often than benchmarks: each question takes CPU from what they wait for. */
-  private static final long LONGEST_PAUSE_MILLIS = Long.getLong("await.pause.millis", 200);
+  private static final long LONGEST_PAUSE_MILLIS = 200;
 
   private Await() {}
 
