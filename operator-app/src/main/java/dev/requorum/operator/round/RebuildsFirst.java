@@ -25,7 +25,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Adds no members while another cluster is rebuilt, which accepts no writes. Their pods would start
- * at the same time, and a rebuild took 20 s longer beside twelve clusters that grew.
+ * at the same time, and delay its pods. {@code docs/assurance.md} says by how much.
  *
  * <p>No cluster waits for a rebuild that takes longer than 30 s, or that needs a human.
  */
