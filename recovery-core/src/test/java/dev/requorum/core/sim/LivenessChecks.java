@@ -97,6 +97,14 @@ record LivenessChecks(World world) {
           .toList()
           .forEach(one -> world.member(one.name).loseVolume());
     }
+    if (last.reason() == Reason.MEMBER_UNHEALTHY) {
+      world
+          .running()
+          .filter(one -> last.message().startsWith("Learner %s cannot start".formatted(one.name)))
+          .filter(one -> !one.data.foreign && !world.isCurrent(one.data))
+          .toList()
+          .forEach(one -> world.member(one.name).loseVolume());
+    }
     world.approvePlan();
   }
 

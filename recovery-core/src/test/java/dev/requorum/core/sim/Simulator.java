@@ -4,6 +4,7 @@ import dev.requorum.core.sim.Event.Kind;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 
 /** Plays the stories of many seeds on all processors: {@code make sim}. */
@@ -11,9 +12,11 @@ public final class Simulator {
 
   private static final int FAILURES_AT_MOST = 20;
   private static final int TURNS_TO_BEGIN = 60;
+  private static final int STORIES_PER_LINE = 2500;
 
   private final Report total = new Report(false);
   private final NavigableMap<Long, String> failures = new ConcurrentSkipListMap<>();
+  private final AtomicLong played = new AtomicLong();
 
   private Simulator() {}
 
@@ -50,6 +53,10 @@ public final class Simulator {
       total.addCounts(report);
       if (report.failed()) {
         failures.put(seed, report.firstWrong());
+      }
+      long count = played.incrementAndGet();
+      if (count % STORIES_PER_LINE == 0) {
+        System.out.printf("sim: %,d played, failed so far: %s%n", count, failures.keySet());
       }
     } catch (RuntimeException | Error bug) {
       throw new IllegalStateException("seed " + seed + " ended in an error", bug);

@@ -8,6 +8,7 @@ import dev.requorum.core.Action;
 import dev.requorum.core.internal.NextStep;
 import dev.requorum.core.internal.account.Words;
 import dev.requorum.ports.Reason;
+import dev.requorum.ports.etcd.EtcdView;
 import dev.requorum.ports.etcd.Member;
 import dev.requorum.ports.etcd.MemberStatus;
 import dev.requorum.ports.kubernetes.OrdinalWindow;
@@ -95,16 +96,19 @@ record Learners(GrowthContext context, Seal seal, LostVolumes lostVolumes) {
             GrowthContext.replace(new Action.Remove(learner.id()), learner.podName(), why));
   }
 
-  /** If another member answers in the learner's pod, its claim came with data. */
+  /**
+   * If another member answers in the learner's pod, its claim came with data, or it joined through
+   * a member from before a rebuild that still ran.
+   */
   private NextStep waitForStart(Member learner) {
     String pod = learner.podName();
-    Optional<MemberStatus> other = context.seen.etcd().status(pod);
+    Optional<String> other = answeringInstead(pod);
     if (other.isPresent()) {
       String claim = context.workload.volume(pod).map(volume -> " " + volume.claim()).orElse("");
       return hold(
           Reason.MEMBER_UNHEALTHY,
-          "Learner %s cannot start, since its claim%s has data of member %s of cluster %s. If nobody needs that data, delete the claim and the pod"
-              .formatted(pod, claim, other.get().id(), other.get().clusterId()));
+          "Learner %s cannot start, since its claim%s has data of %s. If nobody needs that data, delete the claim and the pod"
+              .formatted(pod, claim, other.get()));
     }
     if (context.workload.pod(pod).filter(Learners::waitsLong).isPresent()) {
       return hold(
@@ -114,6 +118,13 @@ record Learners(GrowthContext context, Seal seal, LostVolumes lostVolumes) {
     }
     String message = "Waiting for learner %s to start: %s".formatted(pod, whySilent(pod));
     return hold(Reason.STARTING_LEARNER, message);
+  }
+
+  private Optional<String> answeringInstead(String pod) {
+    EtcdView etcd = context.seen.etcd();
+    return etcd.status(pod)
+        .map(other -> "member %s of cluster %s".formatted(other.id(), other.clusterId()))
+        .or(() -> etcd.peersOnly(pod).map(cluster -> "cluster " + cluster));
   }
 
   private String whySilent(String pod) {
