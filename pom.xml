@@ -21,7 +21,7 @@
     <module>recovery-testkit</module>
     <module>adapter-jetcd</module>
     <module>adapter-fabric8</module>
-    <module>backup</module>
+    <module>pod-programs</module>
     <module>operator-app</module>
     <module>e2e</module>
   </modules>
@@ -93,7 +93,7 @@
       </dependency>
       <dependency>
         <groupId>dev.requorum</groupId>
-        <artifactId>backup</artifactId>
+        <artifactId>pod-programs</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

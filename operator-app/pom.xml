@@ -35,7 +35,7 @@
     </dependency>
     <dependency>
       <groupId>dev.requorum</groupId>
-      <artifactId>backup</artifactId>
+      <artifactId>pod-programs</artifactId>
     </dependency>
     <dependency>
       <groupId>com.google.guava</groupId>

@@ -3,6 +3,7 @@ package dev.requorum.fabric8;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.kubernetes.RestoreView;
 import dev.requorum.ports.record.Backup;
+import dev.requorum.ports.task.TaskPaths;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +14,7 @@ import java.util.Set;
 public interface BackupSource {
 
   /** Where the snapshot is in the pod, once it was fetched. */
-  String SNAPSHOT = "/backup/snapshot.db";
+  String SNAPSHOT = TaskPaths.SNAPSHOT;
 
   /**
    * The newest proven backup of a cluster; empty if there is none.

@@ -22,6 +22,8 @@ import dev.requorum.ports.kubernetes.StatefulSetView;
 import dev.requorum.ports.kubernetes.VolumeMark;
 import dev.requorum.ports.record.Backup;
 import dev.requorum.ports.record.Strategy;
+import dev.requorum.ports.task.DirectoryNames;
+import dev.requorum.ports.task.TaskCommands;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -51,10 +53,10 @@ import java.util.function.Function;
 public final class Fabric8Restoration implements Restoration {
 
   /** The operator's command that copies, before the mount and the two directories. */
-  public static final String COPY = "copy-directory";
+  public static final String COPY = TaskCommands.COPY_DIRECTORY;
 
   /** The label of its pods, with the cluster's name. */
-  public static final String LABEL = "operator.etcd.io/restore";
+  public static final String LABEL = RestorePod.LABEL;
 
   private final ApiServer api;
   private final String operatorImage;
@@ -145,7 +147,7 @@ public final class Fabric8Restoration implements Restoration {
   public Outcome restore(ClusterRef cluster, StatefulSetView seen, RestoreOrder order) {
     // Any other name could lead out of the volume, or into another directory.
     for (String name : List.of(order.from().orElse(order.directory()), order.directory())) {
-      if (!ClaimAnnotations.isLeaf(name)) {
+      if (!DirectoryNames.isLeaf(name)) {
         return Outcome.refused(
             "a directory is named by up to 63 of a-z, 0-9 and -, neither first nor last a -, not '%s'"
                 .formatted(name));

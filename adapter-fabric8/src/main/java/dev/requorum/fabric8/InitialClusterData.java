@@ -4,10 +4,10 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.base.Joiner;
 import com.google.common.base.Splitter;
-import dev.requorum.fabric8.internal.ClaimAnnotations;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.kubernetes.InitialCluster;
 import dev.requorum.ports.kubernetes.InitialCluster.State;
+import dev.requorum.ports.task.DirectoryNames;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import java.net.URI;
 import java.util.Map;
@@ -51,7 +51,7 @@ public final class InitialClusterData {
     SortedMap<String, URI> members = members(data.getOrDefault(MEMBERS, ""));
     String path = String.valueOf(data.get(DATA_DIR));
     String below = path.startsWith(MOUNT + "/") ? path.substring(MOUNT.length() + 1) : "";
-    Optional<String> directory = Optional.of(below).filter(ClaimAnnotations::isLeaf);
+    Optional<String> directory = Optional.of(below).filter(DirectoryNames::isLeaf);
     boolean validPath = path.equals(MOUNT) || directory.isPresent();
     return data.size() == 3 && state != null && !members.isEmpty() && validPath
         ? new InitialCluster(state, members, directory)

@@ -1,14 +1,12 @@
 package dev.requorum.operator;
 
-import dev.requorum.backup.BackupCommands;
-import dev.requorum.backup.PodFiles;
 import dev.requorum.core.engine.Ports;
 import dev.requorum.core.engine.TurnListener;
 import dev.requorum.operator.backup.ListingPodCommand;
 import dev.requorum.operator.config.OperatorConfig;
 import dev.requorum.operator.config.StartFailure;
 import dev.requorum.operator.status.ExplainCommand;
-import dev.requorum.operator.volumes.VolumeCommands;
+import dev.requorum.programs.PodPrograms;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintStream;
@@ -46,18 +44,14 @@ public final class OperatorMain {
     return switch (arguments.get(0)) {
       case "explain" -> ExplainCommand.run(System.in, out, err);
       case ListingPodCommand.NAME -> ListingPodCommand.run(more, System.in, out, err);
-      case VolumeCommands.COPY,
-          VolumeCommands.REMOVE,
-          VolumeCommands.REMOVE_TRIES,
-          VolumeCommands.CHECK ->
-          new VolumeCommands(out, err).run(arguments);
-      case BackupCommands.SAVE, BackupCommands.MAKE, BackupCommands.FETCH, BackupCommands.LIST ->
-          new BackupCommands(PodFiles.POD, out, err).run(arguments);
-      default -> {
-        err.printf("%s: no such command. The operator takes no arguments.%n", arguments.get(0));
-        yield 2;
-      }
+      default ->
+          new PodPrograms(out, err).run(arguments).orElseGet(() -> unknown(arguments.get(0), err));
     };
+  }
+
+  private static int unknown(String command, PrintStream err) {
+    err.printf("%s: no such command. The operator takes no arguments.%n", command);
+    return 2;
   }
 
   /** Containers have no locale. Without one, Java prints a question mark for what is not ASCII. */

@@ -4,13 +4,13 @@ import com.google.common.base.Splitter;
 import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.ports.kubernetes.VolumeMarks;
 import dev.requorum.ports.kubernetes.VolumeMarks.KeptDirectory;
+import dev.requorum.ports.task.DirectoryNames;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 
 /**
  * {@link VolumeMarks} as annotations of a PersistentVolumeClaim:
@@ -41,26 +41,10 @@ public final class ClaimAnnotations {
   /** In place of an incident's id: something was kept, and what cannot be read any more. */
   public static final String UNREADABLE = "unreadable-annotation";
 
-  /** What a directory beneath a volume's top may be called. */
-  private static final Pattern LEAF = Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
-
-  /** Stands for a volume's own top. */
-  public static final String TOP = ".";
-
   /** Stands for a member that nobody is: where that of a claim cannot be read. */
   private static final MemberId NOBODY = new MemberId(0);
 
   private ClaimAnnotations() {}
-
-  /** Whether a directory may be called so. */
-  public static boolean isLeaf(String name) {
-    return LEAF.matcher(name).matches();
-  }
-
-  /** Whether this stands for a directory: a name that one may have, or {@link #TOP}. */
-  public static boolean isDirectory(String word) {
-    return word.equals(TOP) || isLeaf(word);
-  }
 
   public static boolean isUnwanted(PersistentVolumeClaim claim) {
     return annotation(claim, REPLACE).equals(Optional.of("true"));
@@ -71,13 +55,14 @@ public final class ClaimAnnotations {
     Optional<String> directory = annotation(claim, DIRECTORY);
     Optional<MemberId> member = annotation(claim, MEMBER).map(ClaimAnnotations::member);
     boolean valid =
-        directory.stream().allMatch(ClaimAnnotations::isLeaf)
-            && !member.equals(Optional.of(NOBODY));
+        directory.stream().allMatch(DirectoryNames::isLeaf) && !member.equals(Optional.of(NOBODY));
     List<KeptDirectory> kept = new ArrayList<>();
     for (String entry : annotation(claim, KEPT).map(Splitter.on(',')::split).orElse(List.of())) {
       String[] parts = entry.trim().split("=", 2);
-      if (parts.length == 2 && !parts[0].isBlank() && isDirectory(parts[1])) {
-        kept.add(new KeptDirectory(parts[0], Optional.of(parts[1]).filter(name -> isLeaf(name))));
+      if (parts.length == 2 && !parts[0].isBlank() && DirectoryNames.isDirectory(parts[1])) {
+        kept.add(
+            new KeptDirectory(
+                parts[0], Optional.of(parts[1]).filter(name -> DirectoryNames.isLeaf(name))));
       } else {
         valid = false;
       }
@@ -105,7 +90,10 @@ public final class ClaimAnnotations {
     marks.member().ifPresent(id -> all.put(MEMBER, id.toString()));
     marks.cluster().ifPresent(uid -> all.put(CLUSTER, uid));
     for (KeptDirectory kept : marks.kept()) {
-      all.merge(KEPT, kept.incident() + "=" + kept.directory().orElse(TOP), "%s,%s"::formatted);
+      all.merge(
+          KEPT,
+          kept.incident() + "=" + kept.directory().orElse(DirectoryNames.TOP),
+          "%s,%s"::formatted);
     }
     return all;
   }

@@ -1,10 +1,11 @@
 package dev.requorum.fabric8.internal;
 
-import dev.requorum.fabric8.BackupSource;
-import dev.requorum.fabric8.Fabric8Restoration;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.kubernetes.RestoreOrder;
+import dev.requorum.ports.task.DirectoryNames;
+import dev.requorum.ports.task.TaskCommands;
+import dev.requorum.ports.task.TaskPaths;
 import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
@@ -25,6 +26,9 @@ public record RestorePod(ClusterRef cluster, StatefulSet set, RestoreOrder order
 
   /** The name of the container that writes to the claim. */
   public static final String CONTAINER = "restore";
+
+  /** Its label, with the cluster's name. */
+  public static final String LABEL = "operator.etcd.io/restore";
 
   private static final String INTO = "operator.etcd.io/restore-directory";
   private static final String POD_NAME = "POD_NAME";
@@ -51,7 +55,7 @@ public record RestorePod(ClusterRef cluster, StatefulSet set, RestoreOrder order
         .withName(name(cluster))
         .withNamespace(cluster.namespace())
         .addToLabels("app.kubernetes.io/name", "etcd-restore")
-        .addToLabels(Fabric8Restoration.LABEL, cluster.name())
+        .addToLabels(LABEL, cluster.name())
         .addToAnnotations(INTO, order.directory())
         .withOwnerReferences(owner)
         .endMetadata()
@@ -66,8 +70,8 @@ public record RestorePod(ClusterRef cluster, StatefulSet set, RestoreOrder order
     TaskPod pod = TaskPod.copyOf(members);
     pod.spec().withInitContainers(List.of()).withVolumes(List.of());
     pod.claim(data.getName(), ClusterReader.claimName(order.survivor()), path);
-    String from = order.from().orElse(ClaimAnnotations.TOP);
-    List<String> copy = List.of(Fabric8Restoration.COPY, path, from, order.directory());
+    String from = order.from().orElse(DirectoryNames.TOP);
+    List<String> copy = List.of(TaskCommands.COPY_DIRECTORY, path, from, order.directory());
     ContainerBuilder work =
         order.newCluster().isPresent()
             ? pod.etcd(CONTAINER, "etcdutl").withArgs(restore(path, order.newCluster().get()))
@@ -91,7 +95,7 @@ public record RestorePod(ClusterRef cluster, StatefulSet set, RestoreOrder order
     return List.of(
         "snapshot",
         "restore",
-        order.backup().isPresent() ? BackupSource.SNAPSHOT : from + "/member/snap/db",
+        order.backup().isPresent() ? TaskPaths.SNAPSHOT : from + "/member/snap/db",
         // a database that was never a snapshot has no hash
         "--skip-hash-check=" + order.backup().isEmpty(),
         "--data-dir=" + mount + "/" + order.directory(),

@@ -3,10 +3,10 @@ package dev.requorum.e2e.backup;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.requorum.backup.BackupDescription;
 import dev.requorum.e2e.application.Application;
 import dev.requorum.e2e.fixture.Program;
 import dev.requorum.e2e.stage.Scenario;
+import dev.requorum.ports.task.BackupDescription;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

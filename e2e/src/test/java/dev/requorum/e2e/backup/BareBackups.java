@@ -5,17 +5,19 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 
-import dev.requorum.backup.BackupCommands;
-import dev.requorum.backup.BackupDescription;
-import dev.requorum.backup.Destination;
-import dev.requorum.backup.Json;
-import dev.requorum.backup.MakeBackupCommand;
-import dev.requorum.backup.PodFiles;
-import dev.requorum.backup.SaveSnapshotCommand;
 import dev.requorum.e2e.world.Command;
 import dev.requorum.fabric8.controlplane.Await;
 import dev.requorum.fabric8.controlplane.Daemon;
 import dev.requorum.ports.ClusterRef;
+import dev.requorum.ports.task.BackupDescription;
+import dev.requorum.ports.task.Destination;
+import dev.requorum.ports.task.SaveOrder;
+import dev.requorum.ports.task.StoreOrder;
+import dev.requorum.ports.task.StoreResult;
+import dev.requorum.ports.task.TaskCommands;
+import dev.requorum.programs.backup.BackupCommands;
+import dev.requorum.programs.backup.Json;
+import dev.requorum.programs.backup.PodFiles;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -56,7 +58,7 @@ final class BareBackups {
   }
 
   /** Makes a backup from the first of these members that is fit. */
-  MakeBackupCommand.Result make(List<String> sources) throws IOException {
+  StoreResult make(List<String> sources) throws IOException {
     save(sources);
     return store();
   }
@@ -65,8 +67,8 @@ final class BareBackups {
   void save(List<String> sources) throws IOException {
     newPod();
     run(
-        BackupCommands.SAVE,
-        Json.write(new SaveSnapshotCommand(DEMO, cluster.names, cluster.urls(sources))));
+        TaskCommands.SAVE_SNAPSHOT,
+        Json.write(new SaveOrder(DEMO, cluster.names, cluster.urls(sources))));
   }
 
   /** Runs the first container of the first release, which compares nothing. */
@@ -82,18 +84,17 @@ final class BareBackups {
   }
 
   /** Runs the last container. */
-  MakeBackupCommand.Result store() throws IOException {
+  StoreResult store() throws IOException {
     takenAt = takenAt.plusSeconds(1);
     var members = cluster.urls(cluster.names);
     var order =
-        new MakeBackupCommand(
-            DEMO, "uid", takenAt, cluster.version, Duration.ofDays(1), members, to);
-    run(BackupCommands.MAKE, Json.write(order));
-    return Json.read(Files.readString(pod.message()), MakeBackupCommand.Result.class);
+        new StoreOrder(DEMO, "uid", takenAt, cluster.version, Duration.ofDays(1), members, to);
+    run(TaskCommands.MAKE_BACKUP, Json.write(order));
+    return Json.read(Files.readString(pod.message()), StoreResult.class);
   }
 
   String list() {
-    return run(BackupCommands.LIST, Json.write(to), DEMO.namespace(), DEMO.name());
+    return run(TaskCommands.LIST_BACKUPS, Json.write(to), DEMO.namespace(), DEMO.name());
   }
 
   byte[] unpacked(BackupDescription backup) throws IOException {

@@ -6,11 +6,11 @@ import static dev.requorum.e2e.backup.LocalBackups.BUCKET;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Streams;
-import dev.requorum.backup.Destination;
 import dev.requorum.e2e.stage.Scenario;
 import dev.requorum.e2e.world.S3Server;
 import dev.requorum.fabric8.controlplane.Await;
 import dev.requorum.fabric8.controlplane.Daemon;
+import dev.requorum.ports.task.Destination;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -3,10 +3,10 @@ package dev.requorum.e2e.backup;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.requorum.backup.Destination;
-import dev.requorum.backup.Json;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.backup.ListingPodCommand;
+import dev.requorum.ports.task.Destination;
+import dev.requorum.programs.backup.Json;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.Serialization;

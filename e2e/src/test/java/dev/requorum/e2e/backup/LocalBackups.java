@@ -2,18 +2,20 @@ package dev.requorum.e2e.backup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.requorum.backup.BackupCommands;
-import dev.requorum.backup.Destination;
-import dev.requorum.backup.FetchBackupCommand;
-import dev.requorum.backup.Json;
-import dev.requorum.backup.MakeBackupCommand;
-import dev.requorum.backup.PodFiles;
-import dev.requorum.backup.SaveSnapshotCommand;
 import dev.requorum.e2e.world.S3Server;
 import dev.requorum.fabric8.controlplane.Await;
 import dev.requorum.fabric8.controlplane.Binaries;
 import dev.requorum.fabric8.controlplane.Daemon;
 import dev.requorum.ports.ClusterRef;
+import dev.requorum.ports.task.Destination;
+import dev.requorum.ports.task.FetchOrder;
+import dev.requorum.ports.task.SaveOrder;
+import dev.requorum.ports.task.StoreOrder;
+import dev.requorum.ports.task.TaskCommands;
+import dev.requorum.ports.task.TaskPaths;
+import dev.requorum.programs.backup.BackupCommands;
+import dev.requorum.programs.backup.Json;
+import dev.requorum.programs.backup.PodFiles;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -43,7 +45,7 @@ final class LocalBackups {
       new S3Server.Access("GK0123456789abcdef01234567", "0123456789abcdef".repeat(4));
 
   private static final ClusterRef DEMO = new ClusterRef("default", "demo");
-  private static final URI ETCD = URI.create("http://127.0.0.1:" + PodFiles.PORT);
+  private static final URI ETCD = URI.create("http://127.0.0.1:" + TaskPaths.RESTORED_PORT);
   private static Daemon etcd;
 
   private final Destination to;
@@ -81,11 +83,10 @@ final class LocalBackups {
   /** Does the work of the first containers, with a snapshot that gzip cannot make smaller. */
   Path prepare(int megabytes) throws IOException {
     startEtcd();
-    String order =
-        Json.write(new SaveSnapshotCommand(DEMO, List.of("demo-0"), Map.of("demo-0", ETCD)));
+    String order = Json.write(new SaveOrder(DEMO, List.of("demo-0"), Map.of("demo-0", ETCD)));
     Await.until(
         "a snapshot is saved",
-        () -> Optional.of(run(BackupCommands.SAVE, order)).filter(said -> !said.isEmpty()));
+        () -> Optional.of(run(TaskCommands.SAVE_SNAPSHOT, order)).filter(said -> !said.isEmpty()));
     byte[] megabyte = new byte[1 << 20];
     new Random(1).nextBytes(megabyte);
     try (OutputStream out = Files.newOutputStream(place.snapshot())) {
@@ -127,19 +128,17 @@ final class LocalBackups {
   String make(URI member) {
     takenAt = takenAt.plusSeconds(1);
     var members = Map.of("demo-0", member);
-    var order =
-        new MakeBackupCommand(DEMO, "uid", takenAt, "3.6.16", Duration.ofDays(30), members, to);
-    return run(BackupCommands.MAKE, Json.write(order));
+    var order = new StoreOrder(DEMO, "uid", takenAt, "3.6.16", Duration.ofDays(30), members, to);
+    return run(TaskCommands.MAKE_BACKUP, Json.write(order));
   }
 
   String fetch() {
-    var order =
-        new FetchBackupCommand(to, Optional.empty(), Optional.of(DEMO), Optional.empty(), "3.6.16");
-    return run(BackupCommands.FETCH, Json.write(order));
+    var order = new FetchOrder(to, Optional.empty(), Optional.of(DEMO), Optional.empty(), "3.6.16");
+    return run(TaskCommands.FETCH_BACKUP, Json.write(order));
   }
 
   String list() {
-    return run(BackupCommands.LIST, Json.write(to), DEMO.namespace(), DEMO.name());
+    return run(TaskCommands.LIST_BACKUPS, Json.write(to), DEMO.namespace(), DEMO.name());
   }
 
   private String run(String... words) {

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.requorum.backup.BackupDescription;
 import dev.requorum.e2e.fixture.TestCluster;
+import dev.requorum.ports.task.BackupDescription;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -5,9 +5,9 @@ import static dev.requorum.e2e.backup.LocalBackups.BUCKET;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.requorum.backup.Destination;
 import dev.requorum.e2e.world.GarageServer;
 import dev.requorum.e2e.world.S3Server;
+import dev.requorum.ports.task.Destination;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

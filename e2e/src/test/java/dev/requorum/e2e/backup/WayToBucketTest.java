@@ -5,9 +5,9 @@ import static dev.requorum.e2e.backup.LocalBackups.BUCKET;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.requorum.backup.TlsProxy;
 import dev.requorum.e2e.world.S3Server;
 import dev.requorum.e2e.world.ServerCertificate;
+import dev.requorum.programs.backup.TlsProxy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,10 +1,5 @@
 package dev.requorum.operator.backup;
 
-import dev.requorum.backup.BackupCommands;
-import dev.requorum.backup.Json;
-import dev.requorum.backup.MakeBackupCommand;
-import dev.requorum.backup.PodFiles;
-import dev.requorum.backup.SaveSnapshotCommand;
 import dev.requorum.fabric8.internal.ClusterReader;
 import dev.requorum.fabric8.internal.EtcdContainer;
 import dev.requorum.fabric8.internal.TaskPod;
@@ -21,6 +16,11 @@ import dev.requorum.operator.spec.BackupAsked;
 import dev.requorum.operator.spec.TaskPodsAsked;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.kubernetes.RestoreView.State;
+import dev.requorum.ports.task.SaveOrder;
+import dev.requorum.ports.task.StoreOrder;
+import dev.requorum.ports.task.TaskCommands;
+import dev.requorum.ports.task.TaskPaths;
+import dev.requorum.programs.backup.Json;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -46,14 +46,14 @@ import java.util.Optional;
 record BackupPod(ClusterApi api, String image, TlsIdentities identities) {
 
   private static final List<String> CONTAINERS =
-      List.of("save", "restore", "etcd", BackupCommands.MAKE);
+      List.of("save", "restore", "etcd", TaskCommands.MAKE_BACKUP);
   private static final List<String> STEPS =
       List.of(
           "saving a snapshot, and comparing it with the members",
           "restoring it",
           "starting etcd with it",
           "storing it");
-  private static final String RESTORED = "--data-dir=" + PodFiles.POD.scratch() + "/restored";
+  private static final String RESTORED = "--data-dir=" + TaskPaths.SCRATCH + "/restored";
   private static final long SHORTEST_LIMIT_SECONDS = 3600;
 
   /**
@@ -124,12 +124,13 @@ record BackupPod(ClusterApi api, String image, TlsIdentities identities) {
     TaskPod pod = new TaskPod(template);
     VolumeMount scratch = SnapshotFetch.scratch(pod);
     boolean tls = "https".equals(members.scheme());
-    String url = members.scheme() + "://127.0.0.1:" + PodFiles.PORT;
-    var from = new SaveSnapshotCommand(cluster().ref(), members.voters(), members.sources());
-    ContainerBuilder save = pod.operator(image, List.of(BackupCommands.SAVE, Json.write(from)));
+    String url = members.scheme() + "://127.0.0.1:" + TaskPaths.RESTORED_PORT;
+    var from = new SaveOrder(cluster().ref(), members.voters(), members.sources());
+    ContainerBuilder save =
+        pod.operator(image, List.of(TaskCommands.SAVE_SNAPSHOT, Json.write(from)));
     save.withName("save").withVolumeMounts(scratch);
     ContainerBuilder restore = pod.etcd("restore", "etcdutl").withVolumeMounts(scratch);
-    restore.withArgs("snapshot", "restore", PodFiles.POD.snapshot().toString(), RESTORED);
+    restore.withArgs("snapshot", "restore", TaskPaths.SNAPSHOT, RESTORED);
     ContainerBuilder etcd =
         pod.etcd("etcd", "etcd")
             .withRestartPolicy("Always") // a sidecar, which ends with the last container
@@ -140,7 +141,7 @@ record BackupPod(ClusterApi api, String image, TlsIdentities identities) {
     String version = EtcdContainer.of(member).imageTag().orElse("");
     var to = bucket.destination();
     var order =
-        new MakeBackupCommand(
+        new StoreOrder(
             cluster().ref(),
             cluster().uid(),
             now,
@@ -148,13 +149,14 @@ record BackupPod(ClusterApi api, String image, TlsIdentities identities) {
             asked.retention(),
             members.sources(),
             to);
-    ContainerBuilder store = bucket.container(pod, image, BackupCommands.MAKE, Json.write(order));
+    ContainerBuilder store =
+        bucket.container(pod, image, TaskCommands.MAKE_BACKUP, Json.write(order));
     if (tls) {
       pod.spec().addAllToVolumes(EtcdTls.volumes(cluster()));
       etcd.addAllToArgs(EtcdTls.clientArgs().toList()).addAllToVolumeMounts(EtcdTls.mounts());
       // not the name of the pod, which the owner may have given to a Secret
       String secret = name() + "-" + now.getEpochSecond();
-      var identity = pod.secret(IDENTITY, secret, PodFiles.POD.certificates().toString());
+      var identity = pod.secret(IDENTITY, secret, TaskPaths.CERTIFICATES);
       save.addToVolumeMounts(identity).addToEnv(FULL_COMPILER);
       store.addToVolumeMounts(identity);
     }

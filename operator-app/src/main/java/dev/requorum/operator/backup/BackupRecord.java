@@ -1,8 +1,6 @@
 package dev.requorum.operator.backup;
 
 import com.google.common.base.Strings;
-import dev.requorum.backup.Json;
-import dev.requorum.backup.MakeBackupCommand;
 import dev.requorum.core.backup.BackupAge;
 import dev.requorum.operator.api.BackupStatus;
 import dev.requorum.operator.api.DestinationSpec;
@@ -12,6 +10,8 @@ import dev.requorum.operator.status.Finding;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.RecoveryRecord;
+import dev.requorum.ports.task.StoreResult;
+import dev.requorum.programs.backup.Json;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
 import java.time.Duration;
@@ -73,7 +73,7 @@ record BackupRecord(BackupStatus status) {
   }
 
   void succeed(String podUid, String json, BackupPlace place) throws IOException {
-    var result = Json.read(json, MakeBackupCommand.Result.class);
+    var result = Json.read(json, StoreResult.class);
     BackupStatus.Stored stored = new BackupStatus.Stored();
     stored.file = result.backup().file();
     stored.takenAt = result.backup().takenAt().toString();

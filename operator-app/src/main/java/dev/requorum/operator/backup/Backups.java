@@ -2,8 +2,6 @@ package dev.requorum.operator.backup;
 
 import static dev.requorum.operator.status.Finding.Type.BACKED_UP;
 
-import dev.requorum.backup.BackupCommands;
-import dev.requorum.backup.Room;
 import dev.requorum.core.engine.Turn;
 import dev.requorum.fabric8.BackupSource;
 import dev.requorum.fabric8.internal.ApiServer;
@@ -19,6 +17,8 @@ import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.kubernetes.RestoreView.Cause;
 import dev.requorum.ports.record.Backup;
+import dev.requorum.ports.task.ClaimRoom;
+import dev.requorum.ports.task.TaskCommands;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.Operator;
@@ -187,8 +187,8 @@ public final class Backups implements BackupSource {
   @Override
   public Cause causeOf(int exitCode) {
     return switch (exitCode) {
-      case BackupCommands.DAMAGED -> Cause.BACKUP_DAMAGED;
-      case BackupCommands.MISSING -> Cause.BACKUP_MISSING;
+      case TaskCommands.DAMAGED -> Cause.BACKUP_DAMAGED;
+      case TaskCommands.MISSING -> Cause.BACKUP_MISSING;
       default -> Cause.OTHER;
     };
   }
@@ -202,7 +202,7 @@ public final class Backups implements BackupSource {
   }
 
   /** Lets a pod fetch what {@code spec.bootstrap} names before its container starts. */
-  public PodSpec fetchingFirstData(PodSpec pod, EtcdCluster cluster, Room room) {
+  public PodSpec fetchingFirstData(PodSpec pod, EtcdCluster cluster, ClaimRoom room) {
     PodSpec fetching =
         new SnapshotFetch(image, cluster, pod, Optional.of(room)).of(cluster.getSpec().bootstrap);
     ScratchSpace scratch = new ScratchSpace(new ClusterApi(api, cluster));

@@ -1,13 +1,13 @@
 package dev.requorum.operator.backup;
 
 import com.google.common.base.Strings;
-import dev.requorum.backup.Destination;
-import dev.requorum.backup.Destination.MountedSecret;
-import dev.requorum.backup.TlsProxy;
 import dev.requorum.core.bucket.Endpoints;
 import dev.requorum.fabric8.internal.AzureIdentity;
 import dev.requorum.fabric8.internal.TaskPod;
 import dev.requorum.operator.api.DestinationSpec;
+import dev.requorum.ports.task.Destination;
+import dev.requorum.ports.task.Destination.MountedSecret;
+import dev.requorum.programs.backup.TlsProxy;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import java.util.List;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package dev.requorum.operator.backup;
 
-import dev.requorum.backup.BackupCommands;
-import dev.requorum.backup.Json;
 import dev.requorum.fabric8.internal.TaskPod;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.objects.Ownership;
 import dev.requorum.operator.objects.PodDefaults;
 import dev.requorum.operator.spec.TaskPodsAsked;
+import dev.requorum.ports.task.TaskCommands;
+import dev.requorum.programs.backup.Json;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
@@ -68,7 +68,7 @@ public final class ListingPodCommand {
     String from = Json.write(bucket.destination());
     var list =
         bucket.container(
-            pod, image, BackupCommands.LIST, from, cluster.namespace(), cluster.name());
+            pod, image, TaskCommands.LIST_BACKUPS, from, cluster.namespace(), cluster.name());
     pod.spec().withActiveDeadlineSeconds(LIMIT_SECONDS).withNodeSelector(asked.nodeSelector);
     Pod listing =
         new PodBuilder()

@@ -1,17 +1,17 @@
 package dev.requorum.operator.backup;
 
 import com.google.common.base.Strings;
-import dev.requorum.backup.BackupCommands;
-import dev.requorum.backup.FetchBackupCommand;
-import dev.requorum.backup.Json;
-import dev.requorum.backup.PodFiles;
-import dev.requorum.backup.Room;
 import dev.requorum.fabric8.internal.EtcdContainer;
 import dev.requorum.fabric8.internal.TaskPod;
 import dev.requorum.operator.api.BootstrapSpec;
 import dev.requorum.operator.api.DestinationSpec;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.ports.ClusterRef;
+import dev.requorum.ports.task.ClaimRoom;
+import dev.requorum.ports.task.FetchOrder;
+import dev.requorum.ports.task.TaskCommands;
+import dev.requorum.ports.task.TaskPaths;
+import dev.requorum.programs.backup.Json;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.EnvVarSourceBuilder;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param image the operator's
  * @param room a larger file is refused
  */
-record SnapshotFetch(String image, EtcdCluster cluster, PodSpec restore, Optional<Room> room) {
+record SnapshotFetch(String image, EtcdCluster cluster, PodSpec restore, Optional<ClaimRoom> room) {
 
   /** Copies of volumes need nothing: they are on the claim already. */
   PodSpec of(BootstrapSpec source) {
@@ -60,9 +60,10 @@ record SnapshotFetch(String image, EtcdCluster cluster, PodSpec restore, Optiona
       Optional<Instant> before) {
     var bucket = new BucketAccess(given == null ? cluster.getSpec().backup.destination : given);
     String version = EtcdContainer.of(restore.getContainers()).imageTag().orElse("");
-    var order = new FetchBackupCommand(bucket.destination(), file, original, before, version, room);
+    var order = new FetchOrder(bucket.destination(), file, original, before, version, room);
     TaskPod pod = TaskPod.copyOf(restore);
-    return startingWith(bucket.container(pod, image, BackupCommands.FETCH, Json.write(order)), pod);
+    return startingWith(
+        bucket.container(pod, image, TaskCommands.FETCH_BACKUP, Json.write(order)), pod);
   }
 
   /** With the cluster's own etcdctl, which older versions of etcd answer, too. */
@@ -72,7 +73,7 @@ record SnapshotFetch(String image, EtcdCluster cluster, PodSpec restore, Optiona
     ContainerBuilder save = save(pod, url, from.secretRef != null && url.startsWith("https:"));
     if (from.secretRef != null) {
       String secret = from.secretRef.getName();
-      var keys = pod.secret("source-keys", secret, PodFiles.POD.certificates().toString());
+      var keys = pod.secret("source-keys", secret, TaskPaths.CERTIFICATES);
       save.withVolumeMounts(url.startsWith("https:") ? List.of(keys) : List.of());
       for (String name : List.of("ETCDCTL_USER", "ETCDCTL_PASSWORD")) {
         var optional = new EnvVarSourceBuilder().withNewSecretKeyRef(name, secret, true).build();
@@ -93,14 +94,14 @@ record SnapshotFetch(String image, EtcdCluster cluster, PodSpec restore, Optiona
         pod.etcd("save", "etcdctl").withArgs("--endpoints=" + TaskPod.literal(url));
     if (withCertificates) {
       for (String option : List.of("--cacert=%s/ca.crt", "--cert=%s/tls.crt", "--key=%s/tls.key")) {
-        save.addToArgs(option.formatted(PodFiles.POD.certificates()));
+        save.addToArgs(option.formatted(TaskPaths.CERTIFICATES));
       }
     }
-    return save.addToArgs("snapshot", "save", PodFiles.POD.snapshot().toString());
+    return save.addToArgs("snapshot", "save", TaskPaths.SNAPSHOT);
   }
 
   /** Where all containers of a pod find the snapshot. */
   static VolumeMount scratch(TaskPod pod) {
-    return pod.scratch(PodFiles.POD.scratch().toString());
+    return pod.scratch(TaskPaths.SCRATCH);
   }
 }

@@ -3,7 +3,6 @@ package dev.requorum.operator.objects;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.hash.Hashing;
-import dev.requorum.backup.Room;
 import dev.requorum.core.growth.BootstrapTry;
 import dev.requorum.fabric8.internal.ClaimAnnotations;
 import dev.requorum.fabric8.internal.RestorePod;
@@ -15,6 +14,8 @@ import dev.requorum.operator.spec.TaskPodsAsked;
 import dev.requorum.ports.kubernetes.OrdinalWindow;
 import dev.requorum.ports.kubernetes.RestoreOrder;
 import dev.requorum.ports.kubernetes.Serving;
+import dev.requorum.ports.task.ClaimRoom;
+import dev.requorum.ports.task.TaskCommands;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -76,8 +77,8 @@ record BootstrapPod(
     pod.getMetadata().setName(name(cluster));
     pod.getMetadata().setOwnerReferences(List.of(Ownership.reference(cluster)));
     pod.getMetadata().getAnnotations().put(MADE_FOR, hash(cluster.getSpec()));
-    Room room =
-        new Room(claim.getMetadata().getName(), size(claim).getNumericalAmount().longValue());
+    ClaimRoom room =
+        new ClaimRoom(claim.getMetadata().getName(), size(claim).getNumericalAmount().longValue());
     PodSpec restore =
         attempt.number() == 1 ? pod.getSpec() : removingEarlierTries(pod.getSpec(), order);
     pod.setSpec(image.firstData().addTo(restore, cluster, room));
@@ -118,7 +119,7 @@ record BootstrapPod(
             .withSubPath(order.survivor())
             .build();
     var command =
-        List.of(OperatorImage.REMOVE_EARLIER_TRIES, data.getMountPath(), order.directory());
+        List.of(TaskCommands.REMOVE_EARLIER_TRIES, data.getMountPath(), order.directory());
     TaskPod pod = TaskPod.copyOf(restore);
     Container remove = pod.operator(image.name(), command).withVolumeMounts(data).build();
     return pod.spec().addToInitContainers(remove).build();

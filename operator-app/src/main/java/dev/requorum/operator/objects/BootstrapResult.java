@@ -1,8 +1,5 @@
 package dev.requorum.operator.objects;
 
-import dev.requorum.backup.BackupCommands;
-import dev.requorum.backup.BackupDescription;
-import dev.requorum.backup.Json;
 import dev.requorum.core.growth.BootstrapView;
 import dev.requorum.core.growth.BootstrapView.PodState;
 import dev.requorum.fabric8.internal.ClusterReader;
@@ -10,6 +7,9 @@ import dev.requorum.fabric8.internal.RestorePod;
 import dev.requorum.fabric8.internal.TaskResult;
 import dev.requorum.operator.api.BootstrapSpec;
 import dev.requorum.operator.api.EtcdCluster;
+import dev.requorum.ports.task.BackupDescription;
+import dev.requorum.ports.task.TaskCommands;
+import dev.requorum.programs.backup.Json;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
 import java.time.Duration;
@@ -56,10 +56,10 @@ record BootstrapResult(ClusterApi api, Pod pod, String claim, boolean counts, In
     }
     PodState cause =
         switch (run.exitCode().orElse(0)) {
-          case BackupCommands.NEVER_BACKED_UP -> PodState.NEVER_BACKED_UP;
-          case BackupCommands.MISSING -> PodState.SNAPSHOT_MISSING;
-          case BackupCommands.DAMAGED -> PodState.SNAPSHOT_UNUSABLE;
-          case BackupCommands.TOO_LARGE -> PodState.CLAIM_TOO_SMALL;
+          case TaskCommands.NEVER_BACKED_UP -> PodState.NEVER_BACKED_UP;
+          case TaskCommands.MISSING -> PodState.SNAPSHOT_MISSING;
+          case TaskCommands.DAMAGED -> PodState.SNAPSHOT_UNUSABLE;
+          case TaskCommands.TOO_LARGE -> PodState.CLAIM_TOO_SMALL;
           default -> PodState.FAILED;
         };
     return view(cause, run.failure());
@@ -74,7 +74,7 @@ record BootstrapResult(ClusterApi api, Pod pod, String claim, boolean counts, In
     }
     try {
       var backup =
-          Json.read(TaskResult.messageOf(pod, BackupCommands.FETCH), BackupDescription.class);
+          Json.read(TaskResult.messageOf(pod, TaskCommands.FETCH_BACKUP), BackupDescription.class);
       return "the backup of %s/%s that was taken at %s, up to revision %d"
           .formatted(backup.namespace(), backup.cluster(), backup.takenAt(), backup.revision());
     } catch (IOException undescribed) {

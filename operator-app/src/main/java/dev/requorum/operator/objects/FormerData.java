@@ -3,7 +3,7 @@ package dev.requorum.operator.objects;
 import com.google.common.base.Splitter;
 import com.google.common.collect.Comparators;
 import com.google.common.collect.Maps;
-import dev.requorum.core.internal.account.Words;
+import dev.requorum.core.volumes.CopiedData;
 import dev.requorum.fabric8.internal.ClaimAnnotations;
 import dev.requorum.fabric8.internal.TaskPod;
 import dev.requorum.fabric8.internal.TaskResult;
@@ -14,6 +14,8 @@ import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.kubernetes.RestoreView.State;
 import dev.requorum.ports.kubernetes.Serving;
+import dev.requorum.ports.task.DirectoryNames;
+import dev.requorum.ports.task.TaskCommands;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -35,12 +37,6 @@ import java.util.OptionalInt;
  * @param claims by the ordinals of their members
  */
 public record FormerData(ClusterApi api, Map<Integer, PersistentVolumeClaim> claims) {
-
-  /** The command of the operator's image that the pods run. */
-  public static final String COMMAND = "check-data";
-
-  /** Its exit code if the data is a copy. */
-  public static final int COPIED = 3;
 
   /** Directories are named after the time of a loss and counters: 20261125-034918-2-10. */
   private static final Comparator<String> BY_AGE =
@@ -106,10 +102,10 @@ public record FormerData(ClusterApi api, Map<Integer, PersistentVolumeClaim> cla
     if (run.state() == State.SUCCEEDED) {
       return Optional.empty();
     }
-    if (run.exitCode().equals(OptionalInt.of(COPIED))) {
+    if (run.exitCode().equals(OptionalInt.of(TaskCommands.COPIED))) {
       String log = run.result().strip();
       String original = log.substring(log.lastIndexOf('\n') + 1);
-      return Optional.of(new Refusal(Reason.COPIED_VOLUMES, Words.copied(original)));
+      return Optional.of(new Refusal(Reason.COPIED_VOLUMES, CopiedData.advice(original)));
     }
     String unknown = "It is unknown whose data is on claim %s: %s. To try again, delete pod %s";
     return Optional.of(
@@ -119,9 +115,11 @@ public record FormerData(ClusterApi api, Map<Integer, PersistentVolumeClaim> cla
   private Pod pod(int ordinal, PodSpec members, String image) {
     ClusterRef cluster = api.cluster().ref();
     String member = cluster.memberName(ordinal);
-    Map<String, String> labels = TaskPod.labels(COMMAND, cluster.name());
-    String data = directory().orElse(ClaimAnnotations.TOP);
-    var command = List.of(COMMAND, EtcdPod.DATA_DIR, data, cluster.namespace(), cluster.name());
+    Map<String, String> labels = TaskPod.labels(TaskCommands.CHECK_DATA, cluster.name());
+    String data = directory().orElse(DirectoryNames.TOP);
+    var command =
+        List.of(
+            TaskCommands.CHECK_DATA, EtcdPod.DATA_DIR, data, cluster.namespace(), cluster.name());
     PodSpec spec =
         new TaskPod(members)
             .onClaim(image, member, EtcdPod.DATA_DIR, command)
@@ -129,7 +127,7 @@ public record FormerData(ClusterApi api, Map<Integer, PersistentVolumeClaim> cla
             .withAffinity(PodDefaults.affinity(labels))
             .build();
     spec.getAffinity().setNodeAffinity(members.getAffinity().getNodeAffinity());
-    var metadata = Ownership.metadata(api.cluster(), member + "-" + COMMAND);
+    var metadata = Ownership.metadata(api.cluster(), member + "-" + TaskCommands.CHECK_DATA);
     metadata.setLabels(labels);
     TaskPodsAsked.by(api.cluster()).metadata().addTo(metadata, spec);
     return new PodBuilder().withMetadata(metadata).withSpec(spec).build();

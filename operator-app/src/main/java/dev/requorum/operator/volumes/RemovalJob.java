@@ -1,10 +1,9 @@
 package dev.requorum.operator.volumes;
 
-import static dev.requorum.fabric8.internal.ClaimAnnotations.TOP;
+import static dev.requorum.ports.task.DirectoryNames.TOP;
 
 import com.google.common.base.Preconditions;
 import dev.requorum.fabric8.internal.ApiFailure;
-import dev.requorum.fabric8.internal.ClaimAnnotations;
 import dev.requorum.fabric8.internal.TaskPod;
 import dev.requorum.fabric8.internal.TaskResult;
 import dev.requorum.operator.objects.ClusterApi;
@@ -13,6 +12,8 @@ import dev.requorum.operator.objects.Ownership;
 import dev.requorum.operator.spec.TaskPodsAsked;
 import dev.requorum.operator.volumes.CalmVolumes.FormerDirectory;
 import dev.requorum.ports.PortFailure;
+import dev.requorum.ports.task.DirectoryNames;
+import dev.requorum.ports.task.TaskCommands;
 import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.LabelSelector;
@@ -56,7 +57,7 @@ record RemovalJob(ClusterApi api, String image) {
     String directory = former.name().orElse(TOP);
     return former.volume().uid().equals(annotations.get(CLAIM_UID))
         && directory.equals(annotations.get(DIRECTORY))
-        && former.name().stream().allMatch(ClaimAnnotations::isLeaf);
+        && former.name().stream().allMatch(DirectoryNames::isLeaf);
   }
 
   /** The condition of this type, if it is true. */
@@ -76,7 +77,10 @@ record RemovalJob(ClusterApi api, String image) {
     String member = former.volume().member();
     List<String> command =
         List.of(
-            VolumeCommands.REMOVE, EtcdPod.DATA_DIR, former.name().orElse(TOP), inUse.orElse(TOP));
+            TaskCommands.REMOVE_DIRECTORY,
+            EtcdPod.DATA_DIR,
+            former.name().orElse(TOP),
+            inUse.orElse(TOP));
     var pod = new TaskPod(members.get()).onClaim(image, member, EtcdPod.DATA_DIR, command);
     pod.withAffinity(besideMember ? beside(member) : null);
     try {
@@ -92,7 +96,7 @@ record RemovalJob(ClusterApi api, String image) {
 
   private Job job(FormerDirectory former, PodSpec pod) {
     ObjectMeta ofPod = new ObjectMeta();
-    ofPod.setLabels(TaskPod.labels(VolumeCommands.REMOVE, api.cluster().name()));
+    ofPod.setLabels(TaskPod.labels(TaskCommands.REMOVE_DIRECTORY, api.cluster().name()));
     TaskPodsAsked.by(api.cluster()).metadata().addTo(ofPod, pod);
     return new JobBuilder()
         .withNewMetadataLike(Ownership.metadata(api.cluster(), name()))

@@ -4,12 +4,12 @@ import static dev.requorum.operator.world.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import dev.requorum.backup.Room;
 import dev.requorum.jetcd.TlsIdentity;
 import dev.requorum.operator.api.BackupStatus;
 import dev.requorum.operator.api.EtcdClusterStatus;
 import dev.requorum.operator.objects.ObjectsFixture;
 import dev.requorum.operator.status.Turns;
+import dev.requorum.ports.task.ClaimRoom;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.LimitRange;
@@ -68,7 +68,7 @@ class BackupPodsTest extends ObjectsFixture {
     ensure(NEW);
     ask("bootstrap: {%s}".formatted(source).replace("TEXT", TEXT));
 
-    PodSpec pod = backups.fetchingFirstData(membersPod(), cluster, new Room("claim", 1));
+    PodSpec pod = backups.fetchingFirstData(membersPod(), cluster, new ClaimRoom("claim", 1));
 
     assertThat(asContainersGetIt(pod)).contains(TEXT).doesNotContain("secret!");
   }

@@ -9,6 +9,7 @@ import dev.requorum.operator.objects.Ensured.Refusal;
 import dev.requorum.operator.world.OperatorWorld;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.kubernetes.OrdinalWindow;
+import dev.requorum.ports.task.TaskCommands;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.Map;
@@ -53,7 +54,7 @@ class FormerDataTest extends ObjectsFixture {
     leaveClaim("etcd-data-demo-0", Map.of());
     leaveClaim("etcd-data-demo-1", Map.of());
 
-    Ensured left = end("demo-1", FormerData.COPIED, "a warning\nprod/demo\n");
+    Ensured left = end("demo-1", TaskCommands.COPIED, "a warning\nprod/demo\n");
 
     assertThat(refusal(Reason.COPIED_VOLUMES, left))
         .contains("copies of those of cluster prod/demo,");

@@ -3,7 +3,6 @@ package dev.requorum.operator.volumes;
 import com.google.common.base.Splitter;
 import dev.requorum.core.engine.Turn;
 import dev.requorum.core.quorum.Verdict;
-import dev.requorum.fabric8.internal.ClaimAnnotations;
 import dev.requorum.operator.status.Turns;
 import dev.requorum.ports.Copy;
 import dev.requorum.ports.Fact;
@@ -22,6 +21,7 @@ import dev.requorum.ports.record.PassedOver;
 import dev.requorum.ports.record.Phase;
 import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.SampleRecords;
+import dev.requorum.ports.task.DirectoryNames;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,7 +50,7 @@ final class RestoredCluster {
     List<KeptDirectory> all = new ArrayList<>();
     for (String entry : Splitter.on(' ').omitEmptyStrings().split(kept)) {
       String[] parts = entry.split("/");
-      all.add(new KeptDirectory(parts[0], Optional.of(parts[1]).filter(ClaimAnnotations::isLeaf)));
+      all.add(new KeptDirectory(parts[0], Optional.of(parts[1]).filter(DirectoryNames::isLeaf)));
     }
     return new VolumeMarks(directory, Optional.of(MEMBER), all, Optional.of(uid));
   }

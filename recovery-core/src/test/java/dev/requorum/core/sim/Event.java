@@ -1,6 +1,6 @@
 package dev.requorum.core.sim;
 
-import dev.requorum.core.internal.quorum.CopiedData;
+import dev.requorum.core.volumes.CopiedData;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.kubernetes.WorkloadPart;
 import dev.requorum.ports.record.Step;

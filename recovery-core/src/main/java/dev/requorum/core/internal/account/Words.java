@@ -63,11 +63,6 @@ public final class Words {
     return paused() + ". Otherwise: " + otherwise;
   }
 
-  public static String copied(String original) {
-    return "The volumes are copies of those of cluster %s, whose members must not run twice. To use the data, create the EtcdCluster anew with spec.bootstrap.volumes"
-        .formatted(original);
-  }
-
   public static String atRevisions(List<PassedOver> members) {
     return names(
         members.stream().map(m -> "%s (revision %d)".formatted(m.name(), m.revision())).toList());

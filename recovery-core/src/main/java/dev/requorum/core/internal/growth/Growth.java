@@ -9,9 +9,9 @@ import dev.requorum.core.Action;
 import dev.requorum.core.Observation;
 import dev.requorum.core.internal.NextStep;
 import dev.requorum.core.internal.account.Words;
-import dev.requorum.core.internal.quorum.CopiedData;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.core.quorum.Voter;
+import dev.requorum.core.volumes.CopiedData;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.etcd.Member;
 import dev.requorum.ports.kubernetes.OrdinalWindow;
@@ -93,7 +93,7 @@ public final class Growth {
   private Optional<NextStep> leaveOriginalAlone() {
     List<URI> peerUrls = context.members.stream().flatMap(m -> m.peerUrls().stream()).toList();
     return CopiedData.original(peerUrls, context.cluster)
-        .map(original -> block(Reason.COPIED_VOLUMES, Words.copied(original.toString())));
+        .map(original -> block(Reason.COPIED_VOLUMES, CopiedData.advice(original.toString())));
   }
 
   /** A leftover flag would drop the other members at the next restart. */

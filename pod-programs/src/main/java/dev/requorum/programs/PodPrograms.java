@@ -1,0 +1,33 @@
+package dev.requorum.programs;
+
+import dev.requorum.ports.task.TaskCommands;
+import dev.requorum.programs.backup.BackupCommands;
+import dev.requorum.programs.backup.PodFiles;
+import dev.requorum.programs.volumes.VolumeCommands;
+import java.io.PrintStream;
+import java.util.List;
+import java.util.OptionalInt;
+
+/** Runs the command that a pod of the operator's image was given. */
+public record PodPrograms(PrintStream out, PrintStream err) {
+
+  /**
+   * Runs the command that the first word names. Returns its exit code; empty if there is no such
+   * command.
+   */
+  public OptionalInt run(List<String> words) {
+    return switch (words.get(0)) {
+      case TaskCommands.COPY_DIRECTORY,
+          TaskCommands.REMOVE_DIRECTORY,
+          TaskCommands.REMOVE_EARLIER_TRIES,
+          TaskCommands.CHECK_DATA ->
+          OptionalInt.of(new VolumeCommands(out, err).run(words));
+      case TaskCommands.SAVE_SNAPSHOT,
+          TaskCommands.MAKE_BACKUP,
+          TaskCommands.FETCH_BACKUP,
+          TaskCommands.LIST_BACKUPS ->
+          OptionalInt.of(new BackupCommands(PodFiles.POD, out, err).run(words));
+      default -> OptionalInt.empty();
+    };
+  }
+}

@@ -1,0 +1,126 @@
+package dev.requorum.programs.backup;
+
+import com.google.common.hash.Hashing;
+import com.google.common.hash.HashingOutputStream;
+import com.google.common.io.CountingOutputStream;
+import com.google.common.util.concurrent.Uninterruptibles;
+import dev.requorum.jetcd.EtcdChannels;
+import dev.requorum.jetcd.MemberContent;
+import dev.requorum.jetcd.TlsIdentity;
+import dev.requorum.ports.PortFailure;
+import dev.requorum.ports.etcd.MemberEndpoint;
+import dev.requorum.ports.task.BackupDescription;
+import dev.requorum.ports.task.StoreOrder;
+import dev.requorum.ports.task.StoreResult;
+import dev.requorum.ports.task.TaskPaths;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.zip.Deflater;
+import java.util.zip.GZIPOutputStream;
+
+/**
+ * {@code make-backup}: waits until an etcd serves the restored snapshot, uploads the snapshot, and
+ * only then writes its description. Then it deletes old backups of the same cluster, unless that
+ * has lost its quorum meanwhile, or the snapshot may be wrong. The last container of a backup's pod
+ * runs it.
+ *
+ * <p>If no {@link SaveSnapshotCommand} has compared the snapshot, it does that first.
+ */
+record MakeBackupCommand(StoreOrder order) {
+
+  private static final Duration START = Duration.ofMinutes(10);
+  private static final Duration PAUSE = Duration.ofMillis(200);
+
+  void run(PodFiles place) throws IOException {
+    Optional<TlsIdentity> identity = place.identity();
+    try (Bucket bucket = new Bucket(order.destination());
+        EtcdChannels channels = new EtcdChannels(any -> identity)) {
+      String directory = Catalog.directory(order.cluster(), order.uid());
+      bucket.list(directory); // soon says what is wrong; a large upload may take longer
+      var voters =
+          new Voters(
+              new MemberContent(channels),
+              order.members().keySet(),
+              Voters.endpoints(order.cluster(), order.members()));
+      Proof proof =
+          Files.exists(place.proof())
+              ? Json.read(Files.readString(place.proof()), Proof.class)
+              : Proof.of(place.snapshot(), order.members().keySet(), voters);
+      awaitRestored(voters);
+      BackupName name = new BackupName(directory, order.takenAt(), proof.hash().revision());
+      var backup = bucket.upload(name.snapshot(), out -> pack(place.snapshot(), out, name, proof));
+      Catalog catalog = new Catalog(bucket);
+      catalog.add(name, backup);
+      String notDeleted = "";
+      try {
+        if (proof.mayBeWrong()) {
+          notDeleted = "the new backup may have wrong data";
+        } else if (voters.haveLeader()) {
+          catalog.prune(directory, order.retention(), order.takenAt());
+        }
+      } catch (BackupFailure | PortFailure e) {
+        notDeleted = String.valueOf(e.getMessage()); // the new backup still counts
+      }
+      place.say(Json.write(new StoreResult(backup, notDeleted, proof.mayBeWrong())));
+    }
+  }
+
+  /** Waits until the etcd beside this container serves the restored snapshot. */
+  private void awaitRestored(Voters voters) {
+    String scheme = voters.running().get(0).clientUrl().getScheme();
+    URI url = URI.create(scheme + "://127.0.0.1:" + TaskPaths.RESTORED_PORT);
+    MemberEndpoint restored =
+        Voters.endpoints(order.cluster(), Map.of(order.cluster().memberName(0), url)).get(0);
+    Instant end = Instant.now().plus(START);
+    while (true) {
+      try {
+        voters.content().revision(restored);
+        return;
+      } catch (PortFailure e) {
+        if (Instant.now().isAfter(end)) {
+          throw new BackupFailure("etcd does not start with the snapshot: " + e.getMessage());
+        }
+        Uninterruptibles.sleepUninterruptibly(PAUSE);
+      }
+    }
+  }
+
+  private BackupDescription pack(Path snapshot, OutputStream out, BackupName name, Proof proof)
+      throws IOException {
+    HashingOutputStream hashed = new HashingOutputStream(Hashing.sha256(), out);
+    CountingOutputStream counted = new CountingOutputStream(hashed);
+    GZIPOutputStream packed = new FastGzip(counted);
+    long databaseBytes = Files.copy(snapshot, packed);
+    packed.finish();
+    return new BackupDescription(
+        BackupDescription.FORMAT,
+        order.cluster().namespace(),
+        order.cluster().name(),
+        order.uid(),
+        name.snapshot(),
+        order.takenAt(),
+        name.revision(),
+        order.etcdVersion(),
+        databaseBytes,
+        counted.getCount(),
+        hashed.hash().toString(),
+        proof.hash().value(),
+        proof.notCompared(),
+        proof.voters().corrupt());
+  }
+
+  /** Four times faster than the default, and the file is a fifth larger. */
+  private static final class FastGzip extends GZIPOutputStream {
+    FastGzip(OutputStream out) throws IOException {
+      super(out, 1 << 16);
+      def.setLevel(Deflater.BEST_SPEED);
+    }
+  }
+}

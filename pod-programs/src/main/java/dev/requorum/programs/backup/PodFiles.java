@@ -1,0 +1,49 @@
+package dev.requorum.programs.backup;
+
+import dev.requorum.jetcd.TlsIdentity;
+import dev.requorum.ports.task.TaskPaths;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * The files of a pod that makes or restores a backup.
+ *
+ * @param scratch a directory with room for the data
+ * @param certificates the directory with which members are asked over TLS: {@code tls.crt}, {@code
+ *     tls.key} and {@code ca.crt}. It does not exist if they serve in plain text
+ * @param message what becomes the termination message of the container
+ */
+public record PodFiles(Path scratch, Path certificates, Path message) {
+
+  /** The layout of the operator's pods. */
+  public static final PodFiles POD =
+      new PodFiles(
+          Path.of(TaskPaths.SCRATCH),
+          Path.of(TaskPaths.CERTIFICATES),
+          Path.of("/dev/termination-log"));
+
+  public Path snapshot() {
+    return scratch.resolve(TaskPaths.SNAPSHOT_FILE);
+  }
+
+  /** What the comparison of the snapshot found, for the last container. */
+  Path proof() {
+    return scratch.resolve("proof.json");
+  }
+
+  Optional<TlsIdentity> identity() throws IOException {
+    return Files.isDirectory(certificates)
+        ? Optional.of(
+            new TlsIdentity(
+                Files.readString(certificates.resolve("tls.crt")),
+                Files.readString(certificates.resolve("tls.key")),
+                Files.readString(certificates.resolve("ca.crt"))))
+        : Optional.empty();
+  }
+
+  void say(String words) throws IOException {
+    Files.writeString(message, words);
+  }
+}

@@ -1,0 +1,2 @@
+/** The commands that make, fetch and list backups. */
+package dev.requorum.programs.backup;

@@ -1,0 +1,2 @@
+/** Reads the file of an etcd database. */
+package dev.requorum.programs.bolt;

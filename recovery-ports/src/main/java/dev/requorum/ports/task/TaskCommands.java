@@ -1,0 +1,56 @@
+package dev.requorum.ports.task;
+
+/** The commands of the operator's image that pods run, and their exit codes. */
+public final class TaskCommands {
+
+  /** Takes a {@link SaveOrder}. */
+  public static final String SAVE_SNAPSHOT = "save-snapshot";
+
+  /** Takes a {@link StoreOrder}. Its termination message is a {@link StoreResult}. */
+  public static final String MAKE_BACKUP = "make-backup";
+
+  /** Takes a {@link FetchOrder}. Its termination message describes the backup. */
+  public static final String FETCH_BACKUP = "fetch-backup";
+
+  /** Takes a {@link Destination}, a namespace and a name. Prints the backups, the newest first. */
+  public static final String LIST_BACKUPS = "list-backups";
+
+  /** Takes a mount, the directory to copy, and the name of the copy. */
+  public static final String COPY_DIRECTORY = "copy-directory";
+
+  /** Takes a mount, the directory to remove, and the directory in use. */
+  public static final String REMOVE_DIRECTORY = "remove-directory";
+
+  /** Takes a mount, and the directory of the current try of a bootstrap. */
+  public static final String REMOVE_EARLIER_TRIES = "remove-earlier-tries";
+
+  /** Takes a mount, a directory, and the namespace and name of a cluster. */
+  public static final String CHECK_DATA = "check-data";
+
+  /** The exit code of {@value #CHECK_DATA} if the data is a copy of another cluster's. */
+  public static final int COPIED = 3;
+
+  /**
+   * The exit code of {@value #FETCH_BACKUP} if it read the file, and the content cannot be used. It
+   * is not a small number, because Java exits with 3 if it runs out of memory.
+   */
+  public static final int DAMAGED = 65;
+
+  /**
+   * The exit code of {@value #FETCH_BACKUP} if the destination answered that it has no such backup.
+   */
+  public static final int MISSING = 66;
+
+  /**
+   * The exit code of {@value #FETCH_BACKUP} if it is certain that the cluster was never backed up
+   * there: the destination can be read, and has no file of it at all.
+   */
+  public static final int NEVER_BACKED_UP = 67;
+
+  /**
+   * The exit code of {@value #FETCH_BACKUP} if the snapshot is larger than its {@link ClaimRoom}.
+   */
+  public static final int TOO_LARGE = 68;
+
+  private TaskCommands() {}
+}

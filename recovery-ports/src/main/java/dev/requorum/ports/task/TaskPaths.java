@@ -1,0 +1,21 @@
+package dev.requorum.ports.task;
+
+/** Where the containers of a pod that makes or restores a backup find each other. */
+public final class TaskPaths {
+
+  /** The scratch space that they share. */
+  public static final String SCRATCH = "/backup";
+
+  /** The name of the snapshot in the scratch space. */
+  public static final String SNAPSHOT_FILE = "snapshot.db";
+
+  public static final String SNAPSHOT = SCRATCH + "/" + SNAPSHOT_FILE;
+
+  /** The directory with {@code tls.crt}, {@code tls.key} and {@code ca.crt} for the members. */
+  public static final String CERTIFICATES = "/client";
+
+  /** The port of the etcd that serves the restored snapshot. */
+  public static final int RESTORED_PORT = 2379;
+
+  private TaskPaths() {}
+}
