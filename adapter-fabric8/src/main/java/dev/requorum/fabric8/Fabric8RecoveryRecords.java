@@ -1,8 +1,8 @@
 package dev.requorum.fabric8;
 
-import dev.requorum.fabric8.internal.ApiServer;
-import dev.requorum.fabric8.internal.ClusterReader;
-import dev.requorum.fabric8.internal.JsonPatch;
+import dev.requorum.fabric8.objects.ApiServer;
+import dev.requorum.fabric8.objects.ClusterReader;
+import dev.requorum.fabric8.objects.JsonPatch;
 import dev.requorum.fabric8.status.RecoveryStatusJson;
 import dev.requorum.fabric8.status.RecoveryStatusMapper;
 import dev.requorum.fabric8.status.UnreadableStatusException;

@@ -1,16 +1,16 @@
 package dev.requorum.fabric8;
 
 import com.google.common.collect.Lists;
-import dev.requorum.fabric8.internal.ApiServer;
-import dev.requorum.fabric8.internal.ClaimAnnotations;
-import dev.requorum.fabric8.internal.ClusterReader;
 import dev.requorum.fabric8.internal.DryRun;
 import dev.requorum.fabric8.internal.EmptyClaim;
-import dev.requorum.fabric8.internal.JsonPatch;
 import dev.requorum.fabric8.internal.RestoreLook;
-import dev.requorum.fabric8.internal.RestorePod;
-import dev.requorum.fabric8.internal.StatefulSets;
-import dev.requorum.fabric8.internal.Volumes;
+import dev.requorum.fabric8.objects.ApiServer;
+import dev.requorum.fabric8.objects.ClaimAnnotations;
+import dev.requorum.fabric8.objects.ClusterReader;
+import dev.requorum.fabric8.objects.JsonPatch;
+import dev.requorum.fabric8.objects.StatefulSets;
+import dev.requorum.fabric8.objects.Volumes;
+import dev.requorum.fabric8.task.RestorePod;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Fact;
 import dev.requorum.ports.Outcome;

@@ -1,15 +1,15 @@
 package dev.requorum.fabric8;
 
-import dev.requorum.fabric8.internal.ApiServer;
-import dev.requorum.fabric8.internal.ClaimAnnotations;
-import dev.requorum.fabric8.internal.ClusterReader;
 import dev.requorum.fabric8.internal.InitialClusterWriter;
-import dev.requorum.fabric8.internal.JsonPatch;
-import dev.requorum.fabric8.internal.Nodes;
 import dev.requorum.fabric8.internal.StatefulSetWriter;
-import dev.requorum.fabric8.internal.StatefulSets;
-import dev.requorum.fabric8.internal.Volumes;
 import dev.requorum.fabric8.internal.WorkloadLook;
+import dev.requorum.fabric8.objects.ApiServer;
+import dev.requorum.fabric8.objects.ClaimAnnotations;
+import dev.requorum.fabric8.objects.ClusterReader;
+import dev.requorum.fabric8.objects.JsonPatch;
+import dev.requorum.fabric8.objects.Nodes;
+import dev.requorum.fabric8.objects.StatefulSets;
+import dev.requorum.fabric8.objects.Volumes;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Outcome;
 import dev.requorum.ports.kubernetes.InitialCluster;

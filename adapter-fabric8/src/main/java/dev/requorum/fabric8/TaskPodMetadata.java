@@ -1,6 +1,6 @@
 package dev.requorum.fabric8;
 
-import dev.requorum.fabric8.internal.AzureIdentity;
+import dev.requorum.fabric8.task.AzureIdentity;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import java.util.Map;

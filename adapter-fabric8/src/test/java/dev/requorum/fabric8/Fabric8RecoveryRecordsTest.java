@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.requorum.fabric8.controlplane.Await;
 import dev.requorum.fabric8.controlplane.ControlPlane;
 import dev.requorum.fabric8.controlplane.Kubectl;
-import dev.requorum.fabric8.internal.JsonPatch;
+import dev.requorum.fabric8.objects.JsonPatch;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.record.RecordNotKept;
 import dev.requorum.ports.record.RecoveryRecord;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.requorum.fabric8.controlplane.ControlPlane;
 import dev.requorum.fabric8.controlplane.ControlPlaneRestorationWorld;
 import dev.requorum.fabric8.controlplane.Kubectl;
-import dev.requorum.fabric8.internal.StatefulSets;
+import dev.requorum.fabric8.objects.StatefulSets;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Outcome;
 import dev.requorum.ports.kubernetes.InitialCluster;

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonIncludeProperties;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.common.base.Throwables;
-import dev.requorum.fabric8.internal.ApiServer;
+import dev.requorum.fabric8.objects.ApiServer;
 import dev.requorum.operator.api.EtcdBackup;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.config.StartFailure;

@@ -1,7 +1,7 @@
 package dev.requorum.operator;
 
-import dev.requorum.fabric8.internal.ApiFailure;
-import dev.requorum.fabric8.internal.ApiServer;
+import dev.requorum.fabric8.objects.ApiFailure;
+import dev.requorum.fabric8.objects.ApiServer;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.config.OperatorConfig;
 import dev.requorum.operator.config.StartFailure;

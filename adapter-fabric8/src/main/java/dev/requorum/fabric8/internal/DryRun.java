@@ -2,6 +2,12 @@ package dev.requorum.fabric8.internal;
 
 import com.google.common.base.Splitter;
 import dev.requorum.fabric8.TaskPodMetadata;
+import dev.requorum.fabric8.objects.ApiFailure;
+import dev.requorum.fabric8.objects.ApiServer;
+import dev.requorum.fabric8.objects.ClusterReader;
+import dev.requorum.fabric8.objects.JsonPatch;
+import dev.requorum.fabric8.objects.StatefulSets;
+import dev.requorum.fabric8.task.RestorePod;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.kubernetes.RestoreOrder;
 import dev.requorum.ports.record.Strategy;

@@ -1,6 +1,10 @@
 package dev.requorum.fabric8.internal;
 
 import dev.requorum.fabric8.InitialClusterData;
+import dev.requorum.fabric8.objects.ClaimAnnotations;
+import dev.requorum.fabric8.objects.ClusterReader;
+import dev.requorum.fabric8.objects.StatefulSets;
+import dev.requorum.fabric8.objects.Volumes;
 import dev.requorum.ports.Outcome;
 import dev.requorum.ports.kubernetes.InitialCluster;
 import dev.requorum.ports.kubernetes.PersistentVolumeView;

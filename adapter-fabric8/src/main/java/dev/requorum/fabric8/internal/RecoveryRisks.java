@@ -1,6 +1,8 @@
 package dev.requorum.fabric8.internal;
 
 import dev.requorum.fabric8.InitialClusterData;
+import dev.requorum.fabric8.objects.EtcdContainer;
+import dev.requorum.fabric8.objects.StatefulSets;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.kubernetes.OrdinalWindow;
 import io.fabric8.kubernetes.api.model.ConfigMap;

@@ -1,6 +1,14 @@
 package dev.requorum.fabric8.internal;
 
 import dev.requorum.fabric8.BackupSource;
+import dev.requorum.fabric8.objects.ApiServer;
+import dev.requorum.fabric8.objects.Causes;
+import dev.requorum.fabric8.objects.ClusterReader;
+import dev.requorum.fabric8.objects.Pods;
+import dev.requorum.fabric8.objects.VolumeReach;
+import dev.requorum.fabric8.objects.Volumes;
+import dev.requorum.fabric8.task.RestorePod;
+import dev.requorum.fabric8.task.TaskResult;
 import dev.requorum.ports.kubernetes.RestoreView;
 import dev.requorum.ports.kubernetes.RestoreView.Cause;
 import io.fabric8.kubernetes.api.model.ContainerState;

@@ -1,6 +1,11 @@
 package dev.requorum.fabric8.internal;
 
 import dev.requorum.fabric8.InitialClusterData;
+import dev.requorum.fabric8.objects.ApiServer;
+import dev.requorum.fabric8.objects.ClusterReader;
+import dev.requorum.fabric8.objects.EtcdContainer;
+import dev.requorum.fabric8.objects.JsonPatch;
+import dev.requorum.fabric8.objects.StatefulSets;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Outcome;
 import dev.requorum.ports.kubernetes.InitialCluster;

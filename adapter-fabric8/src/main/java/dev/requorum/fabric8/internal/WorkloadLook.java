@@ -2,6 +2,14 @@ package dev.requorum.fabric8.internal;
 
 import com.google.common.collect.Sets;
 import dev.requorum.fabric8.InitialClusterData;
+import dev.requorum.fabric8.objects.ApiServer;
+import dev.requorum.fabric8.objects.Causes;
+import dev.requorum.fabric8.objects.ClusterReader;
+import dev.requorum.fabric8.objects.Nodes;
+import dev.requorum.fabric8.objects.Pods;
+import dev.requorum.fabric8.objects.StatefulSets;
+import dev.requorum.fabric8.objects.VolumeReach;
+import dev.requorum.fabric8.objects.Volumes;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Fact;
 import dev.requorum.ports.kubernetes.PersistentVolumeView;

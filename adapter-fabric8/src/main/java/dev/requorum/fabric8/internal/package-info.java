@@ -1,5 +1,2 @@
-/**
- * Reads and writes the Kubernetes objects of a cluster. Every request goes through {@link
- * dev.requorum.fabric8.internal.ApiServer}, and {@code ClusterReader} finds the objects.
- */
+/** The steps of the ports {@code Workload} and {@code Restoration}. */
 package dev.requorum.fabric8.internal;

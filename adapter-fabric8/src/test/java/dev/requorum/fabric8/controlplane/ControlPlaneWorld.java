@@ -3,7 +3,7 @@ package dev.requorum.fabric8.controlplane;
 import static dev.requorum.fabric8.controlplane.Kubectl.patch;
 
 import dev.requorum.fabric8.Fabric8Workload;
-import dev.requorum.fabric8.internal.EtcdContainer;
+import dev.requorum.fabric8.objects.EtcdContainer;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.kubernetes.EvictionWorld;
 import dev.requorum.ports.kubernetes.Workload;

@@ -3,7 +3,7 @@ package dev.requorum.fabric8.controlplane;
 import static dev.requorum.fabric8.controlplane.Kubectl.patch;
 import static dev.requorum.fabric8.controlplane.Manifests.parse;
 
-import dev.requorum.fabric8.internal.StatefulSets;
+import dev.requorum.fabric8.objects.StatefulSets;
 import io.fabric8.kubernetes.api.model.Binding;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.PersistentVolume;

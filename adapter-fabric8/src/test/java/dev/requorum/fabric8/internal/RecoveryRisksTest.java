@@ -6,6 +6,8 @@ import dev.requorum.fabric8.Fabric8Restoration;
 import dev.requorum.fabric8.controlplane.ControlPlane;
 import dev.requorum.fabric8.controlplane.ControlPlaneWorld;
 import dev.requorum.fabric8.controlplane.Kubectl;
+import dev.requorum.fabric8.objects.JsonPatch;
+import dev.requorum.fabric8.objects.StatefulSets;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.kubernetes.InitialCluster;
 import dev.requorum.ports.kubernetes.OrdinalWindow;

@@ -2,7 +2,7 @@ package dev.requorum.e2e.hunt;
 
 import com.google.common.collect.Maps;
 import dev.requorum.e2e.fixture.TestCluster;
-import dev.requorum.fabric8.internal.ClaimAnnotations;
+import dev.requorum.fabric8.objects.ClaimAnnotations;
 import dev.requorum.fabric8.status.RecoveryStatus;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;

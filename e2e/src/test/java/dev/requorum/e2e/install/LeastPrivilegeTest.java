@@ -10,7 +10,7 @@ import dev.requorum.e2e.fixture.Yaml;
 import dev.requorum.e2e.stage.CertManager;
 import dev.requorum.e2e.stage.Scenario;
 import dev.requorum.e2e.world.AuditLog;
-import dev.requorum.fabric8.internal.ClaimAnnotations;
+import dev.requorum.fabric8.objects.ClaimAnnotations;
 import io.fabric8.kubernetes.api.model.rbac.ClusterRole;
 import io.fabric8.kubernetes.api.model.rbac.PolicyRule;
 import io.fabric8.kubernetes.api.model.rbac.Role;

@@ -2,9 +2,9 @@ package dev.requorum.operator.backup;
 
 import com.google.common.collect.Maps;
 import dev.requorum.core.engine.Turn;
-import dev.requorum.core.internal.EtcdRelease;
 import dev.requorum.core.quorum.Verdict;
 import dev.requorum.core.quorum.Voter;
+import dev.requorum.core.release.EtcdRelease;
 import dev.requorum.ports.etcd.MemberStatus;
 import java.net.URI;
 import java.util.Comparator;

@@ -1,9 +1,9 @@
 package dev.requorum.operator.backup;
 
-import dev.requorum.fabric8.internal.ClusterReader;
-import dev.requorum.fabric8.internal.EtcdContainer;
-import dev.requorum.fabric8.internal.TaskPod;
-import dev.requorum.fabric8.internal.TaskResult;
+import dev.requorum.fabric8.objects.ClusterReader;
+import dev.requorum.fabric8.objects.EtcdContainer;
+import dev.requorum.fabric8.task.TaskPod;
+import dev.requorum.fabric8.task.TaskResult;
 import dev.requorum.jetcd.TlsIdentities;
 import dev.requorum.jetcd.TlsIdentity;
 import dev.requorum.operator.api.EtcdBackup;

@@ -4,7 +4,7 @@ import static dev.requorum.operator.status.Finding.Type.BACKED_UP;
 
 import dev.requorum.core.engine.Turn;
 import dev.requorum.fabric8.BackupSource;
-import dev.requorum.fabric8.internal.ApiServer;
+import dev.requorum.fabric8.objects.ApiServer;
 import dev.requorum.jetcd.TlsIdentities;
 import dev.requorum.operator.api.DestinationSpec;
 import dev.requorum.operator.api.EtcdBackup;

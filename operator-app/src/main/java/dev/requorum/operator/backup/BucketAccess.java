@@ -2,8 +2,8 @@ package dev.requorum.operator.backup;
 
 import com.google.common.base.Strings;
 import dev.requorum.core.bucket.Endpoints;
-import dev.requorum.fabric8.internal.AzureIdentity;
-import dev.requorum.fabric8.internal.TaskPod;
+import dev.requorum.fabric8.task.AzureIdentity;
+import dev.requorum.fabric8.task.TaskPod;
 import dev.requorum.operator.api.DestinationSpec;
 import dev.requorum.ports.task.Destination;
 import dev.requorum.ports.task.Destination.MountedSecret;

@@ -1,6 +1,6 @@
 package dev.requorum.operator.backup;
 
-import dev.requorum.fabric8.internal.TaskPod;
+import dev.requorum.fabric8.task.TaskPod;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.objects.Ownership;
 import dev.requorum.operator.objects.PodDefaults;

@@ -1,8 +1,8 @@
 package dev.requorum.operator.backup;
 
 import com.google.common.collect.Comparators;
-import dev.requorum.fabric8.internal.ApiFailure;
-import dev.requorum.fabric8.internal.TaskPod;
+import dev.requorum.fabric8.objects.ApiFailure;
+import dev.requorum.fabric8.task.TaskPod;
 import dev.requorum.operator.database.Quota;
 import dev.requorum.operator.objects.ClusterApi;
 import dev.requorum.operator.spec.TaskPodsAsked;

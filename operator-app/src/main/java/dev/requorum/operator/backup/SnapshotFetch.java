@@ -1,8 +1,8 @@
 package dev.requorum.operator.backup;
 
 import com.google.common.base.Strings;
-import dev.requorum.fabric8.internal.EtcdContainer;
-import dev.requorum.fabric8.internal.TaskPod;
+import dev.requorum.fabric8.objects.EtcdContainer;
+import dev.requorum.fabric8.task.TaskPod;
 import dev.requorum.operator.api.BootstrapSpec;
 import dev.requorum.operator.api.DestinationSpec;
 import dev.requorum.operator.api.EtcdCluster;

@@ -1,6 +1,6 @@
 package dev.requorum.operator.certificates;
 
-import dev.requorum.fabric8.internal.ApiFailure;
+import dev.requorum.fabric8.objects.ApiFailure;
 import dev.requorum.jetcd.TlsIdentity;
 import dev.requorum.operator.objects.Ensured;
 import dev.requorum.operator.objects.Ensured.Refusal;

@@ -1,7 +1,7 @@
 package dev.requorum.operator.certificates;
 
 import com.google.common.net.InetAddresses;
-import dev.requorum.fabric8.internal.JsonPatch;
+import dev.requorum.fabric8.objects.JsonPatch;
 import dev.requorum.operator.objects.Ownership;
 import dev.requorum.operator.spec.TlsAsked.Issuer;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;

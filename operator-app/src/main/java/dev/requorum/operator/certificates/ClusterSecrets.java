@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Comparator.comparing;
 
 import com.google.common.hash.Hashing;
-import dev.requorum.fabric8.internal.JsonPatch;
+import dev.requorum.fabric8.objects.JsonPatch;
 import dev.requorum.jetcd.TlsIdentity;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.objects.Ensured;

@@ -1,7 +1,7 @@
 package dev.requorum.operator.certificates;
 
 import dev.requorum.core.internal.Endpoints;
-import dev.requorum.fabric8.internal.StatefulSets;
+import dev.requorum.fabric8.objects.StatefulSets;
 import dev.requorum.jetcd.PresentedCertificates;
 import dev.requorum.operator.objects.ClusterApi;
 import dev.requorum.operator.objects.EtcdStatefulSet;

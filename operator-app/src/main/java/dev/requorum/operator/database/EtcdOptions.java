@@ -1,7 +1,7 @@
 package dev.requorum.operator.database;
 
 import com.google.common.primitives.Longs;
-import dev.requorum.fabric8.internal.EtcdContainer;
+import dev.requorum.fabric8.objects.EtcdContainer;
 import dev.requorum.operator.api.EtcdCluster;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import java.util.List;

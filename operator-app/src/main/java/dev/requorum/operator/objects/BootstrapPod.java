@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.hash.Hashing;
 import dev.requorum.core.growth.BootstrapTry;
-import dev.requorum.fabric8.internal.ClaimAnnotations;
-import dev.requorum.fabric8.internal.RestorePod;
-import dev.requorum.fabric8.internal.TaskPod;
+import dev.requorum.fabric8.objects.ClaimAnnotations;
+import dev.requorum.fabric8.task.RestorePod;
+import dev.requorum.fabric8.task.TaskPod;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.api.EtcdClusterSpec;
 import dev.requorum.operator.spec.ClusterRequest;

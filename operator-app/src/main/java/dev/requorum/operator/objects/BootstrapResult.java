@@ -2,9 +2,9 @@ package dev.requorum.operator.objects;
 
 import dev.requorum.core.growth.BootstrapView;
 import dev.requorum.core.growth.BootstrapView.PodState;
-import dev.requorum.fabric8.internal.ClusterReader;
-import dev.requorum.fabric8.internal.RestorePod;
-import dev.requorum.fabric8.internal.TaskResult;
+import dev.requorum.fabric8.objects.ClusterReader;
+import dev.requorum.fabric8.task.RestorePod;
+import dev.requorum.fabric8.task.TaskResult;
 import dev.requorum.operator.api.BootstrapSpec;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.ports.task.BackupDescription;

@@ -2,7 +2,7 @@ package dev.requorum.operator.objects;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.requorum.fabric8.internal.StatefulSets;
+import dev.requorum.fabric8.objects.StatefulSets;
 import dev.requorum.operator.api.EtcdClusterSpec;
 import dev.requorum.operator.api.StorageSpec;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;

@@ -1,9 +1,9 @@
 package dev.requorum.operator.objects;
 
 import dev.requorum.core.growth.BootstrapTry;
-import dev.requorum.fabric8.internal.ClaimAnnotations;
-import dev.requorum.fabric8.internal.JsonPatch;
-import dev.requorum.fabric8.internal.RestorePod;
+import dev.requorum.fabric8.objects.ClaimAnnotations;
+import dev.requorum.fabric8.objects.JsonPatch;
+import dev.requorum.fabric8.task.RestorePod;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Instant;

@@ -2,10 +2,10 @@ package dev.requorum.operator.objects;
 
 import com.google.common.collect.Maps;
 import dev.requorum.fabric8.InitialClusterData;
-import dev.requorum.fabric8.internal.ApiServer;
-import dev.requorum.fabric8.internal.ClusterReader;
-import dev.requorum.fabric8.internal.EtcdContainer;
-import dev.requorum.fabric8.internal.JsonPatch;
+import dev.requorum.fabric8.objects.ApiServer;
+import dev.requorum.fabric8.objects.ClusterReader;
+import dev.requorum.fabric8.objects.EtcdContainer;
+import dev.requorum.fabric8.objects.JsonPatch;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.ports.ClusterRef;
 import io.fabric8.kubernetes.api.model.ConfigMap;

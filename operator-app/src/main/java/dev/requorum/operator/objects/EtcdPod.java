@@ -3,7 +3,7 @@ package dev.requorum.operator.objects;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.requorum.fabric8.InitialClusterData;
-import dev.requorum.fabric8.internal.EtcdContainer;
+import dev.requorum.fabric8.objects.EtcdContainer;
 import dev.requorum.operator.api.EtcdClusterSpec;
 import dev.requorum.operator.api.PodTemplate;
 import dev.requorum.operator.spec.ClusterRequest;

@@ -1,9 +1,9 @@
 package dev.requorum.operator.objects;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.requorum.fabric8.internal.EtcdContainer;
-import dev.requorum.fabric8.internal.JsonPatch;
-import dev.requorum.fabric8.internal.StatefulSets;
+import dev.requorum.fabric8.objects.EtcdContainer;
+import dev.requorum.fabric8.objects.JsonPatch;
+import dev.requorum.fabric8.objects.StatefulSets;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.api.StorageSpec;
 import dev.requorum.operator.spec.ClusterRequest;

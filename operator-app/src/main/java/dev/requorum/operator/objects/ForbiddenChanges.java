@@ -1,8 +1,8 @@
 package dev.requorum.operator.objects;
 
-import dev.requorum.core.internal.EtcdRelease;
-import dev.requorum.core.internal.growth.UpgradePath;
-import dev.requorum.fabric8.internal.EtcdContainer;
+import dev.requorum.core.release.EtcdRelease;
+import dev.requorum.core.release.UpgradePath;
+import dev.requorum.fabric8.objects.EtcdContainer;
 import dev.requorum.operator.api.EtcdClusterStatus;
 import dev.requorum.operator.spec.ClusterRequest;
 import dev.requorum.ports.Reason;

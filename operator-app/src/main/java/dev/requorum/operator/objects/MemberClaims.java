@@ -1,12 +1,12 @@
 package dev.requorum.operator.objects;
 
-import static dev.requorum.fabric8.internal.ClusterReader.claimName;
+import static dev.requorum.fabric8.objects.ClusterReader.claimName;
 
 import com.google.common.base.Strings;
 import dev.requorum.core.engine.Turn;
 import dev.requorum.core.quorum.Verdict;
-import dev.requorum.fabric8.internal.ApiFailure;
-import dev.requorum.fabric8.internal.StatefulSets;
+import dev.requorum.fabric8.objects.ApiFailure;
+import dev.requorum.fabric8.objects.StatefulSets;
 import dev.requorum.operator.objects.Ensured.Refusal;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.Reason;

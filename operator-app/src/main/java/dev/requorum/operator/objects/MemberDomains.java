@@ -2,8 +2,8 @@ package dev.requorum.operator.objects;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
-import dev.requorum.fabric8.internal.ApiServer;
-import dev.requorum.fabric8.internal.EtcdContainer;
+import dev.requorum.fabric8.objects.ApiServer;
+import dev.requorum.fabric8.objects.EtcdContainer;
 import dev.requorum.operator.api.EtcdCluster;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package dev.requorum.operator.objects;
 
-import dev.requorum.fabric8.internal.EtcdContainer;
-import dev.requorum.fabric8.internal.StatefulSets;
+import dev.requorum.fabric8.objects.EtcdContainer;
+import dev.requorum.fabric8.objects.StatefulSets;
 import dev.requorum.operator.spec.Times;
 import dev.requorum.ports.kubernetes.Serving;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;

@@ -1,6 +1,6 @@
 package dev.requorum.operator.objects;
 
-import dev.requorum.fabric8.internal.ApiFailure;
+import dev.requorum.fabric8.objects.ApiFailure;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.Reason;
 import io.fabric8.kubernetes.api.model.HasMetadata;

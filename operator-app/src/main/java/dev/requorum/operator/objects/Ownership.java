@@ -1,6 +1,6 @@
 package dev.requorum.operator.objects;
 
-import dev.requorum.fabric8.internal.ClaimAnnotations;
+import dev.requorum.fabric8.objects.ClaimAnnotations;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.ports.Reason;
 import io.fabric8.kubernetes.api.model.HasMetadata;

@@ -1,8 +1,8 @@
 package dev.requorum.operator.objects;
 
 import com.google.common.base.Strings;
-import dev.requorum.fabric8.internal.ClaimAnnotations;
-import dev.requorum.fabric8.internal.JsonPatch;
+import dev.requorum.fabric8.objects.ClaimAnnotations;
+import dev.requorum.fabric8.objects.JsonPatch;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.api.StorageSpec;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;

@@ -1,7 +1,7 @@
 package dev.requorum.operator.objects;
 
-import dev.requorum.fabric8.internal.JsonPatch;
-import dev.requorum.fabric8.internal.StatefulSets;
+import dev.requorum.fabric8.objects.JsonPatch;
+import dev.requorum.fabric8.objects.StatefulSets;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.DeleteOptions;
 import io.fabric8.kubernetes.api.model.DeleteOptionsBuilder;

@@ -4,7 +4,6 @@ import static dev.requorum.operator.objects.EtcdPod.CLIENT_PORT;
 import static dev.requorum.operator.objects.EtcdPod.PEER_PORT;
 
 import dev.requorum.core.engine.Turn;
-import dev.requorum.core.internal.quorum.DisruptionBudget;
 import dev.requorum.fabric8.Fabric8Restoration;
 import dev.requorum.fabric8.InitialClusterData;
 import dev.requorum.operator.api.EtcdCluster;
@@ -54,10 +53,7 @@ record SupportingObjects(EtcdCluster cluster) {
    */
   List<PodDisruptionBudget> budgets(Turn turn) {
     String name = cluster.name();
-    boolean incident = turn.record().ongoing().isPresent();
-    int size = turn.observation().goal().size();
-    int needed = DisruptionBudget.minAvailable(size, turn.assessment(), incident);
-    PodDisruptionBudget members = budget(name, Ownership.selector(cluster), needed);
+    PodDisruptionBudget members = budget(name, Ownership.selector(cluster), turn.minAvailable());
     // with a dot, because <name>-restore may be another cluster
     return ClusterObjects.isRebuilding(turn.record())
         ? List.of(members, budget(name + ".restore", Map.of(Fabric8Restoration.LABEL, name), 1))

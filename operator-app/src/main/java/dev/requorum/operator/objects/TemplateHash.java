@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.hash.Hashing;
-import dev.requorum.fabric8.internal.EtcdContainer;
-import dev.requorum.fabric8.internal.StatefulSets;
+import dev.requorum.fabric8.objects.EtcdContainer;
+import dev.requorum.fabric8.objects.StatefulSets;
 import dev.requorum.operator.api.EtcdClusterSpec;
 import dev.requorum.operator.api.PodTemplate;
 import io.fabric8.kubernetes.api.model.Container;

@@ -3,11 +3,11 @@ package dev.requorum.operator.round;
 import static dev.requorum.operator.status.Finding.Type.BOOTSTRAPPED;
 
 import com.google.common.collect.Comparators;
+import dev.requorum.core.Messages;
 import dev.requorum.core.RecoveryPolicy;
 import dev.requorum.core.engine.Turn;
 import dev.requorum.core.growth.Bootstrap;
 import dev.requorum.core.growth.BootstrapStep;
-import dev.requorum.core.internal.account.Words;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.certificates.CertificateState;
 import dev.requorum.operator.objects.Ensured;
@@ -194,14 +194,14 @@ record ClusterRound(
   /** Makes backups, watches the database, and reports what else would be done. */
   private Duration paused(RecoveryRecord record) {
     if (request.isEmpty()) {
-      return leaveAlone(Reason.PAUSED, Words.paused());
+      return leaveAlone(Reason.PAUSED, Messages.paused());
     }
-    wiring.status.announceRefusal(cluster, Reason.PAUSED, Words.paused());
+    wiring.status.announceRefusal(cluster, Reason.PAUSED, Messages.paused());
     Turn turn = wiring.engine.paused(request.get().goal(), request.get().policy(), record);
     StatusReport report = report(turn, Optional.empty());
     tendData(turn, report, true);
     Optional<String> pending = wiring.objects.pending(cluster);
-    pending.ifPresent(change -> report.refusing(Reason.PAUSED, Words.paused(change)));
+    pending.ifPresent(change -> report.refusing(Reason.PAUSED, Messages.paused(change)));
     wiring.status.write(cluster, report);
     return next(report, turn.recheckAfter());
   }

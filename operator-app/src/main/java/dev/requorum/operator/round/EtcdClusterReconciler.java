@@ -4,7 +4,6 @@ import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import dev.requorum.core.RecoveryPolicy;
 import dev.requorum.core.engine.Turn;
-import dev.requorum.core.internal.incident.LastKnownUpdate;
 import dev.requorum.core.pace.StartQueue;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.objects.ClusterObjects;
@@ -122,7 +121,7 @@ public final class EtcdClusterReconciler implements Reconciler<EtcdCluster> {
     String version = cluster.getMetadata().getResourceVersion();
     boolean sameStatus = version.equals(last.stored().version());
     Stored stored = sameStatus ? last.stored() : new Stored(version, cluster.recordOrEmpty());
-    if (!LastKnownUpdate.isProgress(stored.record(), last.turn().record())) {
+    if (!last.turn().onlyAdvances(stored.record())) {
       return Optional.empty();
     }
     boolean due = wiring.certificates.areDue(ref) || wiring.backups.isDue(cluster);

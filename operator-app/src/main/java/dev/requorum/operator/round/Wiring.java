@@ -10,7 +10,7 @@ import dev.requorum.fabric8.Fabric8RecoveryRecords;
 import dev.requorum.fabric8.Fabric8Restoration;
 import dev.requorum.fabric8.Fabric8Workload;
 import dev.requorum.fabric8.TaskPodMetadata;
-import dev.requorum.fabric8.internal.ApiServer;
+import dev.requorum.fabric8.objects.ApiServer;
 import dev.requorum.jetcd.EtcdChannels;
 import dev.requorum.jetcd.JetcdDefragmenter;
 import dev.requorum.jetcd.JetcdMemberProbe;

@@ -1,7 +1,7 @@
 package dev.requorum.operator.spec;
 
 import dev.requorum.core.RecoveryPolicy;
-import dev.requorum.core.internal.EtcdRelease;
+import dev.requorum.core.release.EtcdRelease;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.ports.ClusterGoal;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.requorum.operator.spec;
 
 import com.google.common.base.CharMatcher;
-import dev.requorum.core.internal.EtcdRelease;
+import dev.requorum.core.release.EtcdRelease;
 import java.util.List;
 import java.util.Optional;
 

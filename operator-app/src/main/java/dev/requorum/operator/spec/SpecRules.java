@@ -3,7 +3,7 @@ package dev.requorum.operator.spec;
 import static java.util.Objects.requireNonNullElse;
 
 import com.google.common.base.Strings;
-import dev.requorum.core.internal.EtcdRelease;
+import dev.requorum.core.release.EtcdRelease;
 import dev.requorum.operator.api.BootstrapSpec;
 import dev.requorum.operator.api.DestinationSpec;
 import dev.requorum.operator.api.EtcdCluster;

@@ -3,7 +3,6 @@ package dev.requorum.operator.status;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.io.Resources;
-import dev.requorum.core.internal.account.Words;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.etcd.Alarm;
@@ -173,7 +172,7 @@ public final class ExplainCommand {
     line(
         "Plan",
         "Rebuild the cluster from %s, which %s revision %d (%s). Later writes are lost.",
-        Words.source(plan),
+        plan.source(),
         plan.survivor().answered() ? "has" : "was last seen at",
         plan.survivor().revision(),
         plan.strategy().word());
@@ -189,7 +188,7 @@ public final class ExplainCommand {
         "Lost",
         "The cluster lost its quorum at %s and was rebuilt from %s. Everything up to revision %d is kept.",
         incident.detectedAt().truncatedTo(ChronoUnit.SECONDS),
-        Words.source(incident.plan().orElseThrow()),
+        incident.plan().orElseThrow().source(),
         loss.retainedRevision());
     unusableBackups("Lost", incident);
     if (loss.lostAtLeast() == 0) {

@@ -1,7 +1,7 @@
 package dev.requorum.operator.status;
 
+import dev.requorum.core.Messages;
 import dev.requorum.core.engine.Turn;
-import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.quorum.Voter;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.etcd.Alarm;
@@ -34,7 +34,7 @@ record MemberTroubles(Turn turn) {
     for (String cause : names.stream().map(workload::whyDown).distinct().toList()) {
       var pods = names.stream().filter(name -> workload.whyDown(name).equals(cause)).toList();
       String verb = pods.size() == 1 ? "does" : "do";
-      clauses.add("%s %s not start: %s".formatted(Words.names(pods), verb, cause));
+      clauses.add("%s %s not start: %s".formatted(Messages.names(pods), verb, cause));
     }
     return String.join("; ", clauses);
   }

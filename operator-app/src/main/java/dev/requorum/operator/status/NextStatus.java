@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import com.google.common.base.Ascii;
 import dev.requorum.core.engine.Turn;
-import dev.requorum.core.internal.EtcdRelease;
+import dev.requorum.core.release.EtcdRelease;
 import dev.requorum.operator.api.BackupStatus;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.api.EtcdClusterStatus;

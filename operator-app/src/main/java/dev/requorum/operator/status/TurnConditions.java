@@ -14,7 +14,6 @@ import com.google.common.collect.Streams;
 import dev.requorum.core.Action;
 import dev.requorum.core.Decision;
 import dev.requorum.core.engine.Turn;
-import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.core.quorum.Verdict;
 import dev.requorum.core.quorum.Voter;
@@ -166,7 +165,7 @@ record TurnConditions(
       String message = survivor + " serves again, and the other members are being added.";
       return RECOVERING.is(TRUE, Reason.RECOVERY_SCALING_OUT, attempt + message);
     }
-    String source = Words.source(incident.plan().orElseThrow());
+    String source = incident.plan().orElseThrow().source();
     String message = "the cluster is being rebuilt from %s.".formatted(source);
     return RECOVERING.is(TRUE, Reason.RECOVERY_STARTED, attempt + message);
   }

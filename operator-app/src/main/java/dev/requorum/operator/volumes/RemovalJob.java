@@ -3,14 +3,14 @@ package dev.requorum.operator.volumes;
 import static dev.requorum.ports.task.DirectoryNames.TOP;
 
 import com.google.common.base.Preconditions;
-import dev.requorum.fabric8.internal.ApiFailure;
-import dev.requorum.fabric8.internal.TaskPod;
-import dev.requorum.fabric8.internal.TaskResult;
+import dev.requorum.core.upkeep.CalmVolumes.FormerDirectory;
+import dev.requorum.fabric8.objects.ApiFailure;
+import dev.requorum.fabric8.task.TaskPod;
+import dev.requorum.fabric8.task.TaskResult;
 import dev.requorum.operator.objects.ClusterApi;
 import dev.requorum.operator.objects.EtcdPod;
 import dev.requorum.operator.objects.Ownership;
 import dev.requorum.operator.spec.TaskPodsAsked;
-import dev.requorum.operator.volumes.CalmVolumes.FormerDirectory;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.task.DirectoryNames;
 import dev.requorum.ports.task.TaskCommands;

@@ -4,11 +4,12 @@ import static dev.requorum.ports.Reason.DIRECTORY_NOT_REMOVED;
 import static dev.requorum.ports.Reason.REMOVING_DIRECTORY;
 
 import dev.requorum.core.engine.Turn;
-import dev.requorum.fabric8.internal.ApiServer;
+import dev.requorum.core.upkeep.CalmVolumes;
+import dev.requorum.core.upkeep.CalmVolumes.FormerDirectory;
+import dev.requorum.fabric8.objects.ApiServer;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.objects.ClusterApi;
 import dev.requorum.operator.status.StatusReport;
-import dev.requorum.operator.volumes.CalmVolumes.FormerDirectory;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.kubernetes.PodView;
 import dev.requorum.ports.kubernetes.Restoration;

@@ -4,7 +4,7 @@ import static dev.requorum.operator.spec.SampleClusters.READER;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.requorum.fabric8.internal.EtcdContainer;
+import dev.requorum.fabric8.objects.EtcdContainer;
 import dev.requorum.operator.spec.SpecReader;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.Reason;

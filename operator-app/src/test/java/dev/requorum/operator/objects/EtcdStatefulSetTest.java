@@ -4,8 +4,8 @@ import static dev.requorum.operator.spec.SampleClusters.READER;
 import static dev.requorum.operator.spec.SampleClusters.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.requorum.fabric8.internal.EtcdContainer;
-import dev.requorum.fabric8.internal.StatefulSets;
+import dev.requorum.fabric8.objects.EtcdContainer;
+import dev.requorum.fabric8.objects.StatefulSets;
 import dev.requorum.operator.spec.SpecReader;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.kubernetes.OrdinalWindow;

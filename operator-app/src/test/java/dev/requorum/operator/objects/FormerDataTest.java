@@ -1,10 +1,10 @@
 package dev.requorum.operator.objects;
 
-import static dev.requorum.fabric8.internal.ClaimAnnotations.CLUSTER;
-import static dev.requorum.fabric8.internal.ClaimAnnotations.DIRECTORY;
+import static dev.requorum.fabric8.objects.ClaimAnnotations.CLUSTER;
+import static dev.requorum.fabric8.objects.ClaimAnnotations.DIRECTORY;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.requorum.fabric8.internal.StatefulSets;
+import dev.requorum.fabric8.objects.StatefulSets;
 import dev.requorum.operator.objects.Ensured.Refusal;
 import dev.requorum.operator.world.OperatorWorld;
 import dev.requorum.ports.Reason;

@@ -11,7 +11,7 @@ import dev.requorum.core.engine.Turn;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.core.quorum.Verdict;
 import dev.requorum.fabric8.Fabric8Workload;
-import dev.requorum.fabric8.internal.StatefulSets;
+import dev.requorum.fabric8.objects.StatefulSets;
 import dev.requorum.operator.objects.Ensured.Refusal;
 import dev.requorum.operator.world.OperatorWorld;
 import dev.requorum.ports.Fact;

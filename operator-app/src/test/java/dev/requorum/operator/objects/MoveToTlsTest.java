@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.requorum.fabric8.internal.EtcdContainer;
-import dev.requorum.fabric8.internal.JsonPatch;
-import dev.requorum.fabric8.internal.StatefulSets;
+import dev.requorum.fabric8.objects.EtcdContainer;
+import dev.requorum.fabric8.objects.JsonPatch;
+import dev.requorum.fabric8.objects.StatefulSets;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.api.TlsSpec;
 import dev.requorum.operator.spec.SampleClusters;

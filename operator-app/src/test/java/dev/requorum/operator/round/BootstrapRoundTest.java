@@ -6,7 +6,7 @@ import static dev.requorum.operator.world.TestCluster.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.requorum.fabric8.internal.ClaimAnnotations;
+import dev.requorum.fabric8.objects.ClaimAnnotations;
 import dev.requorum.operator.TestOperator;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.status.ExplainCommand;

@@ -4,6 +4,7 @@ import static dev.requorum.operator.volumes.RestoredCluster.IN_USE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.core.quorum.Verdict;
+import dev.requorum.core.upkeep.CalmVolumes;
 import dev.requorum.ports.Copy;
 import dev.requorum.ports.Fact;
 import dev.requorum.ports.kubernetes.Storage;

@@ -9,7 +9,7 @@ import dev.requorum.fabric8.Fabric8Restoration;
 import dev.requorum.fabric8.Fabric8Workload;
 import dev.requorum.fabric8.controlplane.Await;
 import dev.requorum.fabric8.controlplane.Kubectl;
-import dev.requorum.fabric8.internal.ApiServer;
+import dev.requorum.fabric8.objects.ApiServer;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.objects.ObjectsFixture;
 import dev.requorum.operator.spec.SampleClusters;

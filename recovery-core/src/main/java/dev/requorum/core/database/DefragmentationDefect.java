@@ -1,6 +1,6 @@
 package dev.requorum.core.database;
 
-import dev.requorum.core.internal.EtcdRelease;
+import dev.requorum.core.release.EtcdRelease;
 import java.util.Collection;
 import java.util.Optional;
 

@@ -2,15 +2,14 @@ package dev.requorum.core.engine;
 
 import dev.requorum.core.Action;
 import dev.requorum.core.Decision;
+import dev.requorum.core.Messages;
 import dev.requorum.core.Observation;
 import dev.requorum.core.RecoveryPolicy;
 import dev.requorum.core.internal.Endpoints;
 import dev.requorum.core.internal.NextStep;
 import dev.requorum.core.internal.account.Announcements;
-import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.internal.growth.TemplateChange;
 import dev.requorum.core.internal.incident.Incidents;
-import dev.requorum.core.internal.incident.LastKnownUpdate;
 import dev.requorum.core.internal.quorum.QuorumAssessor;
 import dev.requorum.core.internal.recovery.Recovery;
 import dev.requorum.core.quorum.Assessment;
@@ -190,7 +189,7 @@ public final class RecoveryEngine {
     Observation seen = recovery.seen();
     Decision otherwise = recovery.decide();
     boolean needed = otherwise.blocked() || otherwise.next().ongoing().isPresent();
-    String message = Words.paused(otherwise.message());
+    String message = Messages.paused(otherwise.message());
     return standBy(seen, record, NextStep.hold(Reason.PAUSED, message).blockedIf(needed), policy);
   }
 
@@ -218,7 +217,7 @@ public final class RecoveryEngine {
     Decision decision = recovery.decide();
     Turn now =
         new Turn(seen, recovery.assessment(), decision, Optional.empty(), decision.recheckAfter());
-    if (!now.isCalm() || !LastKnownUpdate.isProgress(calm.record(), now.record())) {
+    if (!now.isCalm() || !now.onlyAdvances(calm.record())) {
       return Optional.empty();
     }
     listener.decided(seen, calm.record(), decision);

@@ -2,6 +2,8 @@ package dev.requorum.core.engine;
 
 import dev.requorum.core.Decision;
 import dev.requorum.core.Observation;
+import dev.requorum.core.internal.incident.LastKnownUpdate;
+import dev.requorum.core.internal.quorum.DisruptionBudget;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.record.RecoveryRecord;
@@ -44,5 +46,16 @@ public record Turn(
   /** What could block a recovery of this cluster, and how to correct it. Each is announced once. */
   public List<String> risks() {
     return observation.workload().risks();
+  }
+
+  /** How many members evictions must leave running, for a PodDisruptionBudget. */
+  public int minAvailable() {
+    return DisruptionBudget.minAvailable(
+        observation.goal().size(), assessment, record().ongoing().isPresent());
+  }
+
+  /** Whether its record differs from a stored one at most in the members' revisions and times. */
+  public boolean onlyAdvances(RecoveryRecord stored) {
+    return LastKnownUpdate.isProgress(stored, record());
   }
 }

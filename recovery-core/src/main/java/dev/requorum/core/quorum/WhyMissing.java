@@ -1,7 +1,7 @@
 package dev.requorum.core.quorum;
 
+import dev.requorum.core.internal.MemberVolume;
 import dev.requorum.core.internal.account.Words;
-import dev.requorum.core.internal.quorum.MemberVolume;
 import dev.requorum.ports.kubernetes.NodeView;
 import dev.requorum.ports.kubernetes.PersistentVolumeView;
 import dev.requorum.ports.kubernetes.PersistentVolumeView.Reach;

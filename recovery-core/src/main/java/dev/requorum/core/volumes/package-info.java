@@ -1,4 +1,4 @@
-/** Whose data is on a volume, and when former data may be removed. */
+/** Whose data is on a volume. */
 @NullMarked
 package dev.requorum.core.volumes;
 

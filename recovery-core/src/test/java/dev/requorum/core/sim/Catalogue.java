@@ -57,13 +57,13 @@ final class Catalogue {
         new PlantedBug(
             "no node now",
             "a volume is taken for gone while no node can mount it, for example because its zone has none",
-            "internal.quorum.MemberVolume",
+            "internal.MemberVolume",
             "v.is(Reach.GONE)",
             "v.isStranded()"),
         new PlantedBug(
             "copies run",
             "members are started on copies of another cluster's volumes",
-            "internal.quorum.CopiedData",
+            "volumes.CopiedData",
             "clusters.stream().findFirst()",
             "Optional.empty()"),
         new PlantedBug(

@@ -20,6 +20,9 @@ public record VolumeMarks(
     List<KeptDirectory> kept,
     Optional<String> cluster) {
 
+  /** In place of an incident's id: something was kept, and its mark cannot be read any more. */
+  public static final String UNREADABLE = "unreadable-annotation";
+
   /**
    * A directory that stays as it is until a human acknowledges the incident's loss.
    *
@@ -39,5 +42,10 @@ public record VolumeMarks(
 
   public static VolumeMarks none() {
     return new VolumeMarks(Optional.empty(), Optional.empty(), List.of());
+  }
+
+  /** False if a mark could not be understood, now or earlier. */
+  public boolean isReadable() {
+    return kept.stream().noneMatch(one -> one.incident().equals(UNREADABLE));
   }
 }

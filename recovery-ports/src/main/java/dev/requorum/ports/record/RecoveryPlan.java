@@ -56,4 +56,9 @@ public record RecoveryPlan(
       throw new IllegalArgumentException("revisionBump must be 0 or more, not " + revisionBump);
     }
   }
+
+  /** What the cluster is rebuilt from, in words: the name of its survivor, or the backup. */
+  public String source() {
+    return backup.map(one -> "the backup of " + one.takenAt()).orElseGet(survivor::name);
+  }
 }

@@ -9,7 +9,7 @@ import dev.requorum.e2e.fixture.Yaml;
 import dev.requorum.e2e.stage.InOrder;
 import dev.requorum.e2e.stage.OnAnySite;
 import dev.requorum.e2e.stage.Scenario;
-import dev.requorum.fabric8.internal.ClaimAnnotations;
+import dev.requorum.fabric8.objects.ClaimAnnotations;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.requorum.e2e.fixture.Baseline;
 import dev.requorum.e2e.stage.EtcdHttpClient;
 import dev.requorum.e2e.stage.Scenario;
-import dev.requorum.fabric8.internal.ClaimAnnotations;
+import dev.requorum.fabric8.objects.ClaimAnnotations;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.common.exception.CompactedException;

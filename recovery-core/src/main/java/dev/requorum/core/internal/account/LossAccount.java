@@ -74,7 +74,7 @@ public final class LossAccount {
       RecoveryRecord record, RecoveryPlan plan, long proven, long atMost) {
     return "The cluster was rebuilt from %s%s and has everything up to revision %d%s. "
         .formatted(
-            Words.source(plan),
+            plan.source(),
             whyNotNewest(record),
             proven,
             atMost > proven ? ", perhaps up to " + atMost : "");

@@ -1,14 +1,13 @@
 package dev.requorum.core.internal.account;
 
+import dev.requorum.core.Messages;
 import dev.requorum.ports.Fact;
 import dev.requorum.ports.etcd.MemberStatus;
 import dev.requorum.ports.record.PassedOver;
 import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.Survivor;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -25,7 +24,6 @@ public final class Words {
   public static final int LONGEST = 250;
 
   private static final int LONGEST_QUOTE = 100;
-  private static final int MOST_NAMES = 4;
 
   private Words() {}
 
@@ -48,23 +46,8 @@ public final class Words {
     return before + fitted + after;
   }
 
-  /** The first few names, and how many more there are. */
-  public static String names(Collection<String> names) {
-    String first = names.stream().limit(MOST_NAMES).collect(Collectors.joining(", "));
-    int more = names.size() - MOST_NAMES;
-    return more > 0 ? "%s and %d more".formatted(first, more) : first;
-  }
-
-  public static String paused() {
-    return "The cluster is paused, so it is neither changed nor recovered";
-  }
-
-  public static String paused(String otherwise) {
-    return paused() + ". Otherwise: " + otherwise;
-  }
-
   public static String atRevisions(List<PassedOver> members) {
-    return names(
+    return Messages.names(
         members.stream().map(m -> "%s (revision %d)".formatted(m.name(), m.revision())).toList());
   }
 
@@ -92,7 +75,7 @@ public final class Words {
     return "%s from %s%s at revision %d"
         .formatted(
             plan.strategy().word(),
-            source(plan),
+            plan.source(),
             survivor.answered() ? "" : ", last seen",
             survivor.revision());
   }
@@ -101,7 +84,7 @@ public final class Words {
     return (nodes.size() == 1
             ? "its node %s does not report. If it is certainly off, delete it or taint it with %s"
             : "nodes %s do not report. If certainly off, delete them or taint them with %s")
-        .formatted(names(nodes), "node.kubernetes.io/out-of-service");
+        .formatted(Messages.names(nodes), "node.kubernetes.io/out-of-service");
   }
 
   public static String podDown(String why) {
@@ -118,13 +101,6 @@ public final class Words {
 
   public static String impostor(MemberStatus other) {
     return "member %s of cluster %s answers in its place".formatted(other.id(), other.clusterId());
-  }
-
-  /** What a cluster is rebuilt from: the name of its survivor, or the backup. */
-  public static String source(RecoveryPlan plan) {
-    return plan.backup()
-        .map(backup -> "the backup of " + backup.takenAt())
-        .orElseGet(plan.survivor()::name);
   }
 
   /**

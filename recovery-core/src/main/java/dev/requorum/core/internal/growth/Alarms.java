@@ -4,6 +4,7 @@ import static dev.requorum.core.internal.NextStep.act;
 import static dev.requorum.core.internal.NextStep.hold;
 
 import dev.requorum.core.Action;
+import dev.requorum.core.Messages;
 import dev.requorum.core.internal.NextStep;
 import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.quorum.DataComparison;
@@ -75,12 +76,12 @@ record Alarms(GrowthContext context) {
           hold(
               Reason.NO_MAJORITY,
               "%s do not all have the same data, and no majority of the %d voters agrees. Delete nothing: it is unknown which data is right"
-                  .formatted(Words.names(data.compared()), data.voters().size()));
+                  .formatted(Messages.names(data.compared()), data.voters().size()));
       case INCOMPLETE, ALL_AGREE ->
           hold(
               Reason.COMPARING_MEMBERS,
               "etcd has raised the alarm CORRUPT. Waiting to compare the data of %s: %s"
-                  .formatted(Words.names(data.notCompared()), Words.quote(whyNotCompared())));
+                  .formatted(Messages.names(data.notCompared()), Words.quote(whyNotCompared())));
     };
   }
 

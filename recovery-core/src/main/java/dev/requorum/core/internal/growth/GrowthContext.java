@@ -4,8 +4,8 @@ import static dev.requorum.core.internal.NextStep.act;
 
 import dev.requorum.core.Action;
 import dev.requorum.core.Observation;
+import dev.requorum.core.internal.MemberVolume;
 import dev.requorum.core.internal.NextStep;
-import dev.requorum.core.internal.quorum.MemberVolume;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Reason;

@@ -1,9 +1,9 @@
 package dev.requorum.core.internal.growth;
 
 import dev.requorum.core.Action;
+import dev.requorum.core.internal.MemberVolume;
 import dev.requorum.core.internal.NextStep;
 import dev.requorum.core.internal.account.Words;
-import dev.requorum.core.internal.quorum.MemberVolume;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.etcd.Member;
 import dev.requorum.ports.etcd.MemberId;

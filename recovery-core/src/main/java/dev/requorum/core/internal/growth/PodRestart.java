@@ -1,8 +1,8 @@
 package dev.requorum.core.internal.growth;
 
+import dev.requorum.core.Messages;
 import dev.requorum.core.Observation;
 import dev.requorum.core.internal.NextStep;
-import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.core.quorum.Voter;
 import dev.requorum.ports.Reason;
@@ -30,7 +30,7 @@ public final class PodRestart {
   public static Optional<NextStep> awaited(Observation seen, Assessment assessment) {
     List<Voter> missing = assessment.missing();
     boolean told = seen.workload().nodes().isKnown() && !missing.isEmpty();
-    String names = Words.names(missing.stream().map(Voter::name).toList());
+    String names = Messages.names(missing.stream().map(Voter::name).toList());
     return told && missing.stream().allMatch(voter -> restarts(voter, seen))
         ? Optional.of(NextStep.hold(Reason.ROLLING_OUT, "Waiting for " + names + " to restart"))
         : Optional.empty();

@@ -2,6 +2,7 @@ package dev.requorum.core.internal.plan;
 
 import static dev.requorum.core.internal.NextStep.first;
 
+import dev.requorum.core.Messages;
 import dev.requorum.core.internal.NextStep;
 import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.internal.incident.Situation;
@@ -128,7 +129,7 @@ public record Plan(Optional<RecoveryPlan> plan, Optional<NextStep> hold) {
             .flatMap(v -> WhyMissing.silentNode(v.name(), known.member(v.id()), workload).stream())
             .distinct()
             .toList();
-    String names = Words.names(unreachable.stream().map(Voter::name).toList());
+    String names = Messages.names(unreachable.stream().map(Voter::name).toList());
     String why = silent.size() > 1 ? Words.silentNodes(silent) : unreachable.get(0).detail();
     return mayBeAlive(names, why);
   }

@@ -1,6 +1,6 @@
 package dev.requorum.core.internal.plan;
 
-import dev.requorum.core.internal.EtcdRelease;
+import dev.requorum.core.release.EtcdRelease;
 import dev.requorum.ports.Vocabulary;
 import dev.requorum.ports.record.Strategy;
 import java.util.Optional;

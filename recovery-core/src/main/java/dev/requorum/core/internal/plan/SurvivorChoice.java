@@ -1,8 +1,9 @@
 package dev.requorum.core.internal.plan;
 
+import dev.requorum.core.Messages;
+import dev.requorum.core.internal.MemberVolume;
 import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.internal.incident.Situation;
-import dev.requorum.core.internal.quorum.MemberVolume;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.core.quorum.Voter;
 import dev.requorum.ports.ClusterRef;
@@ -80,7 +81,7 @@ public final class SurvivorChoice {
     return waiting.isEmpty() || !assessment.up().isEmpty()
         ? Words.noSurvivor()
         : "%s cannot tell their data's age before they see a leader. Start more members until a majority runs, or delete the claims and pods of all but the one to recover from"
-            .formatted(Words.names(waiting));
+            .formatted(Messages.names(waiting));
   }
 
   private static Optional<Survivor> freshest(

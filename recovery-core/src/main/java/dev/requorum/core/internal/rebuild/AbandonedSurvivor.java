@@ -3,12 +3,12 @@ package dev.requorum.core.internal.rebuild;
 import static dev.requorum.core.internal.NextStep.first;
 
 import dev.requorum.core.Decision;
+import dev.requorum.core.internal.MemberVolume;
 import dev.requorum.core.internal.NextStep;
 import dev.requorum.core.internal.growth.StoppedVoters;
 import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.internal.plan.LastBackup;
 import dev.requorum.core.internal.plan.Plan;
-import dev.requorum.core.internal.quorum.MemberVolume;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.record.KnownMember;
 import dev.requorum.ports.record.Step;

@@ -85,7 +85,7 @@ record NewDirectory(RebuildContext context) {
             context.backupFile(tried));
     String message =
         "%s the data of %s into directory %s"
-            .formatted(copies ? "Copying" : "Restoring", Words.source(context.plan), directory);
+            .formatted(copies ? "Copying" : "Restoring", context.plan.source(), directory);
     return context
         .noting(draft -> draft.restoring(tried))
         .act(new Action.Restore(context.statefulSet, order), Reason.RESTORING, message);

@@ -2,12 +2,12 @@ package dev.requorum.core.internal.rebuild;
 
 import dev.requorum.core.Action;
 import dev.requorum.core.Decision;
+import dev.requorum.core.internal.MemberVolume;
 import dev.requorum.core.internal.NextStep;
 import dev.requorum.core.internal.incident.IncidentDraft;
 import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.internal.plan.LastBackup;
 import dev.requorum.core.internal.plan.Plan;
-import dev.requorum.core.internal.quorum.MemberVolume;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.core.quorum.Verdict;
 import dev.requorum.core.rebuild.SurvivorHealth;

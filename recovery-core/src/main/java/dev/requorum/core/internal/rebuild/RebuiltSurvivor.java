@@ -2,10 +2,10 @@ package dev.requorum.core.internal.rebuild;
 
 import dev.requorum.core.Decision;
 import dev.requorum.core.Observation;
+import dev.requorum.core.internal.MemberVolume;
 import dev.requorum.core.internal.account.LossAccount;
 import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.internal.incident.Situation;
-import dev.requorum.core.internal.quorum.MemberVolume;
 import dev.requorum.core.internal.quorum.QuorumAssessor;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.etcd.MemberStatus;

@@ -1,0 +1,43 @@
+package dev.requorum.fabric8.objects;
+
+import static dev.requorum.fabric8.controlplane.Manifests.parse;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.requorum.ports.ClusterRef;
+import dev.requorum.ports.record.Backup;
+import io.fabric8.kubernetes.api.model.PersistentVolume;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@DisplayName("A PersistentVolume")
+class VolumesTest {
+
+  private static final Backup AT_NOON =
+      new Backup("demo/1", Instant.parse("2026-01-31T12:00:00Z"), 7);
+
+  @ParameterizedTest
+  @CsvSource({
+    "etcd,  etcd-data-demo-4,  Bound,    2026-01-31T11:00:00Z, true",
+    "etcd,  etcd-data-demo-4,  Released, 2026-01-31T11:00:00Z, false",
+    "etcd,  etcd-data-demo-4,  Released, 2026-01-31T13:00:00Z, true",
+    "etcd,  etcd-data-demo-4,  Released, null,                 true",
+    "etcd,  etcd-data-other-0, Bound,    2026-01-31T11:00:00Z, false",
+    "other, etcd-data-demo-4,  Bound,    2026-01-31T11:00:00Z, false",
+  })
+  @DisplayName("of a member's claim was used since a backup, unless it was released before")
+  void usedSince(String namespace, String claim, String phase, String since, boolean used) {
+    String manifest =
+        """
+        metadata: {name: disk}, spec: {claimRef: {namespace: %s, name: %s, uid: claim}},
+        status: {phase: %s, lastPhaseTransitionTime: %s}
+        """;
+    var volume = parse(PersistentVolume.class, manifest, namespace, claim, phase, since);
+
+    var remains = Volumes.remaining(AT_NOON, new ClusterRef("etcd", "demo"), List.of(volume));
+
+    assertThat(remains.usedSince().contains("claim")).isEqualTo(used);
+  }
+}

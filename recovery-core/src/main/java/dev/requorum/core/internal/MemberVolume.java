@@ -1,0 +1,55 @@
+package dev.requorum.core.internal;
+
+import dev.requorum.ports.kubernetes.PersistentVolumeView;
+import dev.requorum.ports.kubernetes.PersistentVolumeView.Reach;
+import dev.requorum.ports.kubernetes.VolumeView;
+import dev.requorum.ports.kubernetes.WorkloadView;
+import dev.requorum.ports.record.KnownMember;
+import java.util.Optional;
+
+/** Whether a member still has the volume that it was last seen with. */
+public final class MemberVolume {
+
+  private MemberVolume() {}
+
+  /**
+   * Whether the member's last known volume is proven to be gone. False if a future node could still
+   * mount it, or if volumes cannot be read.
+   */
+  public static boolean isLost(String podName, Optional<KnownMember> known, WorkloadView workload) {
+    return claimIsGone(podName, known, workload)
+        || workload.volume(podName).filter(v -> v.is(Reach.GONE)).isPresent();
+  }
+
+  /** True if its claim was deleted, and perhaps recreated, empty. */
+  public static boolean claimIsGone(
+      String podName, Optional<KnownMember> known, WorkloadView workload) {
+    if (!workload.volumes().isKnown()) {
+      return false;
+    }
+    Optional<VolumeView> now = workload.volume(podName);
+    Optional<String> then = known.flatMap(KnownMember::volumeUid);
+    return now.isEmpty() || then.filter(uid -> !now.get().isOf(uid)).isPresent();
+  }
+
+  /** Whether the member is known to have its last known volume. False if volumes cannot be read. */
+  public static boolean isThere(
+      String podName, Optional<KnownMember> known, WorkloadView workload) {
+    Optional<VolumeView> now = workload.volume(podName);
+    return now.isPresent()
+        && known.flatMap(KnownMember::volumeUid).filter(now.get()::isOf).isPresent();
+  }
+
+  /**
+   * The claim to record for a member on this volume. A volume that was bound again stays known by
+   * its first claim, because only that one shows in its name.
+   */
+  public static String claimToRecord(VolumeView volume, Optional<KnownMember> known) {
+    return known.flatMap(KnownMember::volumeUid).filter(volume::isOf).orElse(volume.uid());
+  }
+
+  /** The PersistentVolume of the pod's claim; empty if there is none, or it is unknown. */
+  public static Optional<PersistentVolumeView> persistent(String podName, WorkloadView workload) {
+    return workload.volume(podName).flatMap(VolumeView::persistentVolume);
+  }
+}

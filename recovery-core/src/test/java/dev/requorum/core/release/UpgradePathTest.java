@@ -1,0 +1,44 @@
+package dev.requorum.core.release;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.requorum.core.model.Table;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.DisplayName;
+
+class UpgradePathTest {
+
+  @Table(
+      """
+      # it is safe, or nothing is known against it
+      3.5.21               | 3.5.36
+      3.5.36               | 3.5.21
+      3.5.32               | 3.6.4
+      3.5.36               | 3.6.16
+      3.6.11               | 3.7.0
+      3.7.1                | 3.8.0
+      3.5.21               | 3.6.16-ours
+      3.5.21-ours          | 3.7.3
+      3.6.16 3.5.36 3.6.16 | 3.5.36
+      unknown              | 3.7.3
+      # the message names a version to take first
+      3.5.31               | 3.6.16 | must be 3.5.32 or a newer 3.5 first, not 3.6.16
+      3.5.21               | 3.7.3  | must be 3.5.32 or a newer 3.5 first, not 3.7.3
+      3.5.36               | 3.6.3  | must be 3.6.4 or a newer 3.6 first, not 3.6.3
+      3.5.36               | 3.7.3  | must be 3.6.4 or a newer 3.6 first, not 3.7.3
+      3.6.10               | 3.7.3  | must be 3.6.11 or a newer 3.6 first, not 3.7.3
+      3.6.16 3.5.21 3.6.16 | 3.6.17 | must be 3.5.32 or a newer 3.5 first, not 3.6.17
+      3.6.16               | 3.5.36 | must not go back to 3.5.36
+      3.7.3 3.6.16         | 3.5.36 | must not go back to 3.5.36
+      """)
+  @DisplayName("Members can be brought to another version of etcd, unless that is unsafe")
+  void refusal(String running, String wanted, String why) {
+    Optional<String> refusal =
+        UpgradePath.refusal(EtcdRelease.parse(wanted).orElseThrow(), List.of(running.split(" ")));
+
+    assertThat(refusal.isEmpty()).isEqualTo(why == null);
+    refusal.ifPresent(
+        text -> assertThat(text).startsWith("spec.version " + why).hasSizeLessThan(250));
+  }
+}
