@@ -71,7 +71,7 @@ public final class WorkloadLook {
         statefulSet.isKnown()
             ? volumes(set)
             : Fact.unknown("where the data is kept: " + statefulSet.why().orElseThrow()),
-        nodes.map(all -> all.stream().map(Nodes::view).toList()),
+        nodes.map(Nodes::views),
         state.map(live -> live.map(InitialClusterData::parse)),
         set.flatMap(this::causes).orElse(Map.of()),
         set.map(live -> RecoveryRisks.of(objects.cluster(), live, found(state))).orElse(List.of()));

@@ -1,5 +1,7 @@
 package dev.requorum.fabric8.objects;
 
+import com.google.common.collect.Interner;
+import com.google.common.collect.Interners;
 import dev.requorum.ports.kubernetes.NodeView;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -9,9 +11,20 @@ import java.util.Optional;
 /** Describes nodes in the terms of the ports. */
 public final class Nodes {
 
+  private static final Interner<NodeView> VIEWS = Interners.newWeakInterner();
+  private static final Interner<List<NodeView>> LISTS = Interners.newWeakInterner();
+
   private Nodes() {}
 
-  public static NodeView view(Node node) {
+  /**
+   * Equal views are one object, because an operator keeps the last look at each of its clusters,
+   * with all nodes.
+   */
+  public static List<NodeView> views(List<Node> nodes) {
+    return LISTS.intern(List.copyOf(nodes.stream().map(Nodes::view).map(VIEWS::intern).toList()));
+  }
+
+  static NodeView view(Node node) {
     boolean reporting =
         node.getStatus() != null
             && node.getStatus().getConditions().stream()
