@@ -25,8 +25,8 @@ import java.util.TreeMap;
  *
  * <p>If one of the first three is invalid, no member starts on the claim and it is never deleted as
  * unused: it has no directory, its member is nobody, and it keeps a directory for the incident
- * {@value #VolumeMarks.UNREADABLE}, which cannot be acknowledged. Remove no directory from a claim
- * that is not {@link #readable}.
+ * {@value VolumeMarks#UNREADABLE}, which cannot be acknowledged. Remove no directory from a claim
+ * that is not {@link VolumeMarks#isReadable}.
  */
 public final class ClaimAnnotations {
 
