@@ -32,7 +32,7 @@ on_a_cluster = scripts/on-cluster $(PLAIN_JAVA) $(RUN)
 fleet = REQUORUM_BIN="$$(cat $(BIN_FILE))" scripts/bench fleet scripts/fleet $(FLEET) $(FLEET_NODES) $(FLEET_SECONDS)
 
 .PHONY: help demo picture test bench bench-fleet binaries package ready image format lint clean tools world-tools cluster cluster-down cluster-tools e2e
-.PHONY: release install-library assurance scenarios sim sim-mutants histories chaos crashpoints upgrades smallest mutation coverage
+.PHONY: release install-library assurance scenarios sim sim-mutants histories chaos crashpoints upgrades smallest mutation coverage api
 
 help:
 	@echo 'make demo           a real cluster loses its quorum and comes back'
@@ -68,6 +68,7 @@ help:
 	@echo 'make crashpoints    the operator dies at every call. CRASH_EACH=1, CRASH_LANES=2, CRASH_KIND=Backup, CRASH_POINTS="workload.arm"'
 	@echo 'make upgrades       the operator is upgraded in each step of a recovery. UPGRADE_FROM=commit and UPGRADE_IN=Restore/Fence choose'
 	@echo 'make mutation       small changes of recovery-core that a test must notice. CLASSES=dev.requorum.core.internal.growth.* limits them'
+	@echo 'make api            compares the API of the libraries with that of the first release. API_OF=commit names another'
 	@echo 'make coverage       the branches of recovery-core that tests run through'
 
 tools:
@@ -196,6 +197,11 @@ coverage: tools
 mutation: tools
 	@scripts/maven target/mutation.log process-test-classes -Pmutation -pl recovery-core -am $(if $(CLASSES),'-Dmutated.classes=$(CLASSES)')
 	@$(if $(CLASSES),scripts/mutants --list,scripts/mutants)
+
+API_OF ?= 20269f0
+
+api: tools package
+	@scripts/api-check $(API_OF)
 
 assurance:
 	@scripts/assurance

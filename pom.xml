@@ -72,6 +72,7 @@
     <!-- Later versions need JDK 21. -->
     <error-prone.version>2.42.0</error-prone.version>
     <nullaway.version>0.13.2</nullaway.version>
+    <japicmp.version>0.27.0</japicmp.version>
     <jacoco-plugin.version>0.8.15</jacoco-plugin.version>
     <pitest-plugin.version>1.30.2</pitest-plugin.version>
     <pitest-junit5.version>1.2.3</pitest-junit5.version>
@@ -380,7 +381,7 @@
         <!-- Off are matters of taste, and checks that do not understand records or String.formatted. -->
         <error-prone.off>-Xep:StringSplitter:OFF -Xep:AddressSelection:OFF -Xep:MissingSummary:OFF -Xep:InvalidParam:OFF -Xep:CanonicalDuration:OFF -Xep:ArrayRecordComponent:OFF -Xep:InlineFormatString:OFF -Xep:AnnotateFormatMethod:OFF -Xep:ImmutableEnumChecker:OFF -Xep:UnnecessaryLambda:OFF</error-prone.off>
         <!-- Test code, and classes that mirror JSON, in which any field can be null. -->
-        <nullaway.unchecked>dev.requorum.e2e,dev.requorum.fabric8.status,dev.requorum.operator.api</nullaway.unchecked>
+        <nullaway.unchecked>dev.requorum.e2e,dev.requorum.fabric8.spec,dev.requorum.fabric8.status,dev.requorum.operator.api</nullaway.unchecked>
         <error-prone>-Xplugin:ErrorProne ${error-prone.off} -XepExcludedPaths:.*/target/.* -XepOpt:NullAway:AnnotatedPackages=dev.requorum -XepOpt:NullAway:UnannotatedSubPackages=${nullaway.unchecked}</error-prone>
       </properties>
       <build>

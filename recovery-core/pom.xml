@@ -104,7 +104,7 @@
       </build>
     </profile>
     <profile>
-      <!-- make mutation: fails where fewer than 90 % of the mutants are killed -->
+      <!-- make mutation: fails where fewer than 98 % of the mutants are killed -->
       <id>mutation</id>
       <properties>
         <mutated.classes>dev.requorum.core.*</mutated.classes>
@@ -119,15 +119,13 @@
                 <param>${mutated.classes}</param>
               </targetClasses>
               <targetTests>
-                <param>dev.requorum.core.internal.*</param>
-                <param>dev.requorum.core.engine.*</param>
-                <param>dev.requorum.core.growth.*</param>
-                <param>dev.requorum.core.quorum.*</param>
-                <param>dev.requorum.core.RecoveryPolicyTest</param>
+                <param>dev.requorum.core.*</param>
               </targetTests>
               <!-- Properties repeat what the unit tests say, for many more inputs, and would be run for each mutant. -->
               <excludedTestClasses>
                 <param>*Properties</param>
+                <param>dev.requorum.core.sim.*</param>
+                <param>dev.requorum.core.specification.*</param>
               </excludedTestClasses>
               <!-- It would look for properties at each run of each test. -->
               <classpathDependencyExcludes>

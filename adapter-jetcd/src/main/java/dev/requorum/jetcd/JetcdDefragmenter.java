@@ -1,6 +1,8 @@
 package dev.requorum.jetcd;
 
 import dev.requorum.ports.Fact;
+import dev.requorum.ports.Outcome;
+import dev.requorum.ports.etcd.Defragmenter;
 import dev.requorum.ports.etcd.MemberEndpoint;
 import io.etcd.jetcd.api.DefragmentRequest;
 import io.etcd.jetcd.api.MaintenanceGrpc;
@@ -8,8 +10,8 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Lets a member rewrite its database without the free space. It serves no client meanwhile. */
-public record JetcdDefragmenter(EtcdChannels channels) {
+/** Defragments a member with a call of its maintenance API, for at most 15 minutes. */
+public record JetcdDefragmenter(EtcdChannels channels) implements Defragmenter {
 
   private static final Duration BOUND = Duration.ofMinutes(15);
 
@@ -26,5 +28,12 @@ public record JetcdDefragmenter(EtcdChannels channels) {
         .ask(MaintenanceGrpc.getDefragmentMethod(), request, TimeLimit.of(BOUND))
         .thenApply(Fact::why)
         .whenComplete((why, failure) -> channel.close());
+  }
+
+  @Override
+  public Run defragment(MemberEndpoint member) {
+    CompletableFuture<Outcome> end =
+        start(member).thenApply(why -> why.map(Outcome::refused).orElseGet(Outcome::done));
+    return () -> end.isDone() ? Optional.of(end.join()) : Optional.empty();
   }
 }

@@ -2,19 +2,23 @@ package dev.requorum.jetcd;
 
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.etcd.MemberEndpoint;
+import dev.requorum.ports.etcd.ServedCertificates;
 import io.netty.handler.ssl.JdkSslContext;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
+import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;
+import java.util.Base64;
 import java.util.Optional;
 import javax.net.ssl.SSLSocket;
 
-/** Sees which certificates members use. */
-public record PresentedCertificates(TlsIdentities identities) {
+/** Makes a TLS handshake with a member to see its certificate. */
+public record PresentedCertificates(TlsIdentities identities) implements ServedCertificates {
 
   private static final int LIMIT_MILLIS = 2000;
+  private static final int PEM_LINE = 64;
 
   /**
    * The certificate with which a member serves.
@@ -36,6 +40,22 @@ public record PresentedCertificates(TlsIdentities identities) {
       }
     } catch (IOException | PortFailure e) {
       return Optional.empty();
+    }
+  }
+
+  @Override
+  public Optional<String> certificate(MemberEndpoint member, URI url) {
+    return at(member, url).map(PresentedCertificates::pem);
+  }
+
+  private static String pem(X509Certificate certificate) {
+    try {
+      String lines =
+          Base64.getMimeEncoder(PEM_LINE, new byte[] {'\n'})
+              .encodeToString(certificate.getEncoded());
+      return "-----BEGIN CERTIFICATE-----\n" + lines + "\n-----END CERTIFICATE-----\n";
+    } catch (CertificateEncodingException e) {
+      throw new IllegalStateException("a certificate that was received has an encoding", e);
     }
   }
 }

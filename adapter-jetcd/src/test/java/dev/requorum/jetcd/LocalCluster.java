@@ -10,6 +10,7 @@ import com.google.protobuf.ByteString;
 import dev.requorum.ports.Fact;
 import dev.requorum.ports.etcd.Alarm;
 import dev.requorum.ports.etcd.ClusterUnderTest;
+import dev.requorum.ports.etcd.Defragmenter;
 import dev.requorum.ports.etcd.EtcdView;
 import dev.requorum.ports.etcd.MemberEndpoint;
 import dev.requorum.ports.etcd.MemberProbe;
@@ -20,6 +21,7 @@ import io.etcd.jetcd.api.AuthEnableRequest;
 import io.etcd.jetcd.api.AuthGrpc;
 import io.etcd.jetcd.api.AuthUserAddRequest;
 import io.etcd.jetcd.api.AuthUserGrantRoleRequest;
+import io.etcd.jetcd.api.CompactionRequest;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.api.PutRequest;
@@ -146,6 +148,30 @@ final class LocalCluster implements ClusterUnderTest {
             "--log-level=warn");
     launch.command().addAll(options);
     shells.put(name, assertDoesNotThrow(launch::start));
+  }
+
+  @Override
+  public Defragmenter defragmenter() {
+    return new JetcdDefragmenter(channels);
+  }
+
+  /** etcd counts pages as free only after later writes. */
+  @Override
+  public void fragment() {
+    IntStream.range(0, 8).forEach(version -> put("large", "x".repeat(1 << 19)));
+    put("large", "small");
+    long revision = look("m0").status("m0").orElseThrow().revision();
+    call(
+        KVGrpc.getCompactMethod(),
+        CompactionRequest.newBuilder().setRevision(revision).setPhysical(true).build());
+    eventually(
+        "the pages are free",
+        WAIT_MAX,
+        () -> {
+          put("later", "write");
+          return look("m0").status("m0").orElseThrow();
+        },
+        status -> status.dbSizeInUse() < status.dbSize() / 2);
   }
 
   @Override

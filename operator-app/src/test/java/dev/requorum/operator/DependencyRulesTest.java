@@ -40,7 +40,7 @@ class DependencyRulesTest {
     "core, core|ports",
     "jetcd, jetcd|ports",
     "fabric8, fabric8|ports",
-    "backup, backup|core.quorum|jetcd|ports"
+    "programs, programs|core.(backup|bootstrap|quorum|volumes)|jetcd|ports"
   })
   @DisplayName("Adapters see neither the core nor each other, and no module sees the operator")
   void modules(String module, String known) {
@@ -49,7 +49,7 @@ class DependencyRulesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "core, engine recovery rebuild plan incident growth quorum account",
+    "core, backup database trust upkeep engine recovery rebuild plan incident growth bootstrap quorum volumes release account",
     "operator, round lease telemetry config backup volumes database certificates objects status spec api"
   })
   @DisplayName("Each package knows only those after it")
@@ -64,9 +64,9 @@ class DependencyRulesTest {
   @ParameterizedTest(name = "{0}: {1}")
   @CsvSource({
     "lease, LeaderElection",
-    "backup, Backups|ListingPodCommand",
-    "volumes, VolumeUpkeep|VolumeCommands",
-    "database, Databases|Quota",
+    "backup, ClusterBackups|BootstrapFetch|ListingPodCommand",
+    "volumes, VolumeUpkeep",
+    "database, Databases|UpkeepAsked",
     "certificates, ClusterCertificates|CertificateState",
     "objects, ClusterObjects|OperatorImage|Ensured|MemberDomains|Ownership"
   })
@@ -82,6 +82,30 @@ class DependencyRulesTest {
   void roots() {
     forbid("dev.requorum.core(.internal)?[.][A-Z].*", "dev.requorum.core(.internal)?+[.][a-z].*");
     forbid("dev.requorum.operator.[a-z].*", "dev.requorum.operator.[A-Z].*");
+  }
+
+  @Test
+  @DisplayName(
+      "The operator and the programs of pods use the libraries as any other operator does: without their internal packages")
+  void noInternals() {
+    forbid("dev.requorum.(operator|programs).*", "dev.requorum.*[.]internal[.].*");
+  }
+
+  @Test
+  @DisplayName("The operator starts the programs of pods, and uses nothing else of them")
+  void programs() {
+    forbid("dev.requorum.operator.*", "dev.requorum.programs.(?!PodPrograms$).*");
+  }
+
+  @ParameterizedTest(name = "{0} does not know {1}")
+  @CsvSource({
+    "core.quorum, core.internal.quorum",
+    "fabric8.(objects|task), fabric8.(internal|backup|Fabric8)",
+    "fabric8.objects, fabric8.task"
+  })
+  @DisplayName("Packages that know each other do so in one direction")
+  void noCircles(String lower, String higher) {
+    forbid("dev.requorum.%s[.].*".formatted(lower), "dev.requorum.%s.*".formatted(higher));
   }
 
   @Test

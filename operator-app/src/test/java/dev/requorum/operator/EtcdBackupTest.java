@@ -3,11 +3,11 @@ package dev.requorum.operator;
 import static dev.requorum.operator.world.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.requorum.fabric8.status.BackupStatus;
 import dev.requorum.jetcd.TlsIdentities;
 import dev.requorum.operator.api.BackupSpec;
-import dev.requorum.operator.api.BackupStatus;
 import dev.requorum.operator.api.EtcdBackup;
-import dev.requorum.operator.backup.Backups;
+import dev.requorum.operator.backup.ClusterBackups;
 import dev.requorum.operator.fleet.PlayedBackup;
 import dev.requorum.operator.fleet.PlayedMembers;
 import dev.requorum.operator.status.StatusReport;
@@ -20,6 +20,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -91,7 +92,8 @@ class EtcdBackupTest {
     cluster.edit(manifest -> manifest.getSpec().backup = moved);
 
     var backups =
-        new Backups(cluster.world().admin(), "no image", TlsIdentities.none(), Instant::now);
+        new ClusterBackups(cluster.world().admin(), "no image", TlsIdentities.none(), Instant::now)
+            .source();
     ClusterRef ref = cluster.get().ref();
     PodSpec member = cluster.get(StatefulSet.class).getSpec().getTemplate().getSpec();
     PodSpec restore = backups.fetching(ref, backups.newest(ref).orElseThrow().name(), member);
@@ -110,8 +112,8 @@ class EtcdBackupTest {
     await("first", "Running: " + trouble);
     Instant later = Instant.now().plus(Duration.ofMinutes(6));
     StatusReport report = Turns.healthy().report();
-    new Backups(cluster.world().admin(), "no image", TlsIdentities.none(), () -> later)
-        .tend(cluster.get(), Turns.healthy().turn(), report);
+    new ClusterBackups(cluster.world().admin(), "no image", TlsIdentities.none(), () -> later)
+        .reconcile(cluster.get(), () -> Optional.of(Turns.healthy().turn()), report);
     assertThat(report.warnings().get(0).message()).contains("1 try failed: " + trouble);
 
     pod.delete();

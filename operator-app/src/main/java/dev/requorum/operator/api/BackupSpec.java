@@ -1,6 +1,8 @@
 package dev.requorum.operator.api;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import dev.requorum.fabric8.spec.DestinationSpec;
+import dev.requorum.fabric8.spec.ValidationRules;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
@@ -13,7 +15,7 @@ public class BackupSpec implements SparseJson {
   @Size(max = 64)
   @ValidationRule(
       value =
-          Cel.UNCHANGED
+          ValidationRules.UNCHANGED
               + "self == '' || "
               + Cel.DURATION_WITH
               + "seconds >= "
@@ -32,7 +34,7 @@ public class BackupSpec implements SparseJson {
   @Size(max = 64)
   @ValidationRule(
       value =
-          Cel.UNCHANGED
+          ValidationRules.UNCHANGED
               + "self == '' || "
               + Cel.DURATION_WITH
               + "seconds >= "

@@ -1,6 +1,8 @@
 package dev.requorum.operator.api;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import dev.requorum.fabric8.spec.DestinationSpec;
+import dev.requorum.fabric8.spec.ValidationRules;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
@@ -47,7 +49,7 @@ public class BootstrapSpec implements SparseJson {
         "A time such as 2026-12-23T09:00:00Z. Backups that were taken later do not count.")
     @Size(max = 40)
     @ValidationRule(
-        value = Cel.UNCHANGED + "self.matches('" + TIME + "')",
+        value = ValidationRules.UNCHANGED + "self.matches('" + TIME + "')",
         optionalOldSelf = true,
         message = "spec.bootstrap.backup.before must be a time such as 2026-12-23T09:00:00Z")
     public String before;
@@ -79,7 +81,8 @@ public class BootstrapSpec implements SparseJson {
     @Required
     @Size(min = 1, max = 1)
     @ValidationRule(
-        value = Cel.UNCHANGED + "self.all(url, url.matches('^https?://[^[:space:],]+$'))",
+        value =
+            ValidationRules.UNCHANGED + "self.all(url, url.matches('^https?://[^[:space:],]+$'))",
         optionalOldSelf = true,
         message = "spec.bootstrap.etcd.endpoints must have one URL, such as http://old-etcd:2379")
     public List<@Size(max = 512) String> endpoints;

@@ -3,13 +3,6 @@ package dev.requorum.operator.api;
 /** Parts of the validation rules of the definitions, in the Common Expression Language. */
 final class Cel {
 
-  /**
-   * Begins a rule that accepts a stored value as long as it does not change. The rule needs {@code
-   * optionalOldSelf}. Before 1.33, Kubernetes applies all rules to each write of the status, so
-   * without this a new rule would keep the operator from reporting on an object that breaks it.
-   */
-  static final String UNCHANGED = "oldSelf.hasValue() && self == oldSelf.value() || ";
-
   static final int MINUTE = 60;
   static final int HOUR = 60 * MINUTE;
   static final int DAY = 24 * HOUR;

@@ -3,11 +3,13 @@ package dev.requorum.operator.api;
 import static io.fabric8.crd.generator.annotation.AdditionalPrinterColumn.Type.DATE;
 import static io.fabric8.crd.generator.annotation.AdditionalPrinterColumn.Type.INTEGER;
 
+import dev.requorum.fabric8.status.BackupStatusMapper;
 import dev.requorum.fabric8.status.RecoveryStatusMapper;
 import dev.requorum.fabric8.status.UnreadableStatusException;
 import dev.requorum.ports.ClusterGoal;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.RecoveryWish;
+import dev.requorum.ports.backup.BackupRecord;
 import dev.requorum.ports.record.RecoveryRecord;
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
 import io.fabric8.generator.annotation.ValidationRule;
@@ -105,5 +107,10 @@ public class EtcdCluster extends CustomResource<EtcdClusterSpec, EtcdClusterStat
   public boolean paused() {
     return Boolean.parseBoolean(annotation(PAUSED).orElse(""))
         || (spec != null && Boolean.TRUE.equals(spec.paused));
+  }
+
+  /** What {@code status.backup} remembers. */
+  public BackupRecord backupRecord() {
+    return BackupStatusMapper.toRecord(getStatus() == null ? null : getStatus().backup);
   }
 }

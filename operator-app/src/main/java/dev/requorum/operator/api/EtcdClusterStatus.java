@@ -1,6 +1,7 @@
 package dev.requorum.operator.api;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import dev.requorum.fabric8.status.BackupStatus;
 import dev.requorum.fabric8.status.RecoveryStatus;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.kubernetes.api.model.Condition;

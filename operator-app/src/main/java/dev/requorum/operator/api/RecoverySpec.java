@@ -1,6 +1,7 @@
 package dev.requorum.operator.api;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import dev.requorum.fabric8.spec.ValidationRules;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
@@ -97,7 +98,7 @@ public class RecoverySpec implements SparseJson {
   @Size(max = 64)
   @ValidationRule(
       value =
-          Cel.UNCHANGED
+          ValidationRules.UNCHANGED
               + Cel.DURATION_WITH
               + "seconds >= "
               + Cel.MINUTE

@@ -1,6 +1,7 @@
 package dev.requorum.operator.api;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import dev.requorum.fabric8.spec.ValidationRules;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -40,7 +41,7 @@ public class TaskPodsSpec implements SparseJson {
     @Size(max = 32)
     @ValidationRule(
         value =
-            Cel.UNCHANGED
+            ValidationRules.UNCHANGED
                 + "self.all(k, k != 'controller' && k.matches('"
                 + KEY
                 + "') && self[k].matches('"
@@ -52,7 +53,7 @@ public class TaskPodsSpec implements SparseJson {
 
     @Size(max = 32)
     @ValidationRule(
-        value = Cel.UNCHANGED + "self.all(k, k.matches('" + KEY + "'))",
+        value = ValidationRules.UNCHANGED + "self.all(k, k.matches('" + KEY + "'))",
         optionalOldSelf = true,
         message = INVALID_ANNOTATIONS)
     public Map<String, @Size(max = 4096) String> annotations;
@@ -65,7 +66,7 @@ public class TaskPodsSpec implements SparseJson {
             + " the pod requests room on the disk of its node.")
     @Size(max = 253)
     @ValidationRule(
-        value = Cel.UNCHANGED + "self.matches('" + CLASS_NAME + "')",
+        value = ValidationRules.UNCHANGED + "self.matches('" + CLASS_NAME + "')",
         optionalOldSelf = true,
         message = INVALID_CLASS)
     public String storageClassName;
@@ -73,7 +74,7 @@ public class TaskPodsSpec implements SparseJson {
     @JsonPropertyDescription("How much room a pod asks for. The default follows from the database.")
     @ValidationRule(
         value =
-            Cel.UNCHANGED
+            ValidationRules.UNCHANGED
                 + "isQuantity(string(self)) && quantity(string(self)).compareTo(quantity('1Mi')) >= 0",
         optionalOldSelf = true,
         message = INVALID_SIZE)

@@ -1,6 +1,7 @@
 package dev.requorum.operator.api;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import dev.requorum.fabric8.spec.ValidationRules;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
@@ -16,7 +17,7 @@ import java.util.List;
             + " as {issuerKind: Issuer, issuerName: etcd-ca}")
 @ValidationRule(
     value =
-        Cel.UNCHANGED
+        ValidationRules.UNCHANGED
             + "!has(self.providerCfg) || (has(self.provider) && self.provider == 'cert-manager' ?"
             + " !has(self.providerCfg.autoCfg) : !has(self.providerCfg.certManagerCfg))",
     optionalOldSelf = true,
@@ -44,7 +45,7 @@ public class TlsSpec implements SparseJson {
     @JsonPropertyDescription(
         "The common name, of up to 64 characters. The default is the name of the cluster.")
     @ValidationRule(
-        value = Cel.UNCHANGED + "size(self) <= 64",
+        value = ValidationRules.UNCHANGED + "size(self) <= 64",
         optionalOldSelf = true,
         message = "commonName must have up to 64 characters, such as etcd")
     public String commonName;
@@ -62,7 +63,7 @@ public class TlsSpec implements SparseJson {
     @Size(max = 64)
     @ValidationRule(
         value =
-            Cel.UNCHANGED
+            ValidationRules.UNCHANGED
                 + "self == '' || "
                 + Cel.DURATION_WITH
                 + "seconds >= "
@@ -108,7 +109,7 @@ public class TlsSpec implements SparseJson {
     @Size(max = MOST)
     @ValidationRule(
         value =
-            Cel.UNCHANGED
+            ValidationRules.UNCHANGED
                 + "self.all(name, name.matches('^([*][.])?[a-zA-Z0-9]([-a-zA-Z0-9.]{0,251}[a-zA-Z0-9])?$'))",
         optionalOldSelf = true,
         message = "altNames.dnsNames must be DNS names such as etcd.example.com")
@@ -118,7 +119,7 @@ public class TlsSpec implements SparseJson {
     @Size(max = MOST)
     @ValidationRule(
         value =
-            Cel.UNCHANGED
+            ValidationRules.UNCHANGED
                 + "self.all(ip, isIP(ip) || ip.matches('^[0-9a-fA-F]*:[0-9a-fA-F]*:[0-9a-fA-F:.]*(%.*)?$'))",
         optionalOldSelf = true,
         message = "altNames.ipAddresses must be IP addresses such as 192.0.2.1")

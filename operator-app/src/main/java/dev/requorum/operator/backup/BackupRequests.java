@@ -2,19 +2,23 @@ package dev.requorum.operator.backup;
 
 import static dev.requorum.operator.api.EtcdBackup.Status.FAILED;
 import static dev.requorum.operator.api.EtcdBackup.Status.PENDING;
+import static dev.requorum.operator.api.EtcdBackup.Status.RUNNING;
 import static dev.requorum.operator.api.EtcdBackup.Status.SUCCEEDED;
 
+import com.google.common.base.CaseFormat;
 import com.google.common.collect.HashMultimap;
+import com.google.common.collect.Maps;
 import com.google.common.collect.Multimaps;
 import com.google.common.collect.SetMultimap;
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
+import dev.requorum.core.backup.BackupRequest;
 import dev.requorum.fabric8.objects.ApiFailure;
 import dev.requorum.fabric8.objects.ApiServer;
-import dev.requorum.operator.api.BackupStatus;
+import dev.requorum.fabric8.status.BackupStatusMapper;
+import dev.requorum.fabric8.task.TaskJson;
 import dev.requorum.operator.api.EtcdBackup;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.ports.ClusterRef;
-import dev.requorum.programs.backup.Json;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -112,15 +116,15 @@ final class BackupRequests implements Reconciler<EtcdBackup> {
     Optional<String> refusal =
         api.find(EtcdCluster.class, ref.namespace(), ref.name())
             .filter(cluster -> !cluster.isMarkedForDeletion())
-            .map(BackupSettings::obstacle)
+            .map(ManifestBackups::obstacle)
             .orElse(Optional.of(none));
     if (refusal.isPresent()) {
       withoutResult.remove(ref, name);
-      tell(List.of(seen), FAILED, refusal.get());
+      write(seen, FAILED, refusal.get());
     } else {
       withoutResult.put(ref, name);
       if (seen.getStatus() == null || seen.getStatus().phase == null) {
-        tell(List.of(seen), PENDING, "waiting for EtcdCluster " + ref.name());
+        write(seen, PENDING, "waiting for EtcdCluster " + ref.name());
       }
     }
     rounds.propagateEvent(new ResourceID(ref.name(), ref.namespace()));
@@ -142,7 +146,7 @@ final class BackupRequests implements Reconciler<EtcdBackup> {
     return open;
   }
 
-  static boolean isIn(String phase, EtcdBackup request) {
+  private static boolean isIn(String phase, EtcdBackup request) {
     return request.getStatus() != null && phase.equals(request.getStatus().phase);
   }
 
@@ -150,21 +154,41 @@ final class BackupRequests implements Reconciler<EtcdBackup> {
     return isIn(SUCCEEDED, request) || isIn(FAILED, request);
   }
 
-  void tell(List<EtcdBackup> requests, String phase, String message) {
-    requests.stream()
-        .filter(request -> !isIn(phase, request) || !message.equals(request.getStatus().message))
-        .forEach(request -> write(request, Map.of("phase", phase, "message", message)));
+  static BackupRequest view(EtcdBackup request) {
+    return new BackupRequest(request.getMetadata().getUid(), isIn(RUNNING, request));
   }
 
-  void succeed(EtcdBackup request, BackupStatus.Stored stored) {
-    String message = "everything up to revision " + stored.revision + " is in " + stored.file;
-    write(request, Map.of("phase", SUCCEEDED, "message", message, "stored", stored));
+  /** Writes each answer into the status of its EtcdBackup. */
+  void answer(List<EtcdBackup> open, List<BackupRequest.Answer> answers) {
+    var byUid = Maps.uniqueIndex(answers, BackupRequest.Answer::id);
+    for (EtcdBackup request : open) {
+      Optional.ofNullable(byUid.get(request.getMetadata().getUid()))
+          .ifPresent(answer -> write(request, answer));
+    }
+  }
+
+  private void write(EtcdBackup request, String phase, String message) {
+    if (!isIn(phase, request) || !message.equals(request.getStatus().message)) {
+      write(request, Map.of("phase", phase, "message", message));
+    }
+  }
+
+  private void write(EtcdBackup request, BackupRequest.Answer answer) {
+    String phase = CaseFormat.UPPER_UNDERSCORE.to(CaseFormat.UPPER_CAMEL, answer.phase().name());
+    answer
+        .backup()
+        .map(BackupStatusMapper::toStatus)
+        .ifPresentOrElse(
+            stored ->
+                write(
+                    request, Map.of("phase", phase, "message", answer.message(), "stored", stored)),
+            () -> write(request, phase, answer.message()));
   }
 
   /** Does nothing if the EtcdBackup was changed meanwhile. The next round writes it then. */
   private void write(EtcdBackup request, Map<String, Object> status) {
     var version = Map.of("resourceVersion", request.getMetadata().getResourceVersion());
-    String patch = Json.write(Map.of("metadata", version, "status", status));
+    String patch = TaskJson.write(Map.of("metadata", version, "status", status));
     PatchContext merge = PatchContext.of(PatchType.JSON_MERGE);
     api.unlessOvertaken(
         "write the status of EtcdBackup " + request.getMetadata().getName(),

@@ -1,12 +1,13 @@
 package dev.requorum.operator.backup;
 
+import dev.requorum.fabric8.backup.BucketAccess;
+import dev.requorum.fabric8.task.TaskJson;
 import dev.requorum.fabric8.task.TaskPod;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.objects.Ownership;
 import dev.requorum.operator.objects.PodDefaults;
 import dev.requorum.operator.spec.TaskPodsAsked;
 import dev.requorum.ports.task.TaskCommands;
-import dev.requorum.programs.backup.Json;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
@@ -41,13 +42,13 @@ public final class ListingPodCommand {
     }
     try {
       EtcdCluster cluster =
-          Json.read(new String(in.readAllBytes(), StandardCharsets.UTF_8), EtcdCluster.class);
-      Optional<String> refusal = BackupSettings.obstacle(cluster);
+          TaskJson.read(new String(in.readAllBytes(), StandardCharsets.UTF_8), EtcdCluster.class);
+      Optional<String> refusal = ManifestBackups.obstacle(cluster);
       if (refusal.isPresent()) {
         err.println(refusal.get());
         return REFUSED;
       }
-      out.println(Json.write(pod(cluster, words.get(0))));
+      out.println(TaskJson.write(pod(cluster, words.get(0))));
       return 0;
     } catch (IOException e) {
       err.println(NAME + ": the input must be the JSON of an EtcdCluster");
@@ -64,8 +65,9 @@ public final class ListingPodCommand {
             .withImagePullSecrets(asked.imagePullSecrets);
     members.addNewContainer().withSecurityContext(PodDefaults.containerSecurity()).endContainer();
     TaskPod pod = new TaskPod(members.build());
-    BucketAccess bucket = new BucketAccess(BackupSettings.of(cluster).orElseThrow().destination());
-    String from = Json.write(bucket.destination());
+    BucketAccess bucket =
+        new BucketAccess(ManifestBackups.of(cluster).orElseThrow().asked().destination());
+    String from = TaskJson.write(bucket.destination());
     var list =
         bucket.container(
             pod, image, TaskCommands.LIST_BACKUPS, from, cluster.namespace(), cluster.name());

@@ -1,5 +1,6 @@
 package dev.requorum.operator.certificates;
 
+import dev.requorum.core.trust.CaReplacement;
 import dev.requorum.fabric8.objects.ApiFailure;
 import dev.requorum.jetcd.TlsIdentity;
 import dev.requorum.operator.objects.Ensured;
@@ -97,7 +98,8 @@ final class CertManagerIssuer {
   TlsRound.Result handOut(Map<CertificateUse, TlsIdentity> issued) {
     Set<X509Certificate> certificates =
         X509.parse(issued.values().stream().map(TlsIdentity::certificate));
-    CaReplacement state = replacement(issued).advance(round, secrets, certificates::contains);
+    CaReplacement<X509Certificate> state =
+        round.advance(replacement(issued), secrets, certificates::contains);
     secrets.noteStep(state.since());
     issued.forEach(
         (use, newest) -> {
@@ -110,14 +112,14 @@ final class CertManagerIssuer {
         .forEach(due::add);
     String progress = "";
     if (state.isUnderWay()) {
-      due.add(state.nextStep(round));
+      due.add(state.nextStep(round.overlap()));
       progress =
           "The issuer has another CA. Members restart to trust it, and again without the former.";
     }
     return result(secrets.handedOut(state.trusted(), progress));
   }
 
-  private CaReplacement replacement(Map<CertificateUse, TlsIdentity> issued) {
+  private CaReplacement<X509Certificate> replacement(Map<CertificateUse, TlsIdentity> issued) {
     Set<X509Certificate> newest = X509.parse(issued.values().stream().map(TlsIdentity::trusted));
     Set<X509Certificate> stored =
         secrets.trusted(List.of(CertificateUse.PEER, CertificateUse.CLIENT));
@@ -128,7 +130,7 @@ final class CertManagerIssuer {
             .allMatch(one -> Set.copyOf(X509.parse(one.trusted())).equals(trusted));
     boolean renewed =
         issued.entrySet().stream().allMatch(one -> isRenewal(one.getKey(), one.getValue()));
-    return new CaReplacement(trusted, newest, sameCa || renewed, secrets.lastStep());
+    return new CaReplacement<>(trusted, newest, sameCa || renewed, secrets.lastStep());
   }
 
   /** Whether the certificate in use is this one, or leads to its CA in the same way. */
@@ -158,9 +160,9 @@ final class CertManagerIssuer {
     return result(secrets.report(ensured, secrets.storedTrustId(), ""));
   }
 
-  private TlsRound.Result result(CertificateState secured) {
+  private TlsRound.Result result(CertificateState state) {
     return new TlsRound.Result(
-        secured,
+        state,
         secrets.identity(CertificateUse.OPERATOR).or(() -> secrets.identity(CertificateUse.CLIENT)),
         due);
   }

@@ -3,6 +3,8 @@ package dev.requorum.operator.certificates;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import com.google.common.collect.Comparators;
+import dev.requorum.core.trust.CaEngine;
+import dev.requorum.core.trust.CaReplacement;
 import dev.requorum.fabric8.Fabric8Workload;
 import dev.requorum.fabric8.objects.ApiFailure;
 import dev.requorum.fabric8.objects.ApiServer;
@@ -100,13 +102,12 @@ public final class ClusterCertificates implements TlsIdentities {
     if (asked.isEmpty()) {
       return CertificateState.only(new Ensured.Done());
     }
-    var members = new LiveMembers(new ClusterApi(api, cluster), workload, presented);
+    var engine = new CaEngine(cluster.ref(), workload, presented, overlap);
     String domain = domains.apply(cluster);
     Instant now = clock.instant();
     try {
       return issue(
-          new TlsRound(
-              api.client(), cluster, asked.get(), domain, accepted, now, overlap, members));
+          new TlsRound(new ClusterApi(api, cluster), asked.get(), domain, accepted, now, engine));
     } catch (NotWrittenException e) {
       return CertificateState.only(e.result);
     } catch (KubernetesClientException e) {
@@ -124,8 +125,8 @@ public final class ClusterCertificates implements TlsIdentities {
     Instant next = result.due().stream().reduce(round.now().plus(LOOK_AGAIN), Comparators::min);
     // the adapter keeps its TLS contexts as long as it gets the same object
     Optional<TlsIdentity> operator = result.operator().equals(before) ? before : result.operator();
-    operator.ifPresent(own -> clusters.put(cluster, new Known(own, next, result.secured().end())));
-    return result.secured();
+    operator.ifPresent(own -> clusters.put(cluster, new Known(own, next, result.state().end())));
+    return result.state();
   }
 
   private static Ensured answer(ClusterRef cluster, KubernetesClientException e) {

@@ -1,5 +1,7 @@
 package dev.requorum.operator.certificates;
 
+import dev.requorum.core.trust.CaReplacement;
+import dev.requorum.core.trust.OwnCa;
 import dev.requorum.jetcd.TlsIdentity;
 import dev.requorum.operator.objects.Ensured;
 import java.security.cert.X509Certificate;
@@ -48,23 +50,27 @@ final class OwnIssuer {
   TlsRound.Result issue(Optional<TlsIdentity> operator) {
     Set<X509Certificate> stored = secrets.trusted(List.of(CertificateUse.CA));
     boolean unused =
-        !inUse.stream().allMatch(one -> X509.signed(stored, one))
-            && round.members().servePlainText();
-    boolean first = !secrets.has(CertificateUse.CA) && (secrets.isEmpty() || unused);
-    if (first && !round.accepted()) {
-      return TlsRound.Result.NO_CERTIFICATES;
-    }
-    if (first) {
-      signer = Optional.of(KeyedCertificate.newCa(round.cluster().name(), round.now()));
-    }
+        !inUse.stream().allMatch(one -> X509.signed(stored, one)) && round.servesPlainText();
+    boolean exists = secrets.has(CertificateUse.CA) || !(secrets.isEmpty() || unused);
     Set<X509Certificate> trusted =
-        first || secrets.has(CertificateUse.CA) ? stored : secrets.trusted(CertificateUse.MOUNTED);
-    Optional<KeyedCertificate> next = nextCa(trusted);
+        exists && !secrets.has(CertificateUse.CA)
+            ? secrets.trusted(CertificateUse.MOUNTED)
+            : stored;
+    Optional<KeyedCertificate> next = secrets.keyed(CertificateUse.CA, NEXT);
+    boolean replacing = next.isPresent() || (signer.isPresent() && trusted.size() > 1);
+    OwnCa.Step step = view(exists, replacing).decide();
+    if (step == OwnCa.Step.WAIT) {
+      return TlsRound.Result.NO_CERTIFICATES;
+    } else if (step == OwnCa.Step.CREATE_FIRST) {
+      signer = Optional.of(newCa());
+    } else if (step == OwnCa.Step.BEGIN_REPLACEMENT) {
+      next = Optional.of(newCa());
+    }
     if (signer.isEmpty() && next.isEmpty()) {
       CertificateState asTheyAre = secrets.report(new Ensured.Done(), Optional.empty(), "");
       return new TlsRound.Result(asTheyAre, operator(operator, trusted), List.of());
     }
-    CaReplacement state = advance(trusted, next);
+    CaReplacement<X509Certificate> state = advance(trusted, next, step);
     for (CertificateUse use : CertificateUse.MOUNTED) {
       // members that use a certificate of an unknown CA would not accept a new one
       X509Certificate has = secrets.certificates().get(use);
@@ -73,37 +79,39 @@ final class OwnIssuer {
             .ifPresent(one -> secrets.handOut(use, one, state.trusted()));
       }
     }
-    CertificateState secured = secrets.handedOut(state.trusted(), progress(state));
-    return new TlsRound.Result(secured, operator(operator, state.trusted()), due);
+    CertificateState handedOut = secrets.handedOut(state.trusted(), progress(state));
+    return new TlsRound.Result(handedOut, operator(operator, state.trusted()), due);
   }
 
-  /** The CA that waits to be trusted. One replacement ends before another begins. */
-  private Optional<KeyedCertificate> nextCa(Set<X509Certificate> trusted) {
-    Optional<KeyedCertificate> stored = secrets.keyed(CertificateUse.CA, NEXT);
-    boolean underWay = stored.isPresent() || (signer.isPresent() && trusted.size() > 1);
-    return !underWay && round.accepted() && isCaDue()
-        ? Optional.of(KeyedCertificate.newCa(round.cluster().name(), round.now()))
-        : stored;
+  private KeyedCertificate newCa() {
+    return KeyedCertificate.newCa(round.cluster().name(), round.now());
   }
 
-  private boolean isCaDue() {
-    Instant created =
-        signer.map(ca -> KeyedCertificate.created(ca.certificate())).orElse(Instant.MIN);
-    Instant asked = round.asked().newCaSince().orElse(Instant.MIN);
-    List<X509Certificate> aging = signer.map(ca -> List.of(ca.certificate())).orElse(inUse);
-    return (created.isBefore(asked) && !round.now().isBefore(asked))
-        || aging.stream().anyMatch(one -> !round.now().isBefore(X509.renewal(one)));
+  private OwnCa view(boolean exists, boolean replacing) {
+    Optional<X509Certificate> ca = signer.map(KeyedCertificate::certificate);
+    return new OwnCa(
+        round.now(),
+        round.accepted(),
+        exists,
+        replacing,
+        ca.map(KeyedCertificate::created),
+        round.asked().newCaSince(),
+        ca.map(List::of).orElse(inUse).stream().map(X509::renewal).toList());
   }
 
   /** Stores each step in the Secret of the CA, before any other Secret shows it. */
-  private CaReplacement advance(Set<X509Certificate> trusted, Optional<KeyedCertificate> next) {
+  private CaReplacement<X509Certificate> advance(
+      Set<X509Certificate> trusted, Optional<KeyedCertificate> next, OwnCa.Step step) {
     Set<X509Certificate> newest = Set.of(next.or(() -> signer).orElseThrow().certificate());
     Instant since =
         (next.isPresent() ? newest : inUse)
             .stream().map(KeyedCertificate::created).max(Instant::compareTo).orElse(Instant.EPOCH);
-    CaReplacement before = new CaReplacement(trusted, newest, next.isEmpty(), since);
-    CaReplacement state =
-        round.accepted() ? before.advance(round, secrets, one -> X509.signed(newest, one)) : before;
+    CaReplacement<X509Certificate> before =
+        new CaReplacement<>(trusted, newest, next.isEmpty(), since);
+    CaReplacement<X509Certificate> state =
+        step == OwnCa.Step.HOLD
+            ? before
+            : round.advance(before, secrets, one -> X509.signed(newest, one));
     if (!state.equals(before)) {
       Map<String, TlsIdentity> cas = new TreeMap<>();
       if (!state.newestInUse()) {
@@ -116,7 +124,7 @@ final class OwnIssuer {
     }
     signer.ifPresent(ca -> due.add(X509.renewal(ca.certificate())));
     if (state.isUnderWay()) {
-      due.add(state.nextStep(round));
+      due.add(state.nextStep(round.overlap()));
     }
     return state;
   }
@@ -151,13 +159,13 @@ final class OwnIssuer {
         .map(one -> new TlsIdentity(one.certificate(), one.key(), X509.pem(trusted)));
   }
 
-  private String progress(CaReplacement state) {
+  private String progress(CaReplacement<X509Certificate> state) {
     String step =
         state.newestInUse()
             ? "step 2 of 3: all certificates are new. The former CA is trusted until %s or longer."
             : "step 1 of 3: members restart to trust the new one, and will use its certificates after %s.";
     return state.isUnderWay()
-        ? "The CA is being replaced, " + step.formatted(state.nextStep(round))
+        ? "The CA is being replaced, " + step.formatted(state.nextStep(round.overlap()))
         : "";
   }
 }

@@ -1,9 +1,15 @@
 package dev.requorum.operator.certificates;
 
+import dev.requorum.core.trust.CaEngine;
+import dev.requorum.core.trust.CaReplacement;
+import dev.requorum.fabric8.objects.StatefulSets;
 import dev.requorum.jetcd.TlsIdentity;
 import dev.requorum.operator.api.EtcdCluster;
+import dev.requorum.operator.objects.ClusterApi;
 import dev.requorum.operator.objects.Ensured;
+import dev.requorum.operator.objects.EtcdStatefulSet;
 import dev.requorum.operator.spec.TlsAsked;
+import dev.requorum.ports.kubernetes.Serving;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -17,30 +23,9 @@ import java.util.function.Predicate;
  *
  * @param domain the DNS domain in the names of the members
  * @param accepted whether the manifest is accepted
- * @param overlap how long clients have to read their files again, after each step of a replacement
  */
 record TlsRound(
-    KubernetesClient client,
-    EtcdCluster cluster,
-    TlsAsked asked,
-    String domain,
-    boolean accepted,
-    Instant now,
-    Duration overlap,
-    Members members) {
-
-  /** Tells what the members do with their certificates. */
-  interface Members {
-
-    /** Whether no member uses a certificate yet. */
-    boolean servePlainText();
-
-    /** Whether all members started with the CAs that have this {@link ClusterSecrets#trustId}. */
-    boolean trust(String id);
-
-    /** Whether all members present such a certificate, at both ports. */
-    boolean present(Predicate<X509Certificate> wanted);
-  }
+    ClusterApi api, TlsAsked asked, String domain, boolean accepted, Instant now, CaEngine engine) {
 
   /**
    * What an issuer returns.
@@ -48,8 +33,49 @@ record TlsRound(
    * @param operator the operator's own certificate
    * @param due times at which the issuer has something to do
    */
-  record Result(CertificateState secured, Optional<TlsIdentity> operator, List<Instant> due) {
+  record Result(CertificateState state, Optional<TlsIdentity> operator, List<Instant> due) {
+
     static final Result NO_CERTIFICATES =
         new Result(CertificateState.only(new Ensured.Done()), Optional.empty(), List.of());
+  }
+
+  KubernetesClient client() {
+    return api.server().client();
+  }
+
+  EtcdCluster cluster() {
+    return api.cluster();
+  }
+
+  /** How long clients have to read their files again, after each step of a replacement. */
+  Duration overlap() {
+    return engine.overlap();
+  }
+
+  /** Whether no member uses a certificate yet. */
+  boolean servesPlainText() {
+    return api.statefulSet()
+        .filter(live -> StatefulSets.view(live).serving() == Serving.PLAIN_TEXT)
+        .isPresent();
+  }
+
+  /**
+   * Returns the state of a replacement after the step that is due.
+   *
+   * @param isNew whether a certificate comes from the newest CAs
+   */
+  CaReplacement<X509Certificate> advance(
+      CaReplacement<X509Certificate> state,
+      ClusterSecrets secrets,
+      Predicate<X509Certificate> isNew) {
+    return engine.advance(
+        state,
+        now,
+        cas -> namedTrust().equals(Optional.of(secrets.trustId(cas))),
+        pem -> X509.parse(pem).stream().anyMatch(isNew));
+  }
+
+  private Optional<String> namedTrust() {
+    return api.statefulSet().flatMap(live -> StatefulSets.annotation(live, EtcdStatefulSet.TRUST));
   }
 }

@@ -1,6 +1,7 @@
 package dev.requorum.operator.database;
 
 import com.google.common.primitives.Longs;
+import dev.requorum.core.database.UpkeepGoal;
 import dev.requorum.fabric8.objects.EtcdContainer;
 import dev.requorum.operator.api.EtcdCluster;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
@@ -28,7 +29,7 @@ record EtcdOptions(EtcdContainer etcd) {
 
   /** How many WAL files etcd keeps. Without a limit, nobody knows more than the default. */
   long walFiles() {
-    return number("max-wals").filter(files -> files > 0).orElse(5L);
+    return number("max-wals").filter(files -> files > 0).orElse(UpkeepGoal.DEFAULT.walFiles());
   }
 
   /** Empty if the option is not given, or etcd would not take it as a number. */

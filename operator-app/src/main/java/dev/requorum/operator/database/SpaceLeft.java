@@ -2,6 +2,7 @@ package dev.requorum.operator.database;
 
 import com.google.common.math.LongMath;
 import dev.requorum.core.database.DefragmentationDefect;
+import dev.requorum.core.database.Limits;
 import dev.requorum.core.database.Room;
 import dev.requorum.core.quorum.Voter;
 import dev.requorum.operator.status.Finding;
@@ -79,7 +80,7 @@ final class SpaceLeft {
     double left = (double) Math.max(0, room.limit() - inUse(fullest));
     double days = perDay == 0 ? MOST_DAYS : left / perDay;
     Optional<String> defect =
-        limits.defect().filter(any -> limits.allowsUpkeep()).map(DefragmentationDefect::advice);
+        limits.defect().filter(any -> limits.goal().enabled()).map(DefragmentationDefect::advice);
     if (!room.isNear() && days > DAYS_OF_WARNING) {
       String claim = room.claim().isPresent() ? ", and has room on its claim." : ".";
       String more = trouble.or(() -> defect).map(" "::concat).orElse("");

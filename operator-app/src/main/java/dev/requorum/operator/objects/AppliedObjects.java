@@ -2,6 +2,7 @@ package dev.requorum.operator.objects;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
+import dev.requorum.fabric8.objects.Owners;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -17,14 +18,14 @@ final class AppliedObjects {
 
   /** Whether exactly this was applied to the live object, which nobody changed since. */
   boolean matches(HasMetadata wanted, Optional<? extends HasMetadata> live) {
-    String known = applied.getIfPresent(Ownership.describe(wanted));
+    String known = applied.getIfPresent(Owners.describe(wanted));
     return live.isPresent() && mark(wanted, live.get()).equals(known);
   }
 
   void apply(ClusterApi api, HasMetadata wanted) {
     var request = api.resource(wanted).fieldManager(ClusterObjects.FIELD_MANAGER).forceConflicts();
     HasMetadata stored = NotWrittenException.write(wanted, request::serverSideApply);
-    applied.put(Ownership.describe(wanted), mark(wanted, stored));
+    applied.put(Owners.describe(wanted), mark(wanted, stored));
   }
 
   /** Only objects with a generation can change their status without a change of their spec. */

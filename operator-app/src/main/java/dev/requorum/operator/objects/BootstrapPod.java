@@ -3,8 +3,9 @@ package dev.requorum.operator.objects;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.hash.Hashing;
-import dev.requorum.core.growth.BootstrapTry;
+import dev.requorum.core.bootstrap.BootstrapTry;
 import dev.requorum.fabric8.objects.ClaimAnnotations;
+import dev.requorum.fabric8.objects.Owners;
 import dev.requorum.fabric8.task.RestorePod;
 import dev.requorum.fabric8.task.TaskPod;
 import dev.requorum.operator.api.EtcdCluster;
@@ -75,7 +76,7 @@ record BootstrapPod(
         EtcdStatefulSet.create(request, new OrdinalWindow(0, 0), Serving.PLAIN_TEXT);
     Pod pod = new RestorePod(cluster.ref(), members, order).build(image.name());
     pod.getMetadata().setName(name(cluster));
-    pod.getMetadata().setOwnerReferences(List.of(Ownership.reference(cluster)));
+    pod.getMetadata().setOwnerReferences(List.of(Owners.controlledBy(cluster)));
     pod.getMetadata().getAnnotations().put(MADE_FOR, hash(cluster.getSpec()));
     ClaimRoom room =
         new ClaimRoom(claim.getMetadata().getName(), size(claim).getNumericalAmount().longValue());

@@ -1,15 +1,15 @@
 package dev.requorum.operator.objects;
 
-import dev.requorum.core.growth.BootstrapView;
-import dev.requorum.core.growth.BootstrapView.PodState;
 import dev.requorum.fabric8.objects.ClusterReader;
 import dev.requorum.fabric8.task.RestorePod;
+import dev.requorum.fabric8.task.TaskJson;
 import dev.requorum.fabric8.task.TaskResult;
 import dev.requorum.operator.api.BootstrapSpec;
 import dev.requorum.operator.api.EtcdCluster;
+import dev.requorum.ports.bootstrap.BootstrapView;
+import dev.requorum.ports.bootstrap.BootstrapView.PodState;
 import dev.requorum.ports.task.BackupDescription;
 import dev.requorum.ports.task.TaskCommands;
-import dev.requorum.programs.backup.Json;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
 import java.time.Duration;
@@ -74,7 +74,8 @@ record BootstrapResult(ClusterApi api, Pod pod, String claim, boolean counts, In
     }
     try {
       var backup =
-          Json.read(TaskResult.messageOf(pod, TaskCommands.FETCH_BACKUP), BackupDescription.class);
+          TaskJson.read(
+              TaskResult.messageOf(pod, TaskCommands.FETCH_BACKUP), BackupDescription.class);
       return "the backup of %s/%s that was taken at %s, up to revision %d"
           .formatted(backup.namespace(), backup.cluster(), backup.takenAt(), backup.revision());
     } catch (IOException undescribed) {

@@ -1,6 +1,6 @@
 package dev.requorum.operator.objects;
 
-import dev.requorum.core.growth.BootstrapTry;
+import dev.requorum.core.bootstrap.BootstrapTry;
 import dev.requorum.fabric8.objects.ClaimAnnotations;
 import dev.requorum.fabric8.objects.JsonPatch;
 import dev.requorum.fabric8.task.RestorePod;

@@ -6,6 +6,7 @@ import dev.requorum.fabric8.objects.ApiServer;
 import dev.requorum.fabric8.objects.ClusterReader;
 import dev.requorum.fabric8.objects.EtcdContainer;
 import dev.requorum.fabric8.objects.JsonPatch;
+import dev.requorum.fabric8.objects.Owners;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.ports.ClusterRef;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -36,7 +37,7 @@ public record ClusterApi(ApiServer server, EtcdCluster cluster) {
   }
 
   <T extends HasMetadata> Optional<T> find(T wanted) {
-    return server.find(Ownership.describe(wanted), resource(wanted));
+    return server.find(Owners.describe(wanted), resource(wanted));
   }
 
   public Optional<StatefulSet> statefulSet() {
@@ -49,7 +50,7 @@ public record ClusterApi(ApiServer server, EtcdCluster cluster) {
 
   /** The pods of the StatefulSet, whatever their ordinal. */
   List<Pod> pods(StatefulSet live) {
-    return pods(Ownership.describe(live), live.getSpec().getSelector());
+    return pods(Owners.describe(live), live.getSpec().getSelector());
   }
 
   private List<Pod> pods(String owner, LabelSelector selector) {
@@ -95,7 +96,7 @@ public record ClusterApi(ApiServer server, EtcdCluster cluster) {
     }
     var owners = new ArrayList<>(live.getMetadata().getOwnerReferences());
     owners.removeIf(owner -> owner.getUid().equals(cluster.uid()));
-    owners.add(Ownership.reference(cluster));
+    owners.add(Owners.controlledBy(cluster));
     return patch(live, new JsonPatch().set("/metadata/ownerReferences", owners));
   }
 
@@ -106,7 +107,7 @@ public record ClusterApi(ApiServer server, EtcdCluster cluster) {
 
   public void deleteIfUnchanged(HasMetadata live) {
     server.unlessOvertaken(
-        "delete " + Ownership.describe(live), () -> resource(live).lockResourceVersion().delete());
+        "delete " + Owners.describe(live), () -> resource(live).lockResourceVersion().delete());
   }
 
   <T extends HasMetadata> Resource<T> resource(T object) {

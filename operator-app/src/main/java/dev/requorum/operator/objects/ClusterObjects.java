@@ -1,5 +1,7 @@
 package dev.requorum.operator.objects;
 
+import dev.requorum.core.bootstrap.Bootstrap;
+import dev.requorum.core.bootstrap.BootstrapStep;
 import dev.requorum.core.engine.Turn;
 import dev.requorum.core.growth.FirstMembers;
 import dev.requorum.fabric8.InitialClusterData;
@@ -12,6 +14,7 @@ import dev.requorum.operator.objects.Ensured.Refusal;
 import dev.requorum.operator.spec.ClusterRequest;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.Reason;
+import dev.requorum.ports.bootstrap.FirstData;
 import dev.requorum.ports.kubernetes.OrdinalWindow;
 import dev.requorum.ports.kubernetes.Serving;
 import dev.requorum.ports.record.Phase;
@@ -83,7 +86,12 @@ public final class ClusterObjects {
     FormerData former = FormerData.among(claims, api, hasSet);
     try {
       Optional<Ensured> obstacle =
-          obstacle(request, record, live, former, new FirstData(api, request, image, claims));
+          obstacle(
+              request,
+              record,
+              live,
+              former,
+              new BootstrapObjects(api, request, image, claims, clock.instant()));
       if (obstacle.isPresent()) {
         return obstacle.get();
       }
@@ -144,6 +152,14 @@ public final class ClusterObjects {
         && read(api(cluster), Optional.empty()).foreign(cluster, true).isEmpty();
   }
 
+  /** Whether the cluster has a StatefulSet of its own. */
+  public boolean hasMembers(EtcdCluster cluster) {
+    return api(cluster)
+        .statefulSet()
+        .filter(found -> Ownership.isOwned(cluster, found))
+        .isPresent();
+  }
+
   /** What the manifest asks of the StatefulSet that is not so yet, in words. */
   public Optional<String> pending(EtcdCluster cluster) {
     Optional<StatefulSet> live = api(cluster).statefulSet();
@@ -182,9 +198,10 @@ public final class ClusterObjects {
     if (refusal.isPresent() || live.state().isPresent() || set.isPresent()) {
       return refusal;
     }
-    Optional<Ensured> bootstrap =
-        hasLived(record) ? Optional.empty() : first.obstacle(clock.instant());
-    return bootstrap.or(() -> former.obstacle(request, image.name()));
+    if (!hasLived(record) && Bootstrap.advance(first) instanceof BootstrapStep.Hold hold) {
+      return Optional.of(new Ensured.Bootstrapping(hold));
+    }
+    return former.obstacle(request, image.name());
   }
 
   private void create(ClusterRequest request, OrdinalWindow window) {

@@ -1,6 +1,6 @@
 package dev.requorum.operator.objects;
 
-import dev.requorum.core.growth.BootstrapStep;
+import dev.requorum.core.bootstrap.BootstrapStep;
 import dev.requorum.ports.Reason;
 import java.util.Optional;
 

@@ -1,9 +1,8 @@
 package dev.requorum.operator.objects;
 
-import com.google.common.base.Splitter;
-import com.google.common.collect.Comparators;
 import com.google.common.collect.Maps;
-import dev.requorum.core.volumes.CopiedData;
+import dev.requorum.core.bootstrap.BootstrapStep;
+import dev.requorum.core.bootstrap.DataCheck;
 import dev.requorum.fabric8.objects.ClaimAnnotations;
 import dev.requorum.fabric8.task.TaskPod;
 import dev.requorum.fabric8.task.TaskResult;
@@ -11,8 +10,7 @@ import dev.requorum.operator.objects.Ensured.Refusal;
 import dev.requorum.operator.spec.ClusterRequest;
 import dev.requorum.operator.spec.TaskPodsAsked;
 import dev.requorum.ports.ClusterRef;
-import dev.requorum.ports.Reason;
-import dev.requorum.ports.kubernetes.RestoreView.State;
+import dev.requorum.ports.bootstrap.BootstrapAct;
 import dev.requorum.ports.kubernetes.Serving;
 import dev.requorum.ports.task.DirectoryNames;
 import dev.requorum.ports.task.TaskCommands;
@@ -36,14 +34,7 @@ import java.util.OptionalInt;
  *
  * @param claims by the ordinals of their members
  */
-public record FormerData(ClusterApi api, Map<Integer, PersistentVolumeClaim> claims) {
-
-  /** Directories are named after the time of a loss and counters: 20261125-034918-2-10. */
-  private static final Comparator<String> BY_AGE =
-      Comparator.comparing(
-          Splitter.on('-')::splitToList,
-          Comparators.lexicographical(
-              Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder())));
+record FormerData(ClusterApi api, Map<Integer, PersistentVolumeClaim> claims) {
 
   /** Claims beside a StatefulSet may be its own, unless a restore has marked them. */
   static FormerData among(Map<Integer, PersistentVolumeClaim> all, ClusterApi api, boolean hasSet) {
@@ -54,9 +45,10 @@ public record FormerData(ClusterApi api, Map<Integer, PersistentVolumeClaim> cla
 
   /** The newest data directory that the claims name; empty for the top of the volumes. */
   Optional<String> directory() {
-    return claims.values().stream()
-        .flatMap(claim -> ClaimAnnotations.of(claim).directory().stream())
-        .max(BY_AGE);
+    return DataCheck.newest(
+        claims.values().stream()
+            .flatMap(claim -> ClaimAnnotations.of(claim).directory().stream())
+            .toList());
   }
 
   /** Looks at all claims with the operator's image. Empty if members may start. */
@@ -78,38 +70,46 @@ public record FormerData(ClusterApi api, Map<Integer, PersistentVolumeClaim> cla
   }
 
   private Optional<Ensured> obstacle(PersistentVolumeClaim claim, Pod wanted) {
-    String pod = wanted.getMetadata().getName();
-    String name = claim.getMetadata().getName();
     Optional<Pod> live = api.find(wanted);
-    if (live.isPresent() && !Ownership.isOwned(api.cluster(), live.get())) {
-      return Optional.of(Ownership.nameRefused(live.get()));
-    }
-    if (claim.isMarkedForDeletion()) {
-      live.ifPresent(api::deleteAtOnce); // it would keep the claim
-      return Optional.of(new Ensured.Waiting("Waiting until claim %s is deleted".formatted(name)));
-    }
-    if (live.isEmpty()) {
+    Found found = live.map(this::read).orElse(new Found(DataCheck.Result.NO_POD, ""));
+    BootstrapStep step =
+        new DataCheck(
+                claim.getMetadata().getName(),
+                claim.isMarkedForDeletion(),
+                wanted.getMetadata().getName(),
+                found.result(),
+                found.words())
+            .decide();
+    if (step.acts().contains(BootstrapAct.CREATE_POD)) {
       api.create(wanted);
+    } else if (step.acts().contains(BootstrapAct.DELETE_POD)) {
+      api.deleteAtOnce(live.orElseThrow());
     }
-    String why = "Waiting until pod %s has read whose data is on claim %s".formatted(pod, name);
-    return live.map(TaskResult::of)
-        .filter(run -> run.state() == State.SUCCEEDED || run.state() == State.FAILED)
-        .map(run -> meaning(run, name, pod))
-        .orElseGet(() -> Optional.of(new Ensured.Waiting(why)));
+    if (step.next() instanceof BootstrapStep.Hold hold) {
+      return Optional.of(
+          hold.stuck()
+              ? new Refusal(hold.reason(), hold.message())
+              : new Ensured.Waiting(hold.message()));
+    }
+    return Optional.empty();
   }
 
-  private static Optional<Ensured> meaning(TaskResult run, String claim, String pod) {
-    if (run.state() == State.SUCCEEDED) {
-      return Optional.empty();
+  private record Found(DataCheck.Result result, String words) {}
+
+  private Found read(Pod pod) {
+    if (!Ownership.isOwned(api.cluster(), pod)) {
+      return new Found(DataCheck.Result.NAME_TAKEN, Ownership.nameTaken(pod));
     }
+    TaskResult run = TaskResult.of(pod);
     if (run.exitCode().equals(OptionalInt.of(TaskCommands.COPIED))) {
       String log = run.result().strip();
-      String original = log.substring(log.lastIndexOf('\n') + 1);
-      return Optional.of(new Refusal(Reason.COPIED_VOLUMES, CopiedData.advice(original)));
+      return new Found(DataCheck.Result.COPIED, log.substring(log.lastIndexOf('\n') + 1));
     }
-    String unknown = "It is unknown whose data is on claim %s: %s. To try again, delete pod %s";
-    return Optional.of(
-        new Refusal(Reason.EVIDENCE_INCOMPLETE, unknown.formatted(claim, run.failure(), pod)));
+    return switch (run.state()) {
+      case UNDER_WAY, STALLED -> new Found(DataCheck.Result.UNDER_WAY, "");
+      case SUCCEEDED -> new Found(DataCheck.Result.OWN_DATA, "");
+      case FAILED -> new Found(DataCheck.Result.FAILED, run.failure());
+    };
   }
 
   private Pod pod(int ordinal, PodSpec members, String image) {

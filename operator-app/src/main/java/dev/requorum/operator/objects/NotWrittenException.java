@@ -1,6 +1,7 @@
 package dev.requorum.operator.objects;
 
 import dev.requorum.fabric8.objects.ApiFailure;
+import dev.requorum.fabric8.objects.Owners;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.Reason;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -28,9 +29,9 @@ public final class NotWrittenException extends RuntimeException {
         throw new NotWrittenException(new Ensured.Overtaken());
       }
       if (e.getCode() / 100 != 4 || ApiFailure.isTooBusy(e)) {
-        throw new PortFailure("apply " + Ownership.describe(object), e);
+        throw new PortFailure("apply " + Owners.describe(object), e);
       }
-      String why = Ownership.describe(object) + " was refused: " + ApiFailure.inWords(e);
+      String why = Owners.describe(object) + " was refused: " + ApiFailure.inWords(e);
       throw new NotWrittenException(new Ensured.Refusal(Reason.ACT_REFUSED, why));
     }
   }

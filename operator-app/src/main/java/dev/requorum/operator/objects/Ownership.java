@@ -1,6 +1,7 @@
 package dev.requorum.operator.objects;
 
 import dev.requorum.fabric8.objects.ClaimAnnotations;
+import dev.requorum.fabric8.objects.Owners;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.ports.Reason;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -31,7 +32,7 @@ public final class Ownership {
         .withNamespace(cluster.namespace())
         .withName(name)
         .withLabels(selector(cluster))
-        .withOwnerReferences(reference(cluster))
+        .withOwnerReferences(Owners.controlledBy(cluster))
         .build();
   }
 
@@ -45,18 +46,14 @@ public final class Ownership {
         .build();
   }
 
-  static OwnerReference reference(EtcdCluster cluster) {
-    return dependence(cluster).edit().withController(true).withBlockOwnerDeletion(true).build();
-  }
-
   /** Whether the cluster is the controller of the object. */
   public static boolean isOwned(EtcdCluster cluster, HasMetadata object) {
-    return controller(object).filter(owner -> owner.getUid().equals(cluster.uid())).isPresent();
+    return Owners.isControlledBy(cluster.uid(), object);
   }
 
   /** Whether the object has the labels of the cluster but no controller. */
   static boolean isOrphan(EtcdCluster cluster, HasMetadata object) {
-    return controller(object).isEmpty() && isLabelled(cluster, object);
+    return Owners.controller(object).isEmpty() && isLabelled(cluster, object);
   }
 
   static boolean isLabelled(EtcdCluster cluster, HasMetadata object) {
@@ -83,22 +80,6 @@ public final class Ownership {
 
   /** That an object of another owner has a name that the cluster needs, and what to do. */
   public static String nameTaken(HasMetadata object) {
-    String owner =
-        controller(object)
-            .map(one -> "%s %s (uid %s)".formatted(one.getKind(), one.getName(), one.getUid()))
-            .orElse("no controller");
-    return "%s belongs to %s, but the cluster needs that name. Delete that object, or rename the EtcdCluster"
-        .formatted(describe(object), owner);
-  }
-
-  public static String describe(HasMetadata object) {
-    ObjectMeta metadata = object.getMetadata();
-    return "%s %s/%s".formatted(object.getKind(), metadata.getNamespace(), metadata.getName());
-  }
-
-  private static Optional<OwnerReference> controller(HasMetadata object) {
-    return object.getMetadata().getOwnerReferences().stream()
-        .filter(owner -> Boolean.TRUE.equals(owner.getController()))
-        .findFirst();
+    return Owners.nameTaken(object, HasMetadata.getKind(EtcdCluster.class));
   }
 }

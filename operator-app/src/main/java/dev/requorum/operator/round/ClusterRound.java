@@ -5,9 +5,9 @@ import static dev.requorum.operator.status.Finding.Type.BOOTSTRAPPED;
 import com.google.common.collect.Comparators;
 import dev.requorum.core.Messages;
 import dev.requorum.core.RecoveryPolicy;
+import dev.requorum.core.bootstrap.Bootstrap;
+import dev.requorum.core.bootstrap.BootstrapStep;
 import dev.requorum.core.engine.Turn;
-import dev.requorum.core.growth.Bootstrap;
-import dev.requorum.core.growth.BootstrapStep;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.certificates.CertificateState;
 import dev.requorum.operator.objects.Ensured;
@@ -22,12 +22,11 @@ import dev.requorum.ports.record.UnreadableRecord;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One reconciliation of one cluster. It lines up the subjects: manifest, certificates, objects,
- * turns of the recovery engine, volumes, backups, database, and status. Everything that touches
+ * turns of the recovery engine, and then the other {@link Subjects}. Everything that touches
  * membership or recovery happens in the turns.
  *
  * <p>If the manifest or the objects are refused, the objects stay as they are, and a cluster that
@@ -37,7 +36,7 @@ record ClusterRound(
     Wiring wiring,
     EtcdCluster cluster,
     Optional<ClusterRequest> request,
-    CertificateState secured) {
+    CertificateState certificates) {
 
   private static final int TURNS_AT_ONCE = 10;
   private static final Duration AT_ONCE = Duration.ofMillis(100);
@@ -85,8 +84,9 @@ record ClusterRound(
       return Optional.empty();
     }
     boolean followed = wiring.specs.refusal(cluster).isEmpty() && !cluster.paused();
-    CertificateState secured = wiring.certificates.ensure(cluster, followed);
-    return Optional.of(new ClusterRound(wiring, cluster, wiring.specs.request(cluster), secured));
+    CertificateState certificates = wiring.certificates.ensure(cluster, followed);
+    return Optional.of(
+        new ClusterRound(wiring, cluster, wiring.specs.request(cluster), certificates));
   }
 
   private Duration reconcile(Versioned stored, BiConsumer<Turn, RecoveryPolicy> whenCalm) {
@@ -120,10 +120,10 @@ record ClusterRound(
     if (invalid.isPresent()) {
       return new Refusal(Reason.INVALID_SPEC, invalid.get());
     }
-    if (!(secured.result() instanceof Ensured.Done)) {
-      return secured.result();
+    if (!(certificates.result() instanceof Ensured.Done)) {
+      return certificates.result();
     }
-    ClusterRequest asked = request.orElseThrow().trusting(secured.trust());
+    ClusterRequest asked = request.orElseThrow().trusting(certificates.trust());
     return wiring.objects.ensure(
         asked, record, () -> wiring.engine.holdsTemplate(asked.goal(), asked.policy(), record));
   }
@@ -143,48 +143,18 @@ record ClusterRound(
 
   private Duration afterTurn(Turn turn, Ensured ensured, Runnable whenCalm) {
     StatusReport report = report(turn, ensured.urls());
-    boolean followed = attempt(report, () -> tendObjects(turn, ensured.refusal(), report));
-    tendData(turn, report, followed);
+    Subjects subjects = new Subjects(wiring, cluster, turn, report);
+    subjects.volumes();
+    boolean followed = subjects.objects(ensured.refusal());
+    boolean backingUp = subjects.backups();
+    subjects.databases(followed && !backingUp);
+    subjects.events();
     ensured.refusal().ifPresent(one -> report.refusing(one.reason(), one.why()));
     wiring.status.write(cluster, report);
     if (report.isCalm() && ensured.urls().isEmpty()) {
       whenCalm.run();
     }
     return next(report, turn.recheckAfter());
-  }
-
-  /** Returns whether the manifest is followed. */
-  private boolean tendObjects(Turn turn, Optional<Refusal> earlier, StatusReport report) {
-    Optional<Refusal> budget = wiring.objects.protect(cluster, turn);
-    boolean leftAlone = earlier.filter(Refusal::leavesAlone).isPresent();
-    Optional<Refusal> claims =
-        leftAlone ? Optional.empty() : wiring.objects.growClaims(cluster, turn);
-    Optional<Refusal> refusal = earlier.or(() -> budget).or(() -> claims);
-    wiring.volumes.tend(cluster, turn, report);
-    refusal.ifPresent(one -> report.refusing(one.reason(), one.why()));
-    refusal.ifPresent(one -> wiring.status.announceRefusal(cluster, one.reason(), one.why()));
-    report.warnOfPods();
-    return refusal.isEmpty();
-  }
-
-  private void tendData(Turn turn, StatusReport report, boolean mayAct) {
-    boolean backingUp = attempt(report, () -> wiring.backups.tend(cluster, turn, report));
-    wiring.databases.tend(cluster, turn, mayAct && !backingUp, report);
-    try {
-      wiring.status.announce(cluster, report);
-    } catch (PortFailure e) {
-      report.failing(e);
-    }
-  }
-
-  /** A request of one subject that fails holds up no other subject. The result is then false. */
-  private static boolean attempt(StatusReport report, BooleanSupplier subject) {
-    try {
-      return subject.getAsBoolean();
-    } catch (PortFailure e) {
-      report.failing(e);
-      return false;
-    }
   }
 
   private static Duration next(StatusReport report, Duration ifIdle) {
@@ -199,7 +169,9 @@ record ClusterRound(
     wiring.status.announceRefusal(cluster, Reason.PAUSED, Messages.paused());
     Turn turn = wiring.engine.paused(request.get().goal(), request.get().policy(), record);
     StatusReport report = report(turn, Optional.empty());
-    tendData(turn, report, true);
+    Subjects subjects = new Subjects(wiring, cluster, turn, report);
+    subjects.databases(!subjects.backups());
+    subjects.events();
     Optional<String> pending = wiring.objects.pending(cluster);
     pending.ifPresent(change -> report.refusing(Reason.PAUSED, Messages.paused(change)));
     wiring.status.write(cluster, report);
@@ -214,7 +186,10 @@ record ClusterRound(
     }
     Turn turn = wiring.engine.look(request.get().goal(), request.get().policy(), unreadable);
     StatusReport report = report(turn, Optional.empty());
-    tendData(turn, report, false);
+    Subjects subjects = new Subjects(wiring, cluster, turn, report);
+    subjects.backups();
+    subjects.databases(false);
+    subjects.events();
     wiring.status.write(cluster, report);
     wiring.status.announceRefusal(cluster, Reason.RECORD_UNREADABLE, why);
     return next(report, WHILE_REFUSED);
@@ -239,7 +214,7 @@ record ClusterRound(
   }
 
   private StatusReport report(Turn turn, Optional<String> urls) {
-    StatusReport report = StatusReport.of(turn, secured.condition(), urls);
+    StatusReport report = StatusReport.of(turn, certificates.condition(), urls);
     if (Bootstrap.restoredNothing(turn.record().lastKnown())
         && BOOTSTRAPPED.reasonIn(cluster).isEmpty()) {
       report.set(BOOTSTRAPPED.is(false, Reason.BOOTSTRAP_IGNORED, Bootstrap.TOO_LATE));

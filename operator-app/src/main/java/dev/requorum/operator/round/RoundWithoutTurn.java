@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Ends a round in which the engine takes no turn, such as because the manifest is refused or a
- * request failed. Backups go on all the same: they change neither members nor their objects.
+ * request failed. Backups still go on: they change neither members nor their objects.
  */
 record RoundWithoutTurn(Wiring wiring, EtcdCluster cluster) {
 
@@ -21,7 +21,7 @@ record RoundWithoutTurn(Wiring wiring, EtcdCluster cluster) {
   /** Adds the backups to the report, and writes it. The report keeps its cause. */
   void end(StatusReport report) {
     try {
-      wiring.backups.tend(cluster, this::look, report);
+      wiring.backups.reconcile(cluster, this::look, report);
       wiring.status.announce(cluster, report);
     } catch (PortFailure e) {
       LOG.atWarn()
@@ -34,7 +34,7 @@ record RoundWithoutTurn(Wiring wiring, EtcdCluster cluster) {
   /** Members of another owner are not backed up. In an incident a look would only cost time. */
   private Optional<Turn> look() {
     RecoveryRecord record = cluster.recordOrEmpty();
-    if (record.ongoing().isPresent() || !wiring.backups.hasMembers(cluster)) {
+    if (record.ongoing().isPresent() || !wiring.objects.hasMembers(cluster)) {
       return Optional.empty();
     }
     ClusterRequest asked = wiring.specs.forLook(cluster);

@@ -16,7 +16,8 @@ import dev.requorum.jetcd.JetcdDefragmenter;
 import dev.requorum.jetcd.JetcdMemberProbe;
 import dev.requorum.jetcd.JetcdMembership;
 import dev.requorum.operator.api.EtcdCluster;
-import dev.requorum.operator.backup.Backups;
+import dev.requorum.operator.backup.BootstrapFetch;
+import dev.requorum.operator.backup.ClusterBackups;
 import dev.requorum.operator.certificates.ClusterCertificates;
 import dev.requorum.operator.config.OperatorConfig;
 import dev.requorum.operator.database.Databases;
@@ -43,7 +44,7 @@ import java.util.function.UnaryOperator;
 /** Creates what all rounds share: the recovery engine, and the door of each subject. */
 public final class Wiring implements AutoCloseable {
 
-  public final Backups backups;
+  public final ClusterBackups backups;
   public final OperatorMetrics metrics;
   final KubernetesClient client;
   final SpecReader specs;
@@ -76,8 +77,8 @@ public final class Wiring implements AutoCloseable {
     certificates = new ClusterCertificates(client, clock, config.caOverlap(), domains);
     metrics = new OperatorMetrics(clock, certificates::end);
     channels = new EtcdChannels(certificates);
-    backups = new Backups(client, image, certificates, clock);
-    var own = new OperatorImage(image, backups::fetchingFirstData);
+    backups = new ClusterBackups(client, image, certificates, clock);
+    var own = new OperatorImage(image, new BootstrapFetch(new ApiServer(client), image));
     objects = new ClusterObjects(client, clock, config.caOverlap(), own, watched);
     rebuildsFirst = new RebuildsFirst(new JetcdMembership(channels));
     ports =
@@ -86,7 +87,7 @@ public final class Wiring implements AutoCloseable {
                 new Fabric8Workload(client),
                 metrics.timed(new JetcdMemberProbe(channels)),
                 rebuildsFirst,
-                new Fabric8Restoration(client, image, backups, this::taskPods),
+                new Fabric8Restoration(client, image, backups.source(), this::taskPods),
                 new Fabric8RecoveryRecords(client),
                 new Fabric8Announcer(client, config.lease().identity()),
                 clock));
@@ -94,7 +95,7 @@ public final class Wiring implements AutoCloseable {
     all.addAll(listeners);
     engine = new RecoveryEngine(ports, new InOrder(all));
     volumes = new VolumeUpkeep(ports.restoration(), new ApiServer(client), image);
-    databases = new Databases(ports.membership(), new JetcdDefragmenter(channels)::start);
+    databases = new Databases(ports.probe(), ports.membership(), new JetcdDefragmenter(channels));
     status = new StatusWriter(client, ports.announcer(), clock);
   }
 

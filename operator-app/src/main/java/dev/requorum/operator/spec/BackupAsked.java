@@ -3,8 +3,8 @@ package dev.requorum.operator.spec;
 import static java.util.Objects.requireNonNullElse;
 
 import com.google.common.base.Strings;
+import dev.requorum.fabric8.spec.DestinationSpec;
 import dev.requorum.operator.api.BackupSpec;
-import dev.requorum.operator.api.DestinationSpec;
 import dev.requorum.operator.api.EtcdCluster;
 import java.time.Duration;
 import java.util.Optional;

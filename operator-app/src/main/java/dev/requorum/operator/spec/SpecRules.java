@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNullElse;
 
 import com.google.common.base.Strings;
 import dev.requorum.core.release.EtcdRelease;
+import dev.requorum.fabric8.spec.DestinationSpec;
 import dev.requorum.operator.api.BootstrapSpec;
-import dev.requorum.operator.api.DestinationSpec;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.api.EtcdClusterSpec;
 import dev.requorum.operator.api.StorageSpec;

@@ -5,10 +5,13 @@ import static java.util.Objects.requireNonNullElse;
 import com.google.common.base.Ascii;
 import dev.requorum.core.engine.Turn;
 import dev.requorum.core.release.EtcdRelease;
-import dev.requorum.operator.api.BackupStatus;
+import dev.requorum.fabric8.status.BackupStatus;
+import dev.requorum.fabric8.status.BackupStatusMapper;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.api.EtcdClusterStatus;
 import dev.requorum.operator.api.EtcdClusterStatus.EtcdMemberStatus;
+import dev.requorum.ports.backup.BackupRecord;
+import dev.requorum.ports.backup.StoredBackup;
 import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.ports.etcd.MemberStatus;
 import dev.requorum.ports.kubernetes.PodView;
@@ -36,7 +39,7 @@ record NextStatus(EtcdCluster cluster, StatusReport report, Instant now) {
     EtcdClusterStatus next = report.turn.map(NextStatus::observed).orElseGet(() -> unseen(before));
     next.observedGeneration = cluster.getMetadata().getGeneration();
     next.currentVersion = report.turn.flatMap(NextStatus::version).orElse(before.currentVersion);
-    next.backup = hasBackups ? report.backup.orElse(before.backup) : withoutSchedule(before.backup);
+    next.backup = hasBackups ? report.backup.orElse(before.backup) : withoutSchedule();
     next.conditions =
         Stream.of(Finding.Type.values())
             .filter(type -> hasBackups || type != Finding.Type.BACKED_UP)
@@ -48,14 +51,11 @@ record NextStatus(EtcdCluster cluster, StatusReport report, Instant now) {
   }
 
   /** The backups that exist are remembered, also while no new ones are made. */
-  private static @Nullable BackupStatus withoutSchedule(@Nullable BackupStatus before) {
-    if (before == null || before.latest == null) {
-      return null;
-    }
-    BackupStatus kept = new BackupStatus();
-    kept.latest = before.latest;
-    kept.earlier = before.earlier;
-    return kept;
+  private @Nullable BackupStatus withoutSchedule() {
+    List<StoredBackup> backups = cluster.backupRecord().backups();
+    return backups.isEmpty()
+        ? null
+        : BackupStatusMapper.toStatus(BackupRecord.empty().withBackups(backups));
   }
 
   private Optional<Condition> stored(Finding.Type type) {

@@ -4,9 +4,9 @@ import static dev.requorum.operator.status.Finding.Type.AVAILABLE;
 import static dev.requorum.operator.status.Finding.Type.DEGRADED;
 import static dev.requorum.operator.status.Finding.Type.PROGRESSING;
 
+import dev.requorum.core.bootstrap.BootstrapStep;
 import dev.requorum.core.engine.Turn;
-import dev.requorum.core.growth.BootstrapStep;
-import dev.requorum.operator.api.BackupStatus;
+import dev.requorum.fabric8.status.BackupStatus;
 import dev.requorum.operator.status.Finding.Truth;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.PortRefusal;

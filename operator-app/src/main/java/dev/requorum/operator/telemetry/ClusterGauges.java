@@ -1,9 +1,11 @@
 package dev.requorum.operator.telemetry;
 
+import dev.requorum.core.backup.BackupCondition;
 import dev.requorum.operator.api.EtcdCluster;
-import dev.requorum.operator.backup.Backups;
-import dev.requorum.operator.database.Quota;
+import dev.requorum.operator.backup.ClusterBackups;
+import dev.requorum.operator.database.UpkeepAsked;
 import dev.requorum.ports.Reason;
+import dev.requorum.ports.backup.BackupRecord;
 import dev.requorum.ports.etcd.EtcdView;
 import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.ports.etcd.MemberStatus;
@@ -94,18 +96,21 @@ final class ClusterGauges implements MultiCollector {
     add("requorum_paused", "1 while the cluster is paused, else 0", cluster.paused() ? 1 : 0);
     Optional<Integer> size = Optional.ofNullable(cluster.getSpec()).map(spec -> spec.size);
     add("requorum_members_desired", "The size in the manifest", size);
-    long quota = Quota.of(cluster).bytes();
+    long quota = UpkeepAsked.quota(cluster).bytes();
     add("requorum_database_quota_bytes", "The size at which etcd refuses writes", quota);
-    if (cluster.getSpec() != null && cluster.getSpec().backup != null) {
-      add(
-          "requorum_backup_timestamp_seconds",
-          "When the newest backup was taken, in seconds since 1970; 0 if there is none",
-          Backups.takenAt(cluster).orElse(Instant.EPOCH).getEpochSecond());
-      int failures = Backups.failures(cluster);
-      add("requorum_backup_failures", "Tries that failed since the newest backup", failures);
-      int overdue = Backups.isOverdue(cluster, now) ? 1 : 0;
-      add("requorum_backup_overdue", "1 if there should be a newer backup, else 0", overdue);
-    }
+    ClusterBackups.condition(cluster, now).ifPresent(one -> backups(cluster.backupRecord(), one));
+  }
+
+  private void backups(BackupRecord record, BackupCondition condition) {
+    add(
+        "requorum_backup_timestamp_seconds",
+        "When the newest backup was taken, in seconds since 1970; 0 if there is none",
+        record.newest().map(one -> one.backup().takenAt().getEpochSecond()).orElse(0L));
+    add("requorum_backup_failures", "Tries that failed since the newest backup", record.failures());
+    add(
+        "requorum_backup_overdue",
+        "1 if there should be a newer backup, else 0",
+        condition.overdue() ? 1 : 0);
   }
 
   private void corruption(EtcdCluster cluster, Optional<Look> look) {
@@ -116,7 +121,7 @@ final class ClusterGauges implements MultiCollector {
     add(
         "requorum_corruption_found",
         "1 if etcd has the alarm CORRUPT, or the newest backup found a corrupt member, else 0",
-        alarm || Backups.foundCorruptMember(cluster) ? 1 : 0);
+        alarm || ClusterBackups.foundCorruptMember(cluster) ? 1 : 0);
   }
 
   private void conditions(EtcdCluster cluster, boolean bootstrapped) {

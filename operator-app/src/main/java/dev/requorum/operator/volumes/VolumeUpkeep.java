@@ -35,7 +35,7 @@ import java.util.Optional;
 public record VolumeUpkeep(Restoration claims, ApiServer api, String image) {
 
   /** Does what is due after a turn of the engine. */
-  public void tend(EtcdCluster cluster, Turn turn, StatusReport report) {
+  public void reconcile(EtcdCluster cluster, Turn turn, StatusReport report) {
     RemovalJob removal = new RemovalJob(new ClusterApi(api, cluster), image);
     Optional<CalmVolumes> calm = CalmVolumes.of(turn);
     List<VolumeMark> due = calm.map(seen -> seen.dueMarks(cluster.uid())).orElse(List.of());

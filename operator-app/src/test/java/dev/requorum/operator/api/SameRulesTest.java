@@ -103,7 +103,7 @@ class SameRulesTest {
     assertThat(asTree().findValues(RULES))
         .flatMap(rules -> rules.findValuesAsText("rule"))
         .filteredOn(rule -> !released.contains(rule))
-        .as("begin a new rule with Cel.UNCHANGED")
+        .as("begin a new rule with ValidationRules.UNCHANGED")
         .isNotEmpty()
         .allMatch(rule -> rule.contains("oldSelf"));
   }

@@ -4,8 +4,9 @@ import static dev.requorum.operator.world.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.requorum.fabric8.objects.ApiServer;
+import dev.requorum.fabric8.status.BackupStatus;
 import dev.requorum.jetcd.TlsIdentity;
-import dev.requorum.operator.api.BackupStatus;
 import dev.requorum.operator.api.EtcdClusterStatus;
 import dev.requorum.operator.objects.ObjectsFixture;
 import dev.requorum.operator.status.Turns;
@@ -45,8 +46,8 @@ class BackupPodsTest extends ObjectsFixture {
   private static final String TO_CLAIM = "destination: {provider: volume, volume: {claimName: b}}";
   private static final TlsIdentity OWN = new TlsIdentity("certificate", "key", "ca");
 
-  private final Backups backups =
-      new Backups(operator, "operator:1", any -> Optional.of(OWN), InstantSource.system());
+  private final ClusterBackups backups =
+      new ClusterBackups(operator, "operator:1", any -> Optional.of(OWN), InstantSource.system());
 
   @Test
   @DisplayName("get the text of spec.backup as it is, and not the value of a variable in it")
@@ -68,7 +69,9 @@ class BackupPodsTest extends ObjectsFixture {
     ensure(NEW);
     ask("bootstrap: {%s}".formatted(source).replace("TEXT", TEXT));
 
-    PodSpec pod = backups.fetchingFirstData(membersPod(), cluster, new ClaimRoom("claim", 1));
+    PodSpec pod =
+        new BootstrapFetch(new ApiServer(operator), "operator:1")
+            .addTo(membersPod(), cluster, new ClaimRoom("claim", 1));
 
     assertThat(asContainersGetIt(pod)).contains(TEXT).doesNotContain("secret!");
   }
@@ -158,7 +161,7 @@ class BackupPodsTest extends ObjectsFixture {
     eventually(() -> assertThat(world.get(Pod.class, namespace, "demo-1")).isNotNull());
     Turns healthy = cluster.getSpec().tls == null ? Turns.healthy() : Turns.healthy().overTls();
     healthy.database(2, 100 << 20, 1 << 20);
-    backups.tend(cluster, healthy.turn(), healthy.report());
+    backups.reconcile(cluster, () -> Optional.of(healthy.turn()), healthy.report());
     return world.get(Pod.class, namespace, "demo-backup");
   }
 

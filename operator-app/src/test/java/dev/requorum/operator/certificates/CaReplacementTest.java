@@ -2,10 +2,20 @@ package dev.requorum.operator.certificates;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.reflect.Reflection;
+import dev.requorum.core.trust.CaEngine;
+import dev.requorum.fabric8.objects.ApiServer;
 import dev.requorum.jetcd.TlsIdentity;
 import dev.requorum.operator.api.EtcdCluster;
+import dev.requorum.operator.objects.ClusterApi;
+import dev.requorum.operator.objects.EtcdStatefulSet;
 import dev.requorum.operator.objects.Ownership;
 import dev.requorum.operator.spec.TlsAsked;
+import dev.requorum.ports.Fact;
+import dev.requorum.ports.kubernetes.PodView;
+import dev.requorum.ports.kubernetes.Serving;
+import dev.requorum.ports.kubernetes.Workload;
+import dev.requorum.ports.kubernetes.WorkloadView;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -13,10 +23,10 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -26,7 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each test starts from the Secrets that an earlier release stored. */
 @DisplayName("The replacement of a CA")
-class CaReplacementTest extends CertificatesFixture implements TlsRound.Members {
+class CaReplacementTest extends CertificatesFixture {
 
   record Released(String trust, Map<CertificateUse, Map<String, String>> secrets) {}
 
@@ -190,11 +200,11 @@ class CaReplacementTest extends CertificatesFixture implements TlsRound.Members 
 
   private CertificateState look(boolean accepted) {
     TlsAsked asked = TlsAsked.by(cluster).orElseThrow();
-    TlsRound round =
-        new TlsRound(operator, cluster, asked, "cluster.local", accepted, now, HOUR, this);
+    ClusterApi api = new ClusterApi(new ApiServer(operator), cluster);
+    TlsRound round = new TlsRound(api, asked, "cluster.local", accepted, now, members());
     return issued.isEmpty()
-        ? new OwnIssuer(round).issue(Optional.empty()).secured()
-        : new CertManagerIssuer(round).handOut(issued).secured();
+        ? new OwnIssuer(round).issue(Optional.empty()).state()
+        : new CertManagerIssuer(round).handOut(issued).state();
   }
 
   private void restore(int step, boolean certManager) {
@@ -221,18 +231,50 @@ class CaReplacementTest extends CertificatesFixture implements TlsRound.Members 
         .build();
   }
 
-  @Override
-  public boolean servePlainText() {
-    return false;
-  }
-
-  @Override
-  public boolean trust(String id) {
-    return AFTER_STEP[membersAt].trust().equals(id);
-  }
-
-  @Override
-  public boolean present(Predicate<X509Certificate> wanted) {
-    return wanted.test(X509.parse(released(membersAt, CertificateUse.PEER).certificate()).get(0));
+  /** Members that run with the Secrets of step {@link #membersAt}, as their StatefulSet says. */
+  private CaEngine members() {
+    String members =
+        """
+        apiVersion: apps/v1
+        kind: StatefulSet
+        metadata: {name: demo, annotations: {%s: '%s'}}
+        spec:
+          replicas: 0
+          selector: {matchLabels: {app: demo}}
+          template:
+            metadata: {labels: {app: demo}}
+            spec: {containers: [{name: etcd, image: etcd, args: ['--advertise-client-urls=https://demo:2379']}]}
+        """;
+    admin
+        .resource(members.formatted(EtcdStatefulSet.TRUST, AFTER_STEP[membersAt].trust()))
+        .inNamespace(namespace)
+        .serverSideApply();
+    PodView pod =
+        new PodView(
+            "demo-0",
+            "uid",
+            Optional.empty(),
+            Optional.of("192.0.2.1"),
+            Optional.empty(),
+            true,
+            true,
+            false,
+            false,
+            Serving.TLS,
+            false,
+            0,
+            "");
+    WorkloadView seen =
+        new WorkloadView(
+            Fact.known(Optional.empty()),
+            Fact.known(List.of(pod)),
+            Fact.known(List.of()),
+            Fact.known(List.of()),
+            Fact.known(Optional.empty()));
+    return new CaEngine(
+        cluster.ref(),
+        Reflection.newProxy(Workload.class, (proxy, observe, arguments) -> seen),
+        (member, url) -> Optional.of(released(membersAt, CertificateUse.PEER).certificate()),
+        HOUR);
   }
 }

@@ -2,20 +2,26 @@ package dev.requorum.operator.certificates;
 
 import static dev.requorum.ports.etcd.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import dev.requorum.fabric8.controlplane.Binaries;
 import dev.requorum.fabric8.controlplane.Daemon;
 import dev.requorum.jetcd.EtcdChannels;
 import dev.requorum.jetcd.JetcdMemberProbe;
+import dev.requorum.jetcd.PresentedCertificates;
 import dev.requorum.jetcd.TlsIdentity;
 import dev.requorum.operator.api.EtcdCluster;
+import dev.requorum.operator.objects.ClusterApi;
 import dev.requorum.operator.spec.SampleClusters;
 import dev.requorum.operator.spec.TlsAsked;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.etcd.MemberAnswer;
 import dev.requorum.ports.etcd.MemberEndpoint;
 import dev.requorum.ports.etcd.ProbeLimits;
+import dev.requorum.ports.etcd.ServedCertificates;
+import dev.requorum.ports.etcd.ServedCertificatesContract;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
@@ -32,7 +38,7 @@ import org.junit.jupiter.api.Test;
 
 @DisplayName("A real etcd with the certificates that the operator makes")
 @SuppressWarnings("TimeInStaticInitializer") // the CAs are valid for years
-class EtcdOverTlsTest {
+class EtcdOverTlsTest extends ServedCertificatesContract {
 
   private static final ClusterRef DEMO = new ClusterRef("test", "demo");
   private static final KeyedCertificate CA = KeyedCertificate.newCa("demo", Instant.now());
@@ -98,6 +104,31 @@ class EtcdOverTlsTest {
     assertThat(ask(CA, DEMO, clientUrl).status().why()).isEmpty();
   }
 
+  @Override
+  protected ServedCertificates served() {
+    Optional<TlsIdentity> identity = Optional.of(issue(CA, CertificateUse.OPERATOR, Instant.now()));
+    return new PresentedCertificates(any -> identity);
+  }
+
+  @Override
+  protected MemberEndpoint member() {
+    return new MemberEndpoint("demo-0", clientUrl, Optional.of(peerUrl), Optional.of(DEMO));
+  }
+
+  @Override
+  protected MemberEndpoint absentMember() {
+    try (ServerSocket closed = listen()) {
+      return new MemberEndpoint("demo-1", url(closed), Optional.empty(), Optional.of(DEMO));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Override
+  protected String renew() {
+    return assertDoesNotThrow(() -> write(CertificateUse.SERVER, Instant.now()));
+  }
+
   private static MemberAnswer ask(KeyedCertificate signer, ClusterRef cluster, URI client) {
     var member = new MemberEndpoint("demo-0", client, Optional.of(peerUrl), Optional.of(cluster));
     ProbeLimits limits = new ProbeLimits(Duration.ofSeconds(2), Duration.ofSeconds(2));
@@ -112,15 +143,16 @@ class EtcdOverTlsTest {
     EtcdCluster cluster = SampleClusters.cluster("tls: {}");
     TlsAsked asked = TlsAsked.by(cluster).orElseThrow();
     TlsRound round =
-        new TlsRound(null, cluster, asked, "cluster.local", true, at, Duration.ZERO, null);
+        new TlsRound(new ClusterApi(null, cluster), asked, "cluster.local", true, at, null);
     TlsIdentity pem = signer.issue(CertificateProfile.of(use, round), at).pem();
     return new TlsIdentity(pem.certificate(), pem.key(), CA.pem().certificate());
   }
 
-  private static void write(CertificateUse use, Instant at) throws IOException {
+  private static String write(CertificateUse use, Instant at) throws IOException {
     TlsIdentity pem = issue(CA, use, at);
     Files.writeString(directory.resolve(use.name()), pem.certificate() + pem.key());
     Files.writeString(directory.resolve("CA"), pem.trusted());
+    return pem.certificate();
   }
 
   private static ServerSocket listen() throws IOException {

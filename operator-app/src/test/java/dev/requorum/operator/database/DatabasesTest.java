@@ -13,14 +13,13 @@ import dev.requorum.operator.status.Turns;
 import dev.requorum.ports.Copy;
 import dev.requorum.ports.Outcome;
 import dev.requorum.ports.Reason;
+import dev.requorum.ports.etcd.EtcdView;
 import dev.requorum.ports.etcd.Membership;
 import dev.requorum.ports.kubernetes.VolumeMarks;
-import dev.requorum.ports.record.Missing;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -37,59 +36,19 @@ class DatabasesTest {
   private final EtcdCluster cluster =
       SampleClusters.cluster("upkeep: {}, etcdOptions: [--quota-backend-bytes, '104857600']");
   private final List<String> started = new ArrayList<>();
-  private final CompletableFuture<Optional<String>> end = new CompletableFuture<>();
+  private Optional<Outcome> end = Optional.empty();
+  private EtcdView answers = EtcdView.nothingAsked();
   private final Databases databases =
       new Databases(
+          (endpoints, limits) -> answers,
           Reflection.newProxy(Membership.class, (proxy, method, arguments) -> Outcome.done()),
           member -> {
             started.add(member.name());
-            return end;
+            return () -> end;
           });
 
   DatabasesTest() {
     cluster.getMetadata().setUid("uid");
-  }
-
-  @ParameterizedTest(name = "{0}, alarm {1}, window {2}: {3}")
-  @CsvSource(
-      delimiter = '|',
-      textBlock =
-          """
-          # size/in use     | alarm   | at noon     |
-          60/20 60/20 60/20 |         |             | Defragmenting demo-1
-          60/20 20/20 60/20 |         |             | Defragmenting demo-2
-          60/20 21/20 20/20 |         |             | Moving the leadership from demo-0 to demo-2
-          60/40 60/40 60/40 |         |             |
-          9/1 9/1 9/1       |         |             |
-          85/70 85/70 85/70 |         |             | Defragmenting demo-1
-          85/80 85/80 85/80 |         |             |
-          60/20 60/20 60/20 |         | 22:00-04:00 |
-          60/20 60/20 60/20 |         | 22:00-12:01 | Defragmenting demo-1
-          60/20 60/20 60/20 |         | 12:00-13:00 | Defragmenting demo-1
-          60/20 60/20 60/20 |         | 11:00-12:00 |
-          99/99 99/99 99/99 | NOSPACE | 22:00-04:00 | Defragmenting demo-1
-          99/99 20/20 99/99 | NOSPACE |             | Defragmenting demo-2
-          89/89 89/89 89/89 | NOSPACE |             | Ending the alarm NOSPACE
-          60/20 60/20 60/20 | CORRUPT |             |
-          60/20             |         |             |
-          99/20             | NOSPACE |             | Defragmenting demo-0
-          """)
-  void decides(String sizes, String alarm, String window, String work) {
-    cluster.getSpec().upkeep.window = window;
-
-    assertThat(work(members(sizes, alarm), 0)).isEqualTo(Optional.ofNullable(work));
-  }
-
-  @Test
-  @DisplayName("waits for missing members, other work and the owner")
-  void waits() {
-    work(members(FRAGMENTED, null).missing(2, Missing.UNREACHABLE, "busy"), 0);
-    work(members(FRAGMENTED, null).waiting(Reason.PAUSED, "paused"), 0);
-    tend(members(FRAGMENTED, null).turn(), false);
-    cluster.getSpec().upkeep.enabled = false;
-    work(members(FRAGMENTED, "NOSPACE"), 0);
-
-    assertThat(started).isEmpty();
   }
 
   @Test
@@ -98,27 +57,16 @@ class DatabasesTest {
     look(members(FRAGMENTED, null), 0);
     assertThat(started).containsExactly("demo-1");
 
-    end.complete(Optional.empty());
+    end = Optional.of(Outcome.done());
     look(members(FRAGMENTED, null), 0);
 
     assertThat(started).containsExactly("demo-1", "demo-2");
   }
 
   @Test
-  @DisplayName("tries a full database that frees nothing only every five minutes")
-  void reallyFull() {
-    Turns full = members("99/99 99/99 99/99", "NOSPACE");
-    end.complete(Optional.empty());
-
-    Stream.of(0, 4, 6).forEach(minutes -> look(full, minutes));
-
-    assertThat(started).containsExactly("demo-1", "demo-1");
-  }
-
-  @Test
   @DisplayName("says why it failed, and goes on after ten minutes")
   void fails() {
-    end.complete(Optional.of("no space left on device"));
+    end = Optional.of(Outcome.refused("no space left on device"));
 
     assertThat(look(members(FRAGMENTED, null), 0).message())
         .endsWith("Defragmenting demo-1 failed: no space left on device");
@@ -134,14 +82,6 @@ class DatabasesTest {
 
     assertThat(look(members, 0).message()).contains("no room for a copy");
     assertThat(started).isEmpty();
-  }
-
-  @Test
-  @DisplayName("tries to end NOSPACE, though the WAL may leave no room for a copy")
-  void fullOnSmallVolume() {
-    look(members("95/20 95/20 95/20", "NOSPACE").claim(1, 440 * MIB, VolumeMarks.none()), 0);
-
-    assertThat(started).containsExactly("demo-1");
   }
 
   @Test
@@ -223,12 +163,13 @@ class DatabasesTest {
   private StatusReport after(Turns members, int minutes) {
     Observation seen = members.turn().observation();
     Observation later = seen.with(Turns.AT.plus(Duration.ofMinutes(minutes)), seen.etcd());
-    return tend(Copy.with(members.turn(), "observation", later), true);
+    return reconcile(Copy.with(members.turn(), "observation", later), true);
   }
 
-  private StatusReport tend(Turn turn, boolean mayAct) {
+  private StatusReport reconcile(Turn turn, boolean mayAct) {
     StatusReport report = StatusReport.of(turn);
-    databases.tend(cluster, turn, mayAct, report);
+    answers = turn.observation().etcd();
+    databases.reconcile(cluster, turn, mayAct, report);
     return report;
   }
 

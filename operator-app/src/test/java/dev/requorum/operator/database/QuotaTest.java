@@ -42,7 +42,7 @@ class QuotaTest {
   void read(String given, long bytes) {
     var cluster = SampleClusters.cluster("etcdOptions: [--quota-backend-bytes=" + given + "]");
 
-    assertThat(Quota.of(cluster).bytes()).isEqualTo(bytes);
+    assertThat(UpkeepAsked.quota(cluster).bytes()).isEqualTo(bytes);
   }
 
   @Test
@@ -52,7 +52,7 @@ class QuotaTest {
         .hasSizeGreaterThan(5)
         .allSatisfy(
             cluster -> {
-              long quota = Quota.of(cluster).bytes();
+              long quota = UpkeepAsked.quota(cluster).bytes();
               var size = cluster.getSpec().storageSpec.volumeSizeRequest;
               Room.Claim claim = claim(size.getNumericalAmount().longValue());
               assertThat(2 * claim.taken(quota))

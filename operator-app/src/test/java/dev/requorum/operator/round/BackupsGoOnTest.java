@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.requorum.jetcd.TlsIdentities;
 import dev.requorum.operator.TestOperator;
 import dev.requorum.operator.api.EtcdCluster;
-import dev.requorum.operator.backup.Backups;
+import dev.requorum.operator.backup.ClusterBackups;
 import dev.requorum.operator.fleet.PlayedBackup;
 import dev.requorum.operator.fleet.PlayedMembers;
 import dev.requorum.operator.status.StatusReport;
@@ -237,8 +237,8 @@ class BackupsGoOnTest {
   /** Returns the warnings of an operator whose clock is so far ahead. */
   private List<StatusReport.Warning> tendAfter(Duration time) {
     StatusReport report = Turns.healthy().report();
-    new Backups(client, "operator", TlsIdentities.none(), () -> Instant.now().plus(time))
-        .tend(cluster.get(), Turns.healthy().turn(), report);
+    new ClusterBackups(client, "operator", TlsIdentities.none(), () -> Instant.now().plus(time))
+        .reconcile(cluster.get(), () -> Optional.of(Turns.healthy().turn()), report);
     return report.warnings();
   }
 

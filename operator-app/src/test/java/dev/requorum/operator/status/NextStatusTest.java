@@ -6,8 +6,8 @@ import static dev.requorum.operator.status.Turns.id;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.requorum.fabric8.status.BackupStatus;
 import dev.requorum.fabric8.status.RecoveryStatus;
-import dev.requorum.operator.api.BackupStatus;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.api.EtcdClusterStatus;
 import dev.requorum.operator.spec.SampleClusters;
@@ -115,13 +115,22 @@ class NextStatusTest {
   @DisplayName("keeps its backups, but not their schedule, while the manifest has no spec.backup")
   void backupsAreKept() {
     first.backup = new BackupStatus();
-    first.backup.latest = new BackupStatus.Stored();
-    first.backup.earlier = List.of(new BackupStatus.Stored());
+    first.backup.latest = stored("latest.db.gz");
+    first.backup.earlier = List.of(stored("earlier.db.gz"));
     first.backup.nextAt = "2026-01-31T13:00:00Z";
 
-    assertThat(next(healthy().report(), 5).backup)
-        .extracting("latest", "earlier", "nextAt")
-        .containsExactly(first.backup.latest, first.backup.earlier, null);
+    BackupStatus kept = next(healthy().report(), 5).backup;
+
+    assertThat(kept.latest.file).isEqualTo("latest.db.gz");
+    assertThat(kept.earlier).map(one -> one.file).containsExactly("earlier.db.gz");
+    assertThat(kept.nextAt).isNull();
+  }
+
+  private static BackupStatus.Stored stored(String file) {
+    BackupStatus.Stored backup = new BackupStatus.Stored();
+    backup.file = file;
+    backup.takenAt = "2026-01-31T12:00:00Z";
+    return backup;
   }
 
   private static JsonNode changes(Object before, Object after) {

@@ -65,7 +65,7 @@ class TelemetryTest {
     assertThat(after(Turns.healthy())).doesNotContain("requorum_backup");
     cluster.getSpec().backup = new BackupSpec();
     assertThat(after(Turns.healthy())).contains("requorum_backup_timestamp_seconds{} 0.0");
-    String status = "backup: {latest: {takenAt: '1970-01-01T01:00:00Z'}, failures: 2}";
+    String status = "backup: {latest: {file: a, takenAt: '1970-01-01T01:00:00Z'}, failures: 2}";
     cluster.setStatus(Serialization.unmarshal(status, EtcdClusterStatus.class));
     assertThat(after(Turns.healthy()))
         .contains("requorum_backup_timestamp_seconds{} 3600.0", "requorum_backup_failures{} 2.0");
@@ -77,7 +77,7 @@ class TelemetryTest {
     cluster.getSpec().backup = new BackupSpec();
     String status =
         """
-        backup: {latest: {takenAt: '%s'}}
+        backup: {latest: {file: a, takenAt: '%s'}}
         conditions: [{type: BackedUp, status: 'True', reason: BackedUp}, {type: Progressing, reason: %s}]
         """;
     cluster.setStatus(
@@ -105,7 +105,12 @@ class TelemetryTest {
   @DisplayName("that the newest backup found a corrupt member, even if later tries failed")
   void corruptByBackup() {
     cluster.getSpec().backup = new BackupSpec();
-    String status = "backup: {latest: {corruptMembers: [demo-1]}, failures: 1}";
+    String status =
+        """
+        backup:
+          latest: {file: a, takenAt: '1970-01-01T01:00:00Z', corruptMembers: [demo-1]}
+          failures: 1
+        """;
     cluster.setStatus(Serialization.unmarshal(status, EtcdClusterStatus.class));
     assertThat(after(Turns.healthy())).contains("requorum_corruption_found{} 1.0");
 

@@ -69,11 +69,11 @@ class VolumeUpkeepTest {
   void begun() {
     mark(IN_USE, "i-1/.");
     ready("False");
-    assertThat(tend()).contains("until demo-0 is ready");
+    assertThat(reconcile()).contains("until demo-0 is ready");
     assertThat(job()).isNull();
 
     ready("True");
-    assertThat(tend()).startsWith("RemovingDirectory: removing the former data");
+    assertThat(reconcile()).startsWith("RemovingDirectory: removing the former data");
     var spec = job().getSpec().getTemplate().getSpec();
     var container = spec.getContainers().get(0);
     assertThat(container.getImage()).isEqualTo("operator:test");
@@ -103,23 +103,23 @@ class VolumeUpkeepTest {
   @Test
   @DisplayName("are taken off the claim once the Job has succeeded. Unacknowledged ones stay")
   void succeeded() {
-    tend();
+    reconcile();
     assertThat(job().getSpec().getTemplate().getSpec().getContainers().get(0).getArgs())
         .endsWith("old", "new");
-    assertThat(tend()).startsWith(REMOVING);
+    assertThat(reconcile()).startsWith(REMOVING);
     assertKept("i-1/old i-3/.");
     completeJob();
 
-    assertThat(tend()).endsWith("was removed");
+    assertThat(reconcile()).endsWith("was removed");
     assertKept("i-3/.");
-    assertThat(tend()).startsWith(IDLE);
+    assertThat(reconcile()).startsWith(IDLE);
     assertThat(job()).isNull();
   }
 
   @Test
   @DisplayName("stay if the Job failed, until a human deletes it")
   void failed() {
-    tend();
+    reconcile();
     world.add(namespace, Pod.class, "a-stranger", "spec: {containers: [{name: a, image: a}]}");
     var stranger = world.admin().pods().inNamespace(namespace).withName("a-stranger");
     var sameJobName = Map.of("batch.kubernetes.io/job-name", "demo-remove-kept");
@@ -129,7 +129,7 @@ class VolumeUpkeepTest {
         "containerStatuses: [{name: a, state: {terminated: {exitCode: 1, message: not ours}}}]");
     endJob("FailureTarget", "Failed", "");
 
-    assertThat(tend())
+    assertThat(reconcile())
         .contains(
             "DirectoryNotRemoved: directory old on claim etcd-data-demo-0",
             "could not be removed: it went wrong",
@@ -138,18 +138,18 @@ class VolumeUpkeepTest {
     assertKept("i-1/old i-3/.");
 
     world.admin().resource(job()).delete();
-    assertThat(tend()).startsWith(REMOVING);
+    assertThat(reconcile()).startsWith(REMOVING);
     assertThat(job()).isNotNull();
   }
 
   @Test
   @DisplayName("are left alone without a quorum. The Job is deleted, so that its claim can be")
   void incident() {
-    tend();
+    reconcile();
     completeJob();
     restored.verdict = Verdict.LOST;
 
-    assertThat(tend()).startsWith(IDLE);
+    assertThat(reconcile()).startsWith(IDLE);
     assertKept("i-1/old i-3/.");
     assertThat(job()).isNull();
   }
@@ -159,9 +159,9 @@ class VolumeUpkeepTest {
   void inUse() {
     mark(Optional.empty(), "i-1/new");
 
-    assertThat(tend()).startsWith(IDLE);
+    assertThat(reconcile()).startsWith(IDLE);
     assertKept("i-1/new");
-    assertThat(tend()).endsWith("stays, because it is in use");
+    assertThat(reconcile()).endsWith("stays, because it is in use");
     assertKept("");
     assertThat(job()).isNull();
   }
@@ -169,21 +169,22 @@ class VolumeUpkeepTest {
   @Test
   @DisplayName("are not touched for a Job of that name that does not belong to the cluster")
   void foreignJob() {
-    tend();
+    reconcile();
     OperatorWorld.edit(world.admin().resource(job()), job -> job.removeOwnerReference(cluster));
     completeJob();
 
-    assertThat(tend())
+    assertThat(reconcile())
         .contains("DirectoryNotRemoved", "Job demo-remove-kept is refused", "already exists");
     assertKept("i-1/old i-3/.");
     assertThat(job()).isNotNull();
   }
 
   /** Returns what the condition Progressing says then. */
-  private String tend() {
+  private String reconcile() {
     report = Turns.healthy().report();
     Turn turn = restored.turn(claim(), new Fabric8Workload(client).observe(cluster.ref()).pods());
-    new VolumeUpkeep(claims, new ApiServer(client), "operator:test").tend(cluster, turn, report);
+    new VolumeUpkeep(claims, new ApiServer(client), "operator:test")
+        .reconcile(cluster, turn, report);
     Finding progressing = report.finding(Finding.Type.PROGRESSING).orElseThrow();
     return progressing.reason().word() + ": " + progressing.message();
   }

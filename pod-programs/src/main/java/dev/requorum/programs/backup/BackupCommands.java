@@ -1,5 +1,6 @@
 package dev.requorum.programs.backup;
 
+import dev.requorum.core.backup.BackupName;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.task.BackupDescription;

@@ -3,6 +3,7 @@ package dev.requorum.programs.backup;
 import com.google.common.hash.Hashing;
 import com.google.common.hash.HashingInputStream;
 import com.google.common.io.ByteStreams;
+import dev.requorum.core.backup.BackupName;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.task.BackupDescription;
 import dev.requorum.ports.task.FetchOrder;

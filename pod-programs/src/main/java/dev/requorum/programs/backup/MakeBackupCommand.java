@@ -4,6 +4,7 @@ import com.google.common.hash.Hashing;
 import com.google.common.hash.HashingOutputStream;
 import com.google.common.io.CountingOutputStream;
 import com.google.common.util.concurrent.Uninterruptibles;
+import dev.requorum.core.backup.BackupName;
 import dev.requorum.jetcd.EtcdChannels;
 import dev.requorum.jetcd.MemberContent;
 import dev.requorum.jetcd.TlsIdentity;
@@ -63,7 +64,7 @@ record MakeBackupCommand(StoreOrder order) {
         if (proof.mayBeWrong()) {
           notDeleted = "the new backup may have wrong data";
         } else if (voters.haveLeader()) {
-          catalog.prune(directory, order.retention(), order.takenAt());
+          catalog.prune(name, order.retention());
         }
       } catch (BackupFailure | PortFailure e) {
         notDeleted = String.valueOf(e.getMessage()); // the new backup still counts

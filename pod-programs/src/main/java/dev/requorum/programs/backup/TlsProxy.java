@@ -4,6 +4,7 @@ import com.google.common.base.Strings;
 import com.google.common.collect.Maps;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.requorum.ports.task.TaskPaths;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -37,7 +38,7 @@ import javax.net.ssl.TrustManagerFactory;
 public final class TlsProxy implements AutoCloseable {
 
   /** Where OpenDAL finds it: the value of {@code HTTP_PROXY} in the process's environment. */
-  public static final URI URL = URI.create("http://127.0.0.1:2378");
+  public static final URI URL = URI.create(TaskPaths.TLS_PROXY);
 
   private static final String TLS = "https:";
   private static final String PLAIN = "http:";

@@ -12,7 +12,7 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import com.google.common.base.VerifyException;
 import com.google.common.io.MoreFiles;
-import dev.requorum.core.growth.BootstrapTry;
+import dev.requorum.core.bootstrap.BootstrapTry;
 import dev.requorum.core.volumes.CopiedData;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.task.TaskCommands;

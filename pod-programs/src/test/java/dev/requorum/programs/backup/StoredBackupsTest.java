@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.hash.Hashing;
+import dev.requorum.core.backup.BackupName;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.task.BackupDescription;
 import dev.requorum.ports.task.ClaimRoom;
@@ -88,7 +89,7 @@ class StoredBackupsTest {
     store(OWN, 34);
     bucket.write(OWN + "20261223T080000Z-1.db.gz", "unfinished");
 
-    catalog.prune(OWN, Duration.ofDays(7), NOW);
+    catalog.prune(new BackupName(OWN, NOW, 1), Duration.ofDays(7));
 
     assertThat(bucket.list("/")).hasSameElementsAs(left);
     assertThat(catalog.of(DEMO)).containsAll(newest);
@@ -104,7 +105,7 @@ class StoredBackupsTest {
     BackupName late = store(OWN, 5);
     List<String> before = bucket.list(OWN);
 
-    catalog.prune(OWN, Duration.ofDays(1), late.takenAt());
+    catalog.prune(new BackupName(OWN, late.takenAt(), 1), Duration.ofDays(1));
 
     assertThat(bucket.list(OWN)).hasSameElementsAs(before);
   }
@@ -115,7 +116,7 @@ class StoredBackupsTest {
     var whole = List.of(store(OWN, 31), store(OWN, 33), store(OWN, 34));
     bucket.delete(store(OWN, 32).snapshot());
 
-    catalog.prune(OWN, Duration.ofDays(7), NOW);
+    catalog.prune(new BackupName(OWN, NOW, 1), Duration.ofDays(7));
 
     assertThat(catalog.of(DEMO)).isEqualTo(whole);
   }

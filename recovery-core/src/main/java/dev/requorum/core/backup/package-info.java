@@ -1,4 +1,8 @@
-/** Whether a cluster has a recent backup, and when a try to make one is given up. */
+/**
+ * When a backup is made, when it counts, and which ones are kept. {@link
+ * dev.requorum.core.backup.Backups} decides, and {@link dev.requorum.core.backup.BackupEngine}
+ * acts.
+ */
 @NullMarked
 package dev.requorum.core.backup;
 

@@ -1,4 +1,8 @@
-/** How much room the database of a member has, and on which versions it can be defragmented. */
+/**
+ * How much room the databases have, and which member is defragmented. {@link
+ * dev.requorum.core.database.Defragmentation} decides, and {@link
+ * dev.requorum.core.database.DatabaseUpkeep} acts.
+ */
 @NullMarked
 package dev.requorum.core.database;
 

@@ -5,6 +5,7 @@ import static dev.requorum.ports.Copy.with;
 import dev.requorum.core.Decision;
 import dev.requorum.core.Observation;
 import dev.requorum.core.RecoveryPolicy;
+import dev.requorum.core.engine.Turn;
 import dev.requorum.core.internal.NextStep;
 import dev.requorum.core.internal.growth.Growth;
 import dev.requorum.core.internal.quorum.QuorumAssessor;
@@ -222,6 +223,16 @@ public final class Look {
   }
 
   /** The next step of growth, with a down grace period of ten minutes. */
+  /** The turn that an engine takes on this look, with the record that goes with it. */
+  public Turn turn() {
+    return turn(record());
+  }
+
+  public Turn turn(RecoveryRecord before) {
+    Decision decision = decide(before);
+    return new Turn(seen(), assess(), decision, Optional.empty(), decision.recheckAfter());
+  }
+
   public NextStep growth() {
     return Growth.next(seen(), assess(), record, Duration.ofMinutes(10))
         .orElse(NextStep.hold(Reason.AS_DESIRED, "nothing left"));

@@ -216,6 +216,66 @@ final class Catalogue {
             "the survivor is started before the members are told of the new directory",
             "internal.rebuild.Adoption",
             "this::markVolumes, this::pointMembers, () -> start(start),",
-            "() -> start(start), this::markVolumes, this::pointMembers,"));
+            "() -> start(start), this::markVolumes, this::pointMembers,"),
+        new PlantedBug(
+            "silent backup",
+            "a backup whose pod is on a silent node stays under way",
+            "backup.TryResult",
+            "node.isPresent() && !node.get().reporting()",
+            "node.isPresent() && node.get().name().isEmpty()"),
+        new PlantedBug(
+            "current bucket",
+            "a remembered backup is looked for in the bucket that the manifest names now",
+            "backup.RememberedBackups",
+            "one.isOutside(current) ? one : one.at(current)",
+            "one.at(current)"),
+        new PlantedBug(
+            "always backed up",
+            "BackedUp stays True however old the backup is",
+            "backup.BackupAge",
+            "takenAt.filter(at -> now.isBefore(at.plus(every.multipliedBy(2)))).isPresent()",
+            "takenAt.isPresent()"),
+        new PlantedBug(
+            "foreign backups",
+            "retention deletes the backups of a former cluster of the same name",
+            "backup.Retention",
+            "one.directory().equals(stored.directory()) && ",
+            ""),
+        new PlantedBug(
+            "last backup",
+            "retention deletes the backup that was just stored, too",
+            "backup.Retention",
+            "one.takenAt().isBefore(now) && !kept.contains(one)",
+            "kept.size() < ALWAYS_KEPT || !kept.contains(one)"),
+        new PlantedBug(
+            "damaged again",
+            "a rebuild tries a damaged backup for ever, although an earlier one is sound",
+            "internal.rebuild.FailedRestore",
+            "boolean noneIsLeft = fileIsUnusable() &&",
+            "boolean noneIsLeft = tried.number() < 0 &&"),
+        new PlantedBug(
+            "stale defragmentation",
+            "an operator that stood still defragments a member without asking the others again",
+            "database.DatabaseUpkeep",
+            ".filter(this::isStillSafe)",
+            ""),
+        new PlantedBug(
+            "early certificates",
+            "members get certificates of a new CA before all of them trust it",
+            "trust.CaReplacement",
+            "seen.allTrustTheFile() ?",
+            "seen.templateTrusts() ?"),
+        new PlantedBug(
+            "early distrust",
+            "the former CA is dropped while a member still presents its certificate",
+            "trust.CaReplacement",
+            "seen.allPresentNewest() ?",
+            "seen.templateTrusts() ?"),
+        new PlantedBug(
+            "bootstrap taken back",
+            "the claim of a bootstrap that failed counts as data",
+            "bootstrap.Bootstrap",
+            "claim == ClaimState.UNUSED ? waiting(RESTORING, RESERVE_CLAIM) : restore()",
+            "restore()"));
   }
 }

@@ -19,6 +19,9 @@ final class Claim {
   /** Directories in which a restore was killed. */
   final Set<String> inPieces = new HashSet<>();
 
+  /** Directories that were made of a database while its etcd ran. */
+  final Set<String> torn = new HashSet<>();
+
   Volume volume;
   VolumeMarks marks = VolumeMarks.none();
   boolean terminating;

@@ -22,13 +22,14 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What the API server stores of one cluster, and the controllers that work upon it. */
 final class ControlPlane {
 
   /** For how long pods stay after their node was deleted, in seconds. */
-  private static final int COLLECTED_AFTER = 10;
+  static final int COLLECTED_AFTER = 10;
 
   /** What the API server answers while it refuses new pods. */
   static final String REFUSAL = "pods are forbidden: failed quota: must specify limits.cpu";
@@ -55,6 +56,9 @@ final class ControlPlane {
 
   /** Whether a quota or another rule of the namespace refuses new pods. */
   boolean refusesPods;
+
+  /** The uids of the pods that started with other CAs. */
+  private Set<String> toRestart = Set.of();
 
   long generation = 1;
   long second;
@@ -248,7 +252,7 @@ final class ControlPlane {
         Storage.CLAIM_PER_MEMBER,
         Optional.of("v3.6.16"),
         template.serving(),
-        Set.of());
+        toRestart);
   }
 
   private VolumeView volumeView(String member) {
@@ -297,6 +301,10 @@ final class ControlPlane {
   /** As the operator does it: the pods are to restart, and could do so before as well. */
   void serveOverTls() {
     apply(new Pod.Template(template.armedFor(), Serving.TLS, template.number()));
+  }
+
+  void restartAllPods() {
+    toRestart = pods.values().stream().map(pod -> pod.uid).collect(Collectors.toSet());
   }
 
   void armFor(Optional<String> incident) {

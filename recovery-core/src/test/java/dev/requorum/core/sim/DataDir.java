@@ -43,12 +43,19 @@ final class DataDir {
   List<Member> members;
   long flushedRevision;
   int flushed;
+
+  /** What a defragmentation would give back. */
+  long freeBytes;
+
   boolean crashes;
   boolean corrupt;
   boolean foreign;
 
   /** It was copied while no member ran on the original. */
   boolean copied;
+
+  /** It was created by joining a member that still ran from before a rebuild. */
+  boolean joinedFormerLife;
 
   DataDir(MemberId id, ClusterId cluster, List<Member> members, Epoch epoch) {
     this.id = id;

@@ -7,6 +7,7 @@ import dev.requorum.core.rebuild.SurvivorHealth;
 import dev.requorum.ports.RecoveryWish;
 import dev.requorum.ports.etcd.Member;
 import dev.requorum.ports.kubernetes.PersistentVolumeView.Reach;
+import dev.requorum.ports.kubernetes.WorkloadPart;
 import dev.requorum.ports.record.Backup;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.RecoveryPlan;
@@ -43,7 +44,9 @@ final class DecisionChecks {
   void looks(OperatorProcess operator) {
     handovers += lastToLook != null && lastToLook != operator ? 1 : 0;
     lastToLook = operator;
-    if (world.leaders().stream().anyMatch(one -> GroundTruth.isHeard(world, one, operator))) {
+    boolean hasAddresses = !world.kube.unreadable.contains(WorkloadPart.PODS);
+    if (hasAddresses
+        && world.leaders().stream().anyMatch(one -> GroundTruth.isHeard(world, one, operator))) {
       quorumLastSeen = world.kube.second;
       handovers = 0;
     }
@@ -122,7 +125,7 @@ final class DecisionChecks {
   void startsFrom(Backup backup) {
     world.report.count("starts from a backup");
     BitSet later = (BitSet) world.durability.newest.required.clone();
-    later.andNot(world.disks.backups.get(backup.name()).flushedWrites());
+    later.andNot(world.buckets.contentOf(backup.name()).flushedWrites());
     Stream<Claim> claims = approved ? volumesOfMembers() : world.kube.claimsWithVolume();
     boolean left = claims.anyMatch(claim -> claim.holds(data -> data.writes.intersects(later)));
     world.forbid(left, "started %s although a volume has later writes", backup.name());

@@ -7,31 +7,18 @@ import dev.requorum.ports.kubernetes.RestoreOrder;
 import dev.requorum.ports.kubernetes.RestoreView.Cause;
 import dev.requorum.ports.kubernetes.VolumeMarks;
 import dev.requorum.ports.kubernetes.VolumeMarks.KeptDirectory;
-import dev.requorum.ports.record.Backup;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.RecoveryRecord;
-import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The data on all volumes and in the backups, and the operator's work on it. */
+/** The data on all volumes, and the operator's work on it. */
 final class Disks {
-
-  private static final int REMEMBERED = 3;
-
-  final Map<String, DataDir> backups = new HashMap<>();
-
-  /** The backups that the operator remembers, the newest first. */
-  final List<Backup> lastBackups = new ArrayList<>();
-
-  final Set<String> damagedBackups = new HashSet<>();
 
   /** So many of the next restores are killed in the middle. */
   int restoresKilled;
@@ -62,51 +49,38 @@ final class Disks {
     }
   }
 
-  /** Takes a backup if there is a quorum, whether an operator knows of that or not. */
-  void backUp(Instant at) {
-    for (Etcd leader : world.leaders()) {
-      backUp(new Backup("backup-" + backups.size(), at, leader.data.revision), leader);
-    }
-  }
-
-  void backUp(Backup backup, Etcd source) {
-    world.report.count("backups");
-    DataDir content = source.data.copy();
-    content.flush();
-    backups.put(backup.name(), content);
-    lastBackups.add(0, backup);
-    if (lastBackups.size() > REMEMBERED) {
-      lastBackups.remove(REMEMBERED);
-    }
-  }
-
-  /** Damages the backup that has so many later ones, if there is one. */
-  void damageBackup(int later) {
-    lastBackups.stream().skip(later).limit(1).forEach(one -> damagedBackups.add(one.name()));
-  }
-
   /** Makes a new directory of a backup or of another directory. Returns the error if that fails. */
   Optional<String> restore(RestorePod pod, boolean killed) {
     RestoreOrder order = pod.order;
     Claim claim = pod.claim;
-    DataDir from = order.backup().map(backups::get).orElse(claim.data(order.from()).orElse(null));
+    DataDir from =
+        order.backup().map(world.buckets::contentOf).orElse(claim.data(order.from()).orElse(null));
     String to = order.directory();
     boolean open = world.running().anyMatch(one -> one.data == from);
-    world.forbid(open, "the database of %s was read while it ran", order.survivor());
+    // No operator can keep a human from starting it. The result must then never be used.
+    boolean startedByHand = world.report.times("event SCALE") > 0;
+    world.forbid(
+        open && !startedByHand, "the database of %s was read while it ran", order.survivor());
     if (claim.directories.containsKey(to) || claim.inPieces.contains(to)) {
       return Optional.of("data-dir not empty");
     }
     if (from == null) {
       return Optional.of("no such file or directory");
     }
-    if (!killed && order.backup().filter(damagedBackups::contains).isPresent()) {
-      world.report.count("damaged backups found");
-      pod.cause = Cause.BACKUP_DAMAGED;
-      return Optional.of("it was damaged after it was stored");
+    Optional<Cause> defect = order.backup().flatMap(world.buckets::defect);
+    if (!killed && defect.isPresent()) {
+      boolean damaged = defect.get() == Cause.BACKUP_DAMAGED;
+      world.report.count(damaged ? "damaged backups found" : "backups found missing");
+      pod.cause = defect.get();
+      return Optional.of(
+          damaged ? "it was damaged after it was stored" : "the bucket does not have it");
     }
     if (killed) {
       claim.inPieces.add(to);
       return Optional.of("killed");
+    }
+    if (open) {
+      claim.torn.add(to);
     }
     claim.directories.put(to, order.newCluster().isEmpty() ? from.copy() : newCluster(from, order));
     return Optional.empty();

@@ -2,6 +2,7 @@ package dev.requorum.core.sim;
 
 import dev.requorum.ports.etcd.MemberId;
 import java.util.Optional;
+import java.util.Set;
 
 /** A running etcd. */
 final class Etcd {
@@ -19,11 +20,29 @@ final class Etcd {
   /** Stopped by a signal: alive, and does nothing until it is woken. */
   boolean hangs;
 
+  /** For how many more seconds it serves no clients, because it rewrites its database. */
+  int defragmenting;
+
+  /** The CAs that it read when it started. */
+  final Set<Integer> trusted;
+
   Etcd(Pod pod, Machine machine, DataDir data) {
     this.name = pod.name;
     this.pod = pod;
     this.machine = machine;
     this.data = data;
+    this.trusted = pod.files.orElseThrow().trusted();
+  }
+
+  void second() {
+    data.flush();
+    if (defragmenting > 0 && !hangs && --defragmenting == 0) {
+      data.freeBytes = 0;
+    }
+  }
+
+  boolean answersClients() {
+    return serves && defragmenting == 0;
   }
 
   void followNobody() {

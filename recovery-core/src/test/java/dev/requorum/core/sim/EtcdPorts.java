@@ -9,6 +9,7 @@ import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.etcd.Alarm;
 import dev.requorum.ports.etcd.ClusterId;
 import dev.requorum.ports.etcd.DataHash;
+import dev.requorum.ports.etcd.Defragmenter;
 import dev.requorum.ports.etcd.EtcdView;
 import dev.requorum.ports.etcd.Member;
 import dev.requorum.ports.etcd.MemberAnswer;
@@ -27,9 +28,12 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** etcd as it answers an operator at one place in the network. */
-record EtcdPorts(World world, OperatorProcess operator) implements MemberProbe, Membership {
+record EtcdPorts(World world, OperatorProcess operator)
+    implements MemberProbe, Membership, Defragmenter {
 
   private static final String TIMEOUT = "etcdserver: request timed out";
+  private static final long BYTES_IN_USE = 4096;
+  private static final int DEFRAGMENTATION_SECONDS = 6;
   private static final Outcome NOT_FOUND = refused("etcdserver: member not found");
   private static final Outcome UNHEALTHY = refused("etcdserver: unhealthy cluster");
 
@@ -38,6 +42,7 @@ record EtcdPorts(World world, OperatorProcess operator) implements MemberProbe, 
     if (endpoints.isEmpty()) {
       return EtcdView.nothingAsked();
     }
+    operator.learnersBehind = world.growthChecks.learnersBehind();
     Map<String, MemberAnswer> answers = new TreeMap<>();
     endpoints.forEach(endpoint -> answers.put(endpoint.name(), answer(endpoint)));
     Fact<List<Member>> list =
@@ -50,7 +55,7 @@ record EtcdPorts(World world, OperatorProcess operator) implements MemberProbe, 
   private MemberAnswer answer(MemberEndpoint endpoint) {
     Optional<Etcd> listening = listening(endpoint);
     boolean expired = listening.isPresent() && world.etcd.expired;
-    if (listening.isPresent() && listening.get().serves && !expired) {
+    if (listening.isPresent() && listening.get().answersClients() && !expired) {
       Etcd one = listening.get();
       Fact<List<Member>> list =
           one.data.isVoter()
@@ -77,18 +82,19 @@ record EtcdPorts(World world, OperatorProcess operator) implements MemberProbe, 
     }
     world.etcd.alarms.forEach(alarm -> errors.add(alarm.toString()));
     return new MemberStatus(
-            data.id,
-            data.cluster,
-            process.leader,
-            data.term,
-            data.raftIndex(),
-            data.raftIndex(),
-            data.revision,
-            !data.isVoter(),
-            "3.6.16",
-            4096,
-            errors)
-        .with(Fact.known(new DataHash(-1, 0, data.corrupt ? data.id.bits() : 0)));
+        data.id,
+        data.cluster,
+        process.leader,
+        data.term,
+        data.raftIndex(),
+        data.raftIndex(),
+        data.revision,
+        !data.isVoter(),
+        "3.6.16",
+        BYTES_IN_USE + data.freeBytes,
+        errors,
+        BYTES_IN_USE,
+        Fact.known(new DataHash(-1, 0, data.corrupt ? data.id.bits() : 0)));
   }
 
   @Override
@@ -111,7 +117,7 @@ record EtcdPorts(World world, OperatorProcess operator) implements MemberProbe, 
 
   @Override
   public Outcome promote(List<MemberEndpoint> endpoints, MemberId id) {
-    world.growthChecks.promotes(id);
+    world.growthChecks.promotes(id, operator);
     Etcd leader = leader(endpoints, "promote learner " + id);
     DataDir led = leader.data;
     if (led.listed(id).isEmpty()) {
@@ -185,6 +191,31 @@ record EtcdPorts(World world, OperatorProcess operator) implements MemberProbe, 
     return done();
   }
 
+  @Override
+  public Run defragment(MemberEndpoint endpoint) {
+    Etcd member = listening(endpoint).orElse(null);
+    if (member == null) {
+      return () -> Optional.of(refused("no answer"));
+    }
+    world.report.count("defragmentations");
+    for (Etcd other : world.etcd.running) {
+      world.forbid(
+          other != member && other.defragmenting > 0,
+          "%s and %s are defragmented at once",
+          other.name,
+          member.name);
+    }
+    member.defragmenting = DEFRAGMENTATION_SECONDS;
+    return () -> {
+      if (member.defragmenting == 0) {
+        return Optional.of(done());
+      }
+      return listening(endpoint).equals(Optional.of(member))
+          ? Optional.empty()
+          : Optional.of(refused("the connection broke"));
+    };
+  }
+
   private Outcome change(Etcd leader, List<Member> list) {
     if (!leader.data.changesMembership()) {
       leader.data.propose(list);
@@ -213,7 +244,7 @@ record EtcdPorts(World world, OperatorProcess operator) implements MemberProbe, 
   private Stream<Etcd> answering(List<MemberEndpoint> endpoints) {
     return endpoints.stream()
         .flatMap(endpoint -> listening(endpoint).stream())
-        .filter(one -> one.serves && !world.etcd.expired);
+        .filter(one -> one.answersClients() && !world.etcd.expired);
   }
 
   private Etcd leader(List<MemberEndpoint> endpoints, String what) {

@@ -2,6 +2,8 @@ package dev.requorum.core.sim;
 
 import dev.requorum.ports.etcd.Alarm;
 import dev.requorum.ports.etcd.ClusterUnderTest;
+import dev.requorum.ports.etcd.Defragmenter;
+import dev.requorum.ports.etcd.DefragmenterContract;
 import dev.requorum.ports.etcd.MemberEndpoint;
 import dev.requorum.ports.etcd.MemberProbe;
 import dev.requorum.ports.etcd.MemberProbeContract;
@@ -29,6 +31,14 @@ class EtcdPortsTest {
 
   @Nested
   class Changes extends MembershipContract {
+    @Override
+    protected ClusterUnderTest healthy(int voters) {
+      return new Cluster(voters);
+    }
+  }
+
+  @Nested
+  class Defragmentation extends DefragmenterContract {
     @Override
     protected ClusterUnderTest healthy(int voters) {
       return new Cluster(voters);
@@ -88,6 +98,22 @@ class EtcdPortsTest {
     @Override
     public void raise(Alarm alarm) {
       world.etcd.alarms.add(alarm);
+    }
+
+    @Override
+    public void fragment() {
+      world.running().forEach(one -> one.data.freeBytes = 1 << 20);
+    }
+
+    @Override
+    public Defragmenter defragmenter() {
+      return member -> {
+        Defragmenter.Run run = asked.defragment(member);
+        return () -> {
+          world.running().forEach(Etcd::second);
+          return run.outcome();
+        };
+      };
     }
 
     @Override

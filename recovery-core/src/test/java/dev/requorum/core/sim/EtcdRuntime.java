@@ -55,6 +55,7 @@ final class EtcdRuntime {
 
   /** Starts a member. Returns its last words if it exits at once. */
   Optional<String> start(Pod pod, Machine machine) {
+    pod.files = pod.files.or(() -> Optional.of(world.certificates.handedOut));
     Optional<String> directory = machine.told.flatMap(InitialCluster::directory);
     if (pod.template.number() == Sandbox.MISTAKEN_TEMPLATE) {
       return Optional.of("flag provided but not defined");
@@ -62,6 +63,10 @@ final class EtcdRuntime {
     if (pod.claim.inPieces.contains(directory.orElse(""))) {
       return Optional.of("the data directory is in pieces");
     }
+    world.forbid(
+        pod.claim.torn.contains(directory.orElse("")),
+        "%s started on a copy of a database that was in use",
+        pod.name);
     DataDir data = pod.claim.data(directory).or(() -> firstStart(pod, machine)).orElse(null);
     if (data == null) {
       return Optional.of("couldn't find local name");
@@ -154,10 +159,16 @@ final class EtcdRuntime {
         return asked.members.stream()
             .filter(member -> member.peerUrls().contains(own))
             .findFirst()
-            .map(self -> new DataDir(self.id(), asked.cluster, asked.members, asked.epoch));
+            .map(self -> joined(self.id(), asked));
       }
     }
     return Optional.empty();
+  }
+
+  private DataDir joined(MemberId id, DataDir asked) {
+    DataDir data = new DataDir(id, asked.cluster, asked.members, asked.epoch);
+    data.joinedFormerLife = !world.isCurrent(asked);
+    return data;
   }
 
   /** Ends the pod's process gracefully, which flushes its database. */

@@ -101,12 +101,32 @@ record Event(Kind kind, int a, int b, int c) {
     RESIZE("%d members are asked for", (w, e) -> w.size = e.a),
     ACKNOWLEDGE("a human acknowledges the loss", (w, e) -> w.acknowledgeLoss()),
     APPROVE("a human approves the plan", (w, e) -> w.approvePlan()),
-    BACK_UP("a backup is taken, if there is a quorum", (w, e) -> w.disks.backUp(w.now())),
-    DAMAGE_BACKUP(
-        "the backup that has %d later ones is damaged", (w, e) -> w.disks.damageBackup(e.a)),
+    BACK_UP("a backup is taken, if there is a quorum", (w, e) -> w.buckets.backUp(w.now())),
+    DAMAGE_BACKUP("the backup that has %d later ones is damaged", (w, e) -> w.buckets.damage(e.a)),
     BACKUPS_IN_ZONE(
         "the backups are on a volume in zone %d",
         (w, e) -> w.kube.zoneOfBackups = Optional.of(e.a % Machine.ZONES)),
+    SCHEDULE_BACKUPS("the owner asks for backups on schedule", (w, e) -> w.backsUp = true),
+    UNTIL_BACKUP(
+        e -> e.who() + " takes turns until the pod of a backup has a node",
+        (w, e) -> w.operator(e.a).stepUntil(() -> w.tries.machine().isPresent())),
+    EVICT_BACKUP("the pod of a backup is evicted", (w, e) -> w.tries.evict()),
+    POWER_OFF_BACKUP(
+        "the machine with the pod of a backup loses power",
+        (w, e) -> w.tries.machine().ifPresent(w.kubelets::powerOff)),
+    CUT_OFF_BACKUP(
+        "the machine with the pod of a backup does not reach the API server",
+        (w, e) -> w.tries.machine().ifPresent(one -> w.net.cut(one.place, Network.API))),
+    CHANGE_BUCKET(
+        "backups are to be stored in bucket %d", (w, e) -> w.buckets.current = Buckets.place(e.a)),
+    LOSE_BUCKET("the bucket is deleted", (w, e) -> w.buckets.vanish()),
+    FRAGMENT("the databases have much free space", (w, e) -> fragment(w)),
+    UNTIL_DEFRAGMENTATION(
+        e -> e.who() + " takes turns until a member is defragmented",
+        (w, e) ->
+            w.operator(e.a).stepUntil(() -> w.running().anyMatch(one -> one.defragmenting > 0))),
+    NEW_CA(
+        "the owner asks for a new CA", (w, e) -> w.certificates.askedSince = Optional.of(w.now())),
     COPY("another cluster is made over copies of the volumes", (w, e) -> startCopies(w));
 
     private final Function<Event, String> words;
@@ -163,6 +183,11 @@ record Event(Kind kind, int a, int b, int c) {
         Network.numbers(event.a).stream().flatMap(one -> world.member(one).process().stream());
     world.net.partition(
         Network.set(members.map(one -> one.machine.place).distinct().toList()), Network.PLACES);
+  }
+
+  private static void fragment(World world) {
+    world.defragments = true;
+    world.claimedData().forEach(data -> data.freeBytes = 1L << 29);
   }
 
   private static void secure(World world) {

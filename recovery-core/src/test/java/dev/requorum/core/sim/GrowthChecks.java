@@ -3,6 +3,7 @@ package dev.requorum.core.sim;
 import dev.requorum.ports.etcd.Member;
 import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.ports.kubernetes.InitialCluster;
+import java.util.List;
 import java.util.Optional;
 
 /** Checks each ticket, change of the membership and deletion of a claim before it takes effect. */
@@ -15,14 +16,28 @@ record GrowthChecks(World world) {
     world.forbid(!safe, "this lets more than one member join, or none: %s", content);
   }
 
-  /** Only etcd knows how far a learner is that serves no clients yet. */
-  void promotes(MemberId learner) {
+  /**
+   * Only etcd knows how far a learner is that serves no clients yet, also if it begins to after the
+   * operator has asked.
+   */
+  void promotes(MemberId learner, OperatorProcess operator) {
     world.report.count("promotions asked for");
+    boolean behind =
+        operator.learnersBehind.contains(learner) && learnersBehind().contains(learner);
+    world.forbid(behind, "promoted %s although it said that it is behind", learner);
+  }
+
+  List<MemberId> learnersBehind() {
+    return world
+        .running()
+        .filter(one -> one.serves && !one.data.isVoter() && isBehind(one))
+        .map(one -> one.data.id)
+        .toList();
+  }
+
+  private boolean isBehind(Etcd learner) {
     long latest = world.leaders().stream().mapToLong(one -> one.data.revision).max().orElse(0);
-    for (Etcd one : world.running(learner).toList()) {
-      boolean behind = one.serves && one.data.revision + 2 < 0.9 * latest;
-      world.forbid(behind, "promoted %s at revision %d of %d", learner, one.data.revision, latest);
-    }
+    return learner.data.revision + 2 < 0.9 * latest;
   }
 
   void removes(MemberId id) {

@@ -77,7 +77,8 @@ public interface Interceptor {
         ports.clock());
   }
 
-  private <T> T wrap(Class<T> port, T target) {
+  /** Intercepts one port. */
+  default <T> T wrap(Class<T> port, T target) {
     InvocationHandler handler =
         (proxy, method, arguments) -> intercept(new Call(port, target, method, arguments));
     return port.cast(Proxy.newProxyInstance(port.getClassLoader(), new Class<?>[] {port}, handler));

@@ -1,5 +1,7 @@
 package dev.requorum.core.sim;
 
+import java.util.List;
+
 /** What happens to an operator before or after one call. The amount is of turns or seconds. */
 record Interruption(Point point, boolean after, How how, int amount) {
 
@@ -30,6 +32,16 @@ record Interruption(Point point, boolean after, How how, int amount) {
   static Interruption of(int point, int code) {
     How how = Event.pick(How.values(), code % 16 / 2);
     return new Interruption(Event.pick(Point.values(), point), code % 2 == 1, how, 1 + code / 16);
+  }
+
+  /**
+   * The event that stops an operator after it has asked the members, while the other one takes
+   * turns.
+   */
+  static Event otherTurnsAfterProbe(int operator, int turns) {
+    int code = 16 * (turns - 1) + 2 * List.of(How.values()).indexOf(How.OTHER_TURNS) + 1;
+    return Event.of(
+        Event.Kind.INTERRUPT, operator, List.of(Point.values()).indexOf(Point.PROBE), code);
   }
 
   boolean isDue(Interceptor.Call call, boolean tookEffect) {

@@ -180,9 +180,12 @@ record KubePorts(World world, ControlPlane kube, OperatorProcess operator)
       used.add(volume.claimUid);
     }
     Optional<Remains> remains = Optional.empty();
-    for (int i = world.disks.lastBackups.size() - 1; i >= 0; i--) {
-      Optional<Backup> backup = Optional.of(world.disks.lastBackups.get(i));
-      remains = Optional.of(new Remains(backup, left, used, Optional.empty(), false, remains));
+    List<Backup> backups = world.buckets.remembered();
+    Map<String, String> copies = world.buckets.record.copies(world.buckets.current);
+    for (int i = backups.size() - 1; i >= 0; i--) {
+      Optional<String> copy = Optional.ofNullable(copies.get(backups.get(i).name()));
+      remains =
+          Optional.of(new Remains(Optional.of(backups.get(i)), left, used, copy, false, remains));
     }
     return remains
         .map(found -> kube.fact(WorkloadPart.VOLUMES, found))

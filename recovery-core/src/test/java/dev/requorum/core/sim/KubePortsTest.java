@@ -104,7 +104,7 @@ class KubePortsTest {
 
     @Override
     public void backUp(ClusterRef cluster, Backup backup) {
-      sandbox.world.disks.backUp(backup, sandbox.world.etcd.running.get(0));
+      sandbox.world.buckets.backUp(backup, sandbox.world.etcd.running.get(0));
     }
 
     @Override

@@ -28,7 +28,7 @@ record LivenessChecks(World world) {
   void play() {
     endAllFaults();
     world.report.tell("nothing more goes wrong");
-    for (int turn = 0; turn < TURNS && !isOver(); turn++) {
+    for (int turn = 0; turn < TURNS && !(isOver() && unfinishedUpkeep().isEmpty()); turn++) {
       doWhatIsAsked();
       world.operator(turn / 100).step();
       if (world.report.failed()) {
@@ -37,6 +37,7 @@ record LivenessChecks(World world) {
     }
     if (isOver()) {
       world.report.count("ended whole");
+      unfinishedUpkeep().ifPresent(what -> world.report.wrong("never ended well: %s", what));
     } else {
       mustBeRightlyHeld(world.operator(0));
     }
@@ -45,12 +46,29 @@ record LivenessChecks(World world) {
     }
   }
 
+  /**
+   * A healthy cluster gets its backup and its new CA. No pod is restarted during an alarm, or while
+   * its claim would go with it.
+   */
+  private Optional<String> unfinishedUpkeep() {
+    if (world.backsUp && !world.backupChecks.backedUp) {
+      return Optional.of("the cluster has no recent backup");
+    }
+    boolean restarts =
+        world.etcd.alarms.isEmpty()
+            && world.kube.claims.values().stream().noneMatch(claim -> claim.terminating);
+    return restarts && !world.certificates.isSettled()
+        ? Optional.of("the CA is still being replaced")
+        : Optional.empty();
+  }
+
   private void endAllFaults() {
     world.net.healAll();
     world.etcd.expired = false;
     world.kube.unreadable.clear();
     world.kube.refusesPods = false;
     world.disks.restoresKilled = 0;
+    world.buckets.vanished.clear();
     world.keepsLooks = false;
     for (Machine machine : world.kube.machines) {
       machine.powerOn();
@@ -101,7 +119,7 @@ record LivenessChecks(World world) {
       world
           .running()
           .filter(one -> last.message().startsWith("Learner %s cannot start".formatted(one.name)))
-          .filter(one -> !one.data.foreign && !world.isCurrent(one.data))
+          .filter(one -> one.data.joinedFormerLife)
           .toList()
           .forEach(one -> world.member(one.name).loseVolume());
     }
@@ -173,8 +191,8 @@ record LivenessChecks(World world) {
       case SURVIVOR_NOT_HEALTHY -> gone || isMute(survivor.orElseThrow());
       case VERIFYING, VERIFYING_AGAIN -> gone;
       case BACKUP_UNUSABLE ->
-          world.disks.lastBackups.stream()
-              .allMatch(one -> world.disks.damagedBackups.contains(one.name()));
+          world.buckets.remembered().stream()
+              .allMatch(one -> world.buckets.defect(one.name()).isPresent());
       case SINGLE_MEMBER -> (onlyOneVoted() || votersData().isEmpty()) && !onlyABackupIsLeft();
       case SURVIVOR_VOLUME_DOOMED ->
           kube.claims.values().stream().anyMatch(claim -> claim.terminating);
@@ -206,7 +224,7 @@ record LivenessChecks(World world) {
   }
 
   private boolean onlyABackupIsLeft() {
-    return !world.disks.lastBackups.isEmpty()
+    return !world.buckets.remembered().isEmpty()
         && world.decisionChecks.volumesOfMembers().findAny().isEmpty();
   }
 
@@ -224,7 +242,11 @@ record LivenessChecks(World world) {
       return false;
     }
     DataDir last = votersData().get(0);
+    // Learners never survive, and a mute member cannot say that it was promoted.
+    boolean votesByTheRecord =
+        world.record().lastKnown().member(last.id).filter(KnownMember::learner).isEmpty();
     return last.voters() > 1
+        && votesByTheRecord
         && !last.isRemoved()
         && world.running().anyMatch(one -> one.data == last && !one.serves && world.hasClaim(one))
         && world.record().lastKnown().members().stream()

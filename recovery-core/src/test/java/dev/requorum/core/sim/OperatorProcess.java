@@ -10,14 +10,19 @@ import dev.requorum.core.engine.TurnListener;
 import dev.requorum.core.internal.account.Words;
 import dev.requorum.ports.Fact;
 import dev.requorum.ports.PortFailure;
+import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.ports.kubernetes.WorkloadView;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.Phase;
 import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.Step;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
@@ -28,7 +33,9 @@ import java.util.stream.IntStream;
 final class OperatorProcess implements TurnListener, Interceptor {
 
   private static final int LEASE_SECONDS = 4;
+  private static final int TURNS_OF_UPKEEP = 20;
   private static final Duration RETRY = Duration.ofSeconds(1);
+  private static final Duration WHILE_WORKING = Duration.ofSeconds(2);
 
   private static final class Death extends RuntimeException {
     private static final long serialVersionUID = 1L;
@@ -40,12 +47,16 @@ final class OperatorProcess implements TurnListener, Interceptor {
   long clockAheadSeconds;
   Optional<Interruption> interruption = Optional.empty();
 
+  /** The learners that were far behind when it last asked the members. */
+  List<MemberId> learnersBehind = List.of();
+
   /** What it decided at its last turn. */
   Decision last;
 
   private final World world;
   private final int number;
   private final String name;
+  private Upkeep upkeep;
   private int staleLooks;
   private int staleSeconds;
   private boolean busy;
@@ -61,6 +72,19 @@ final class OperatorProcess implements TurnListener, Interceptor {
     this.number = number;
     name = name(number);
     place = world.setup.place(number);
+    upkeep = newUpkeep();
+  }
+
+  private Upkeep newUpkeep() {
+    return new Upkeep(world, this, this::now);
+  }
+
+  private Instant now() {
+    return world.now().plusSeconds(clockAheadSeconds);
+  }
+
+  boolean reachesApiServer() {
+    return world.net.talk(place, Network.API);
   }
 
   static String name(int number) {
@@ -127,7 +151,15 @@ final class OperatorProcess implements TurnListener, Interceptor {
   void stepUntil(Optional<Step> step, int turns) {
     Predicate<Incident> reached =
         one -> step.isEmpty() ? one.phase() == Phase.SCALING_OUT : one.step().equals(step);
-    for (int turn = 0; turn < turns && world.record().ongoing().filter(reached).isEmpty(); turn++) {
+    stepUntil(() -> world.record().ongoing().filter(reached).isPresent(), turns);
+  }
+
+  void stepUntil(BooleanSupplier reached) {
+    stepUntil(reached, TURNS_OF_UPKEEP);
+  }
+
+  private void stepUntil(BooleanSupplier reached, int turns) {
+    for (int turn = 0; turn < turns && !reached.getAsBoolean(); turn++) {
       orSuccessor().step();
     }
   }
@@ -148,9 +180,12 @@ final class OperatorProcess implements TurnListener, Interceptor {
     leads = true;
     other().leads = false;
     busy = true;
-    Ports ports = ports(() -> world.now().plusSeconds(clockAheadSeconds));
+    Ports ports = ports(this::now);
     RecoveryEngine engine = new RecoveryEngine(Interceptor.around(ports, this), this);
     try {
+      if (before.isEmpty()) {
+        upkeep.beforeTurn();
+      }
       Optional<Turn> turn =
           before.isPresent()
               ? engine.next(before.get(), Setup.POLICY)
@@ -158,8 +193,11 @@ final class OperatorProcess implements TurnListener, Interceptor {
       continued = turn.filter(one -> one.trouble().isEmpty() && acts(one.decision()));
       turn.flatMap(Turn::trouble)
           .ifPresent(trouble -> world.report.detail("%s: %s", name, trouble.message()));
-      return turn.map(Turn::recheckAfter).orElse(Duration.ofMillis(10));
+      Duration wait = turn.map(Turn::recheckAfter).orElse(Duration.ofMillis(10));
+      boolean working = continued.isEmpty() && turn.filter(upkeep::afterTurn).isPresent();
+      return working ? Collections.min(List.of(wait, WHILE_WORKING)) : wait;
     } catch (Death death) {
+      upkeep = newUpkeep();
       world.report.count("deaths of an operator");
       world.report.detail("%s dies", name);
     } catch (PortFailure failure) {

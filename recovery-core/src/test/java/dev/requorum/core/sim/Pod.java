@@ -26,6 +26,9 @@ class Pod {
   /** The name of the node that it is bound to. */
   Optional<String> node = Optional.empty();
 
+  /** The certificates on its node; empty until its first start. */
+  Optional<Certificates.Mounted> files = Optional.empty();
+
   /** Its kubelet knows of it. */
   boolean taken;
 

@@ -149,16 +149,16 @@ public final class Sandbox {
 
   /** A backup is taken, if there is a quorum. */
   public void backUp() {
-    world.disks.backUp(world.now().plus(clock));
+    world.buckets.backUp(world.now().plus(clock));
   }
 
   /** Damages the backup that has so many later ones. */
   public void damageBackup(int later) {
-    world.disks.damageBackup(later);
+    world.buckets.damage(later);
   }
 
   public void repairBackups() {
-    world.disks.damagedBackups.clear();
+    world.buckets.damaged.clear();
   }
 
   /** The backups are on a volume that only the nodes in the zone of this member can mount. */

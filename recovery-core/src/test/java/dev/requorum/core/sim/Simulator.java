@@ -88,6 +88,7 @@ public final class Simulator {
     World world = new World(story.setup(), story.seed(), report);
     world.keepsLooks = story.events().stream().anyMatch(one -> one.kind() == Kind.STALE_LOOKS);
     report.tell("%s", story.setup());
+    new FirstDataStory(story.seed(), report).play();
     begin(world, world.operator(0));
     for (int i = 0; i < story.events().size() && !report.failed(); i++) {
       report.tell("%4d %s", i + 1, story.events().get(i));

@@ -11,7 +11,7 @@ import java.util.SplittableRandom;
 /**
  * Makes a story of a seed: calm, faults that cost the quorum, and more while it comes back. The
  * story of a negative seed ends with the loss of all volumes, and with trouble in the restore of a
- * backup.
+ * backup. One story in five also has {@link UpkeepScenarios}.
  */
 final class StoryGenerator {
 
@@ -35,6 +35,11 @@ final class StoryGenerator {
       loseAllVolumes(backups, () -> troubleBackups(backups));
     } else if (backups.onceIn(4)) {
       loseAllVolumes(backups, () -> {});
+    }
+    StoryBuilder upkeep =
+        new StoryBuilder(new SplittableRandom(Long.reverse(seed)), story.setup(), story.events());
+    if (upkeep.onceIn(5)) {
+      new UpkeepScenarios(upkeep).play();
     }
     return new Story(seed, story.setup(), story.events());
   }

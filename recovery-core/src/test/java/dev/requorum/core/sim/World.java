@@ -52,6 +52,10 @@ final class World {
   final DecisionChecks decisionChecks = new DecisionChecks(this);
   final RebuildChecks rebuildChecks = new RebuildChecks(this);
   final GrowthChecks growthChecks = new GrowthChecks(this);
+  final Buckets buckets = new Buckets(this);
+  final BackupTries tries = new BackupTries(this);
+  final Certificates certificates = new Certificates(this);
+  final BackupChecks backupChecks;
   final List<Look> looks = new ArrayList<>();
   boolean keepsLooks;
   boolean openEarly;
@@ -63,6 +67,8 @@ final class World {
   int size;
   RecoveryWish.Mode mode;
   Strategy strategy;
+  boolean backsUp;
+  boolean defragments;
   Optional<String> acknowledged = Optional.empty();
   Optional<String> approved = Optional.empty();
 
@@ -78,6 +84,7 @@ final class World {
     strategy = setup.strategy();
     openEarly = setup.openEarly();
     chance = new SplittableRandom(seed);
+    backupChecks = new BackupChecks(this);
     operators = List.of(new OperatorProcess(this, 0), new OperatorProcess(this, 1));
     kube = new ControlPlane(setup);
     raft = new Raft(this, chance.split());
@@ -125,7 +132,7 @@ final class World {
   }
 
   void second() {
-    etcd.running.forEach(one -> one.data.flush());
+    etcd.running.forEach(Etcd::second);
     kube.control();
     kubelets.second();
     disks.cleanUp();
@@ -133,6 +140,10 @@ final class World {
     etcd.running.forEach(one -> one.serves |= openEarly);
     if (chance.nextInt(100) < setup.busy()) {
       write();
+    }
+    tries.second();
+    if (certificates.askedSince.isPresent()) {
+      certificates.second();
     }
     List<Etcd> leaders = leaders();
     forbid(leaders.size() > 1, "two clusters take writes: %s", leaders);

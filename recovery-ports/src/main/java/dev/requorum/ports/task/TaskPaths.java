@@ -17,5 +17,10 @@ public final class TaskPaths {
   /** The port of the etcd that serves the restored snapshot. */
   public static final int RESTORED_PORT = 2379;
 
+  /**
+   * The value of {@code HTTP_PROXY} with which a command reaches a bucket that has a CA of its own.
+   */
+  public static final String TLS_PROXY = "http://127.0.0.1:2378";
+
   private TaskPaths() {}
 }

@@ -40,6 +40,15 @@ public interface ClusterUnderTest extends AutoCloseable {
     abort("authenticate is not implemented");
   }
 
+  default Defragmenter defragmenter() {
+    return abort("defragmenter is not implemented");
+  }
+
+  /** Leaves free space in the database of each member. */
+  default void fragment() {
+    abort("fragment is not implemented");
+  }
+
   @Override
   void close();
 

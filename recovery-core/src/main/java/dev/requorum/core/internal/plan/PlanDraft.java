@@ -1,6 +1,7 @@
 package dev.requorum.core.internal.plan;
 
 import dev.requorum.core.RecoveryPolicy;
+import dev.requorum.core.internal.Sha256;
 import dev.requorum.core.internal.account.LossAccount;
 import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.quorum.Assessment;
@@ -10,9 +11,6 @@ import dev.requorum.ports.record.PassedOver;
 import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.Strategy;
 import dev.requorum.ports.record.Survivor;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -100,12 +98,6 @@ public record PlanDraft(RecoveryPolicy policy, String incident) {
   }
 
   private static String hash(String evidence) {
-    try {
-      byte[] digest =
-          MessageDigest.getInstance("SHA-256").digest(evidence.getBytes(StandardCharsets.UTF_8));
-      return HexFormat.of().formatHex(digest).substring(0, HASH_DIGITS);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java platform has SHA-256", e);
-    }
+    return HexFormat.of().formatHex(Sha256.of(evidence)).substring(0, HASH_DIGITS);
   }
 }

@@ -1,0 +1,135 @@
+package dev.requorum.fabric8.backup;
+
+import dev.requorum.fabric8.objects.EtcdContainer;
+import dev.requorum.fabric8.spec.BackupPlaces;
+import dev.requorum.fabric8.task.TaskJson;
+import dev.requorum.fabric8.task.TaskPod;
+import dev.requorum.ports.ClusterRef;
+import dev.requorum.ports.backup.BackupOrder;
+import dev.requorum.ports.task.SaveOrder;
+import dev.requorum.ports.task.StoreOrder;
+import dev.requorum.ports.task.TaskCommands;
+import dev.requorum.ports.task.TaskPaths;
+import io.fabric8.kubernetes.api.model.ContainerBuilder;
+import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.VolumeMount;
+import java.util.List;
+
+/**
+ * Builds the pod that makes a backup. It saves a snapshot, compares it with the members, restores
+ * it, and lets an etcd serve the result. Only then it stores the snapshot. All of this runs once,
+ * with the cluster's own image of etcd, in scratch space.
+ *
+ * @param image the operator's
+ */
+record BackupPod(ClusterRef cluster, String image, BackupPodSettings settings, BackupOrder order) {
+
+  /** In the order in which they start. */
+  static final List<String> CONTAINERS =
+      List.of("save", "restore", "etcd", TaskCommands.MAKE_BACKUP);
+
+  /** The volume with the certificate for the members. */
+  static final String IDENTITY = "client";
+
+  /** Says which requests a pod is for, by their ids. */
+  static final String REQUESTS = "operator.etcd.io/requested-by";
+
+  /** Says where a pod stores its backup. The manifest may name another place before it ends. */
+  static final String PLACE = "operator.etcd.io/destination";
+
+  private static final String RESTORED = "--data-dir=" + TaskPaths.SCRATCH + "/restored";
+
+  /**
+   * With the image's options alone, Java decrypts 20 MB a second instead of 500. A member cannot
+   * reuse its pages until its snapshot is read.
+   */
+  private static final EnvVar FULL_COMPILER =
+      new EnvVar("_JAVA_OPTIONS", "-XX:TieredStopAtLevel=4", null);
+
+  /** Kubernetes takes annotations of 256 KB. */
+  private static final int MOST_REQUESTS = 5000;
+
+  static String name(ClusterRef cluster) {
+    return cluster.name() + "-backup";
+  }
+
+  ObjectMeta metadata() {
+    var metadata =
+        new ObjectMetaBuilder()
+            .withNamespace(cluster.namespace())
+            .withName(name(cluster))
+            .withLabels(TaskPod.labels("backup", cluster.name()))
+            .withOwnerReferences(settings.owner())
+            .addToAnnotations(PLACE, order.place().access());
+    if (!order.requests().isEmpty()) {
+      metadata.addToAnnotations(
+          REQUESTS, String.join(",", order.requests().stream().limit(MOST_REQUESTS).toList()));
+    }
+    return metadata.build();
+  }
+
+  /**
+   * @param member the pod of the preferred member. No pod may have started with the template of the
+   *     StatefulSet yet
+   */
+  PodSpec spec(Pod member) {
+    TaskPod pod = new TaskPod(member.getSpec());
+    VolumeMount scratch = pod.scratch(TaskPaths.SCRATCH);
+    var from = new SaveOrder(cluster, order.voters(), order.sources());
+    ContainerBuilder save =
+        pod.operator(image, List.of(TaskCommands.SAVE_SNAPSHOT, TaskJson.write(from)));
+    save.withName("save").withVolumeMounts(scratch);
+    ContainerBuilder restore = pod.etcd("restore", "etcdutl").withVolumeMounts(scratch);
+    restore.withArgs("snapshot", "restore", TaskPaths.SNAPSHOT, RESTORED);
+    ContainerBuilder etcd = etcd(pod).withVolumeMounts(scratch);
+    ContainerBuilder store = store(pod, EtcdContainer.of(member).imageTag().orElse(""));
+    if (isOverTls()) {
+      BackupPodSettings.Tls tls = settings.tls().orElseThrow();
+      pod.spec().addAllToVolumes(tls.volumes());
+      etcd.addAllToArgs(tls.args()).addAllToVolumeMounts(tls.mounts());
+      // not the name of the pod, which the owner may have given to a Secret
+      String secret = name(cluster) + "-" + order.at().getEpochSecond();
+      var identity = pod.secret(IDENTITY, secret, TaskPaths.CERTIFICATES);
+      save.addToVolumeMounts(identity).addToEnv(FULL_COMPILER);
+      store.addToVolumeMounts(identity);
+    }
+    return pod.spec()
+        .withActiveDeadlineSeconds(order.limit().toSeconds())
+        .withNodeSelector(member.getSpec().getNodeSelector())
+        .withAffinity(settings.affinity().orElse(null))
+        .withInitContainers(save.build(), restore.build(), etcd.build())
+        .withContainers(store.addToVolumeMounts(scratch).build())
+        .build();
+  }
+
+  boolean isOverTls() {
+    return "https".equals(order.sources().values().iterator().next().getScheme());
+  }
+
+  private ContainerBuilder etcd(TaskPod pod) {
+    String url = (isOverTls() ? "https" : "http") + "://127.0.0.1:" + TaskPaths.RESTORED_PORT;
+    return pod.etcd("etcd", "etcd")
+        .withRestartPolicy("Always") // a sidecar, which ends with the last container
+        .withArgs(RESTORED, "--listen-client-urls=" + url, "--advertise-client-urls=" + url)
+        .addToArgs("--unsafe-no-fsync");
+  }
+
+  private ContainerBuilder store(TaskPod pod, String etcdVersion) {
+    BucketAccess bucket =
+        new BucketAccess(BackupPlaces.reaching(order.place(), settings.destination()));
+    var store =
+        new StoreOrder(
+            cluster,
+            settings.owner().getUid(),
+            order.at(),
+            etcdVersion,
+            order.retention(),
+            order.sources(),
+            bucket.destination());
+    return bucket.container(pod, image, TaskCommands.MAKE_BACKUP, TaskJson.write(store));
+  }
+}

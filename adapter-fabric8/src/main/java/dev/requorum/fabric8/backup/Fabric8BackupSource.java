@@ -1,0 +1,107 @@
+package dev.requorum.fabric8.backup;
+
+import dev.requorum.fabric8.BackupSource;
+import dev.requorum.fabric8.objects.ApiServer;
+import dev.requorum.fabric8.spec.BackupPlaces;
+import dev.requorum.fabric8.spec.DestinationSpec;
+import dev.requorum.ports.ClusterRef;
+import dev.requorum.ports.PortFailure;
+import dev.requorum.ports.backup.BackupRecord;
+import dev.requorum.ports.backup.StoredBackup;
+import dev.requorum.ports.kubernetes.RestoreView;
+import dev.requorum.ports.record.Backup;
+import dev.requorum.ports.task.TaskCommands;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Offers the backups in a cluster's record to a rebuild, each in the place where it was stored. */
+public final class Fabric8BackupSource implements BackupSource {
+
+  /** The record of a cluster's backups as it is stored, and the settings of its pods. */
+  public record Known(BackupRecord record, BackupPodSettings settings) {}
+
+  private final ApiServer api;
+  private final String image;
+  private final Function<ClusterRef, Optional<Known>> clusters;
+
+  /**
+   * @param clusters gives nothing for a cluster whose owner asks for no backups. It must throw
+   *     {@link PortFailure} if it cannot read the record
+   */
+  public Fabric8BackupSource(
+      KubernetesClient client, String image, Function<ClusterRef, Optional<Known>> clusters) {
+    this.api = new ApiServer(client);
+    this.image = image;
+    this.clusters = clusters;
+  }
+
+  @Override
+  public Optional<Backup> newest(ClusterRef cluster) {
+    return all(cluster).stream().findFirst();
+  }
+
+  @Override
+  public List<Backup> all(ClusterRef cluster) {
+    return clusters.apply(cluster).stream()
+        .flatMap(known -> known.record().backups().stream())
+        .map(StoredBackup::backup)
+        .toList();
+  }
+
+  @Override
+  public Map<String, String> copies(ClusterRef cluster) {
+    return clusters
+        .apply(cluster)
+        .map(known -> known.record().copies(BackupPlaces.of(known.settings().destination())))
+        .orElse(Map.of());
+  }
+
+  /**
+   * It must not say that nothing is in doubt if backups were turned off since {@link #all} offered
+   * them.
+   */
+  @Override
+  public Set<String> doubtful(ClusterRef cluster) {
+    return require(cluster, "read the backups of " + cluster).record().backups().stream()
+        .filter(one -> one.comparison().mayBeWrong())
+        .map(one -> one.backup().name())
+        .collect(Collectors.toSet());
+  }
+
+  private Known require(ClusterRef cluster, String what) {
+    return clusters
+        .apply(cluster)
+        .orElseThrow(() -> new PortFailure(what, "spec.backup was removed"));
+  }
+
+  @Override
+  public PodSpec fetching(ClusterRef cluster, String backup, PodSpec pod) {
+    Known known = require(cluster, "fetch " + backup);
+    BackupPodSettings settings = known.settings();
+    BackupRecord.Source source = known.record().source(backup);
+    DestinationSpec destination =
+        source
+            .place()
+            .map(place -> BackupPlaces.reaching(place, settings.destination()))
+            .orElse(settings.destination());
+    return new ScratchSpace(api, cluster, settings.scratch(), settings.metadata())
+        .provide(
+            new SnapshotFetch(image, pod, Optional.empty()).ofFile(destination, source.file()),
+            source.databaseBytes().orElse(settings.scratch().largestDatabase()));
+  }
+
+  @Override
+  public RestoreView.Cause causeOf(int exitCode) {
+    return switch (exitCode) {
+      case TaskCommands.DAMAGED -> RestoreView.Cause.BACKUP_DAMAGED;
+      case TaskCommands.MISSING -> RestoreView.Cause.BACKUP_MISSING;
+      default -> RestoreView.Cause.OTHER;
+    };
+  }
+}

@@ -1,0 +1,85 @@
+package dev.requorum.fabric8.backup;
+
+import dev.requorum.fabric8.objects.EtcdContainer;
+import dev.requorum.fabric8.spec.DestinationSpec;
+import dev.requorum.fabric8.task.TaskJson;
+import dev.requorum.fabric8.task.TaskPod;
+import dev.requorum.ports.ClusterRef;
+import dev.requorum.ports.task.ClaimRoom;
+import dev.requorum.ports.task.FetchOrder;
+import dev.requorum.ports.task.TaskCommands;
+import dev.requorum.ports.task.TaskPaths;
+import io.fabric8.kubernetes.api.model.ContainerBuilder;
+import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.EnvVarSourceBuilder;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.VolumeMount;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Adds a first container to the pod of a restore, which puts a snapshot into scratch space.
+ *
+ * @param image the operator's
+ * @param room a larger file is refused
+ */
+public record SnapshotFetch(String image, PodSpec restore, Optional<ClaimRoom> room) {
+
+  public PodSpec ofFile(DestinationSpec destination, String file) {
+    return ofBucket(destination, Optional.of(file), Optional.empty(), Optional.empty());
+  }
+
+  /** The newest backup of a cluster, or the newest one from before a time. */
+  public PodSpec ofBackup(
+      DestinationSpec destination, ClusterRef original, Optional<Instant> before) {
+    return ofBucket(destination, Optional.empty(), Optional.of(original), before);
+  }
+
+  private PodSpec ofBucket(
+      DestinationSpec destination,
+      Optional<String> file,
+      Optional<ClusterRef> original,
+      Optional<Instant> before) {
+    var bucket = new BucketAccess(destination);
+    String version = EtcdContainer.of(restore.getContainers()).imageTag().orElse("");
+    var order = new FetchOrder(bucket.destination(), file, original, before, version, room);
+    TaskPod pod = TaskPod.copyOf(restore);
+    return startingWith(
+        bucket.container(pod, image, TaskCommands.FETCH_BACKUP, TaskJson.write(order)), pod);
+  }
+
+  /**
+   * A snapshot of an etcd that runs, with the cluster's own etcdctl, which older versions of etcd
+   * answer, too.
+   *
+   * @param secret has the certificates for an https URL, or user and password
+   */
+  public PodSpec ofEtcd(String url, Optional<String> secret) {
+    TaskPod pod = TaskPod.copyOf(restore);
+    ContainerBuilder save =
+        pod.etcd("save", "etcdctl").withArgs("--endpoints=" + TaskPod.literal(url));
+    secret.ifPresent(
+        name -> logIn(save, pod.secret("source-keys", name, TaskPaths.CERTIFICATES), name, url));
+    return startingWith(save.addToArgs("snapshot", "save", TaskPaths.SNAPSHOT), pod);
+  }
+
+  private static void logIn(ContainerBuilder etcdctl, VolumeMount keys, String secret, String url) {
+    if (url.startsWith("https:")) {
+      etcdctl.withVolumeMounts(keys);
+      for (String option : List.of("--cacert=%s/ca.crt", "--cert=%s/tls.crt", "--key=%s/tls.key")) {
+        etcdctl.addToArgs(option.formatted(TaskPaths.CERTIFICATES));
+      }
+    }
+    for (String name : List.of("ETCDCTL_USER", "ETCDCTL_PASSWORD")) {
+      var optional = new EnvVarSourceBuilder().withNewSecretKeyRef(name, secret, true).build();
+      etcdctl.addToEnv(new EnvVar(name, null, optional));
+    }
+  }
+
+  private static PodSpec startingWith(ContainerBuilder first, TaskPod pod) {
+    VolumeMount scratch = pod.scratch(TaskPaths.SCRATCH);
+    pod.spec().editFirstContainer().addToVolumeMounts(scratch).endContainer();
+    return pod.spec().addToInitContainers(first.addToVolumeMounts(scratch).build()).build();
+  }
+}

@@ -1,0 +1,63 @@
+package dev.requorum.operator.backup;
+
+import com.google.common.base.Strings;
+import dev.requorum.fabric8.backup.BackupPodSettings;
+import dev.requorum.fabric8.backup.ScratchSpace;
+import dev.requorum.fabric8.backup.SnapshotFetch;
+import dev.requorum.fabric8.objects.ApiServer;
+import dev.requorum.fabric8.spec.DestinationSpec;
+import dev.requorum.operator.api.BootstrapSpec;
+import dev.requorum.operator.api.EtcdCluster;
+import dev.requorum.operator.objects.OperatorImage;
+import dev.requorum.operator.spec.TaskPodsAsked;
+import dev.requorum.ports.ClusterRef;
+import dev.requorum.ports.task.ClaimRoom;
+import io.fabric8.kubernetes.api.model.LocalObjectReference;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import java.time.Instant;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets the pod of a bootstrap fetch what {@code spec.bootstrap} names before its container starts.
+ *
+ * @param image the operator's
+ */
+public record BootstrapFetch(ApiServer api, String image) implements OperatorImage.Fetching {
+
+  @Override
+  public PodSpec addTo(PodSpec restore, EtcdCluster cluster, ClaimRoom room) {
+    BackupPodSettings.Scratch scratch = ManifestBackups.scratch(cluster);
+    return new ScratchSpace(api, cluster.ref(), scratch, TaskPodsAsked.by(cluster).metadata())
+        .provide(
+            fetching(new SnapshotFetch(image, restore, Optional.of(room)), cluster),
+            scratch.largestDatabase());
+  }
+
+  /** Copies of volumes need nothing: they are on the claim already. */
+  private static PodSpec fetching(SnapshotFetch fetch, EtcdCluster cluster) {
+    BootstrapSpec source = cluster.getSpec().bootstrap;
+    if (source.snapshot != null) {
+      return fetch.ofFile(orOwn(source.snapshot.destination, cluster), source.snapshot.file);
+    }
+    if (source.backup != null) {
+      BootstrapSpec.FromBackup from = source.backup;
+      String namespace =
+          Strings.isNullOrEmpty(from.namespace) ? cluster.namespace() : from.namespace;
+      return fetch.ofBackup(
+          orOwn(from.destination, cluster),
+          new ClusterRef(namespace, from.cluster),
+          Optional.ofNullable(from.before).map(Instant::parse));
+    }
+    return source.etcd == null
+        ? fetch.restore()
+        : fetch.ofEtcd(
+            source.etcd.endpoints.get(0),
+            Optional.ofNullable(source.etcd.secretRef).map(LocalObjectReference::getName));
+  }
+
+  /** Without a destination, a file is where the cluster's own backups are. */
+  private static DestinationSpec orOwn(@Nullable DestinationSpec given, EtcdCluster cluster) {
+    return given == null ? cluster.getSpec().backup.destination : given;
+  }
+}

@@ -1,0 +1,163 @@
+package dev.requorum.operator.backup;
+
+import static dev.requorum.operator.status.Finding.Type.BACKED_UP;
+
+import dev.requorum.core.backup.BackupCondition;
+import dev.requorum.core.backup.BackupEngine;
+import dev.requorum.core.backup.BackupTurn;
+import dev.requorum.core.engine.Turn;
+import dev.requorum.fabric8.BackupSource;
+import dev.requorum.fabric8.backup.BackupPodSettings;
+import dev.requorum.fabric8.backup.Fabric8BackupPods;
+import dev.requorum.fabric8.backup.Fabric8BackupSource;
+import dev.requorum.fabric8.objects.ApiServer;
+import dev.requorum.fabric8.spec.DestinationSpec;
+import dev.requorum.fabric8.status.BackupStatusMapper;
+import dev.requorum.jetcd.TlsIdentities;
+import dev.requorum.operator.api.EtcdBackup;
+import dev.requorum.operator.api.EtcdCluster;
+import dev.requorum.operator.spec.BackupAsked;
+import dev.requorum.operator.status.Finding;
+import dev.requorum.operator.status.StatusReport;
+import dev.requorum.ports.ClusterRef;
+import dev.requorum.ports.PortFailure;
+import dev.requorum.ports.Reason;
+import dev.requorum.ports.backup.BackupRecord;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.javaoperatorsdk.operator.Operator;
+import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
+import io.javaoperatorsdk.operator.processing.event.source.EventSource;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Connects the {@link BackupEngine} with the manifests of all clusters, their status and their
+ * EtcdBackups. Methods throw {@link PortFailure} if a request failed.
+ *
+ * <p>RBAC: that of {@link Fabric8BackupPods}; {@code etcdclusters}, {@code etcdbackups} get; {@code
+ * etcdbackups/status} patch.
+ */
+public final class ClusterBackups {
+
+  private final ApiServer api;
+  private final String image;
+  private final TlsIdentities identities;
+  private final InstantSource clock;
+  private final BackupRequests requests;
+
+  /** Pods run the operator's image, and speak to members over TLS with the operator's identity. */
+  public ClusterBackups(
+      KubernetesClient client, String image, TlsIdentities identities, InstantSource clock) {
+    this.api = new ApiServer(client);
+    this.image = image;
+    this.identities = identities;
+    this.clock = clock;
+    this.requests = new BackupRequests(client);
+  }
+
+  /** By the stored record; empty if the manifest asks for no backups. */
+  public static Optional<BackupCondition> condition(EtcdCluster cluster, Instant now) {
+    return BackupAsked.by(cluster).map(asked -> new ManifestBackups(cluster, asked).condition(now));
+  }
+
+  /** Whether the newest backup did. False while backups are off, since none would correct it. */
+  public static boolean foundCorruptMember(EtcdCluster cluster) {
+    boolean on = cluster.getSpec() != null && cluster.getSpec().backup != null;
+    return on
+        && cluster
+            .backupRecord()
+            .newest()
+            .filter(one -> !one.comparison().corruptMembers().isEmpty())
+            .isPresent();
+  }
+
+  /**
+   * Watches the EtcdBackups in these namespaces, or else in all, as soon as that is possible: while
+   * only the operator is upgraded, their definition and the rights are missing. Returns at once.
+   */
+  public void watch(Set<String> namespaces, Function<Reconciler<EtcdBackup>, Operator> controller) {
+    requests.watch(namespaces, () -> controller.apply(requests));
+  }
+
+  public void stopWatching() {
+    requests.stopWatching();
+  }
+
+  /** Starts a round of each cluster that an EtcdBackup names. */
+  public EventSource<?, EtcdCluster> rounds() {
+    return requests.rounds;
+  }
+
+  /** Offers the remembered backups to a rebuild, while the manifest has {@code spec.backup}. */
+  public BackupSource source() {
+    return new Fabric8BackupSource(api.client(), image, this::known);
+  }
+
+  private Optional<Fabric8BackupSource.Known> known(ClusterRef ref) {
+    EtcdCluster cluster =
+        api.find(EtcdCluster.class, ref.namespace(), ref.name())
+            .orElseThrow(() -> new PortFailure("read EtcdCluster " + ref, "it does not exist"));
+    return ManifestBackups.of(cluster)
+        .map(
+            asked ->
+                new Fabric8BackupSource.Known(
+                    cluster.backupRecord(), asked.podSettings(identities)));
+  }
+
+  /** Whether {@link #reconcile} should be called, though no object of the cluster has changed. */
+  public boolean isDue(EtcdCluster cluster) {
+    Instant now = clock.instant();
+    Optional<Reason> reason = condition(cluster, now).map(BackupCondition::reason);
+    return reason.isPresent()
+        && (requests.exist(cluster.ref())
+            || cluster.backupRecord().isDue(now)
+            || !reason.equals(BACKED_UP.reasonIn(cluster)));
+  }
+
+  /**
+   * Takes a turn of the backups, and reports it. Returns whether a backup is under way. The report
+   * gets the age of the newest backup even if a request fails.
+   *
+   * @param look asked only if the cluster has backups. Without a look, no backup begins
+   */
+  public boolean reconcile(
+      EtcdCluster cluster, Supplier<Optional<Turn>> look, StatusReport report) {
+    BackupRecord stored = cluster.backupRecord();
+    ManifestBackups asked = ManifestBackups.of(cluster).orElse(null);
+    if (asked == null) {
+      if (stored.nextAt().isPresent()) {
+        engine(BackupPodSettings.of(cluster, new DestinationSpec())).stop(cluster.ref());
+      }
+      return false;
+    }
+    stored.nextAt().ifPresent(planned -> report.set(finding(asked.condition(clock.instant()))));
+    Optional<Turn> members = look.get();
+    List<EtcdBackup> open = requests.of(cluster.ref());
+    BackupTurn turn =
+        engine(asked.podSettings(identities))
+            .turn(asked.goal(), stored, members, open.stream().map(BackupRequests::view).toList());
+    report.set(finding(turn.condition())).backup(BackupStatusMapper.toStatus(turn.record()));
+    turn.decision().warnings().forEach(one -> report.warn(one.key(), one.reason(), one.message()));
+    requests.answer(open, turn.decision().answers());
+    if (turn.failure().isPresent()) {
+      throw turn.failure().get();
+    }
+    if (turn.decision().isUnderWay()) {
+      report.busy();
+    }
+    return turn.decision().isUnderWay();
+  }
+
+  private BackupEngine engine(BackupPodSettings settings) {
+    return new BackupEngine(new Fabric8BackupPods(api.client(), image, any -> settings), clock);
+  }
+
+  private static Finding finding(BackupCondition condition) {
+    return BACKED_UP.is(condition.backedUp(), condition.reason(), condition.message());
+  }
+}

@@ -1,0 +1,110 @@
+package dev.requorum.operator.backup;
+
+import dev.requorum.core.backup.BackupCondition;
+import dev.requorum.core.backup.BackupGoal;
+import dev.requorum.fabric8.backup.BackupPodSettings;
+import dev.requorum.fabric8.objects.Owners;
+import dev.requorum.fabric8.spec.BackupPlaces;
+import dev.requorum.jetcd.TlsIdentities;
+import dev.requorum.operator.api.EtcdCluster;
+import dev.requorum.operator.database.UpkeepAsked;
+import dev.requorum.operator.objects.EtcdTls;
+import dev.requorum.operator.objects.Ownership;
+import dev.requorum.operator.objects.PodDefaults;
+import dev.requorum.operator.spec.BackupAsked;
+import dev.requorum.operator.spec.TaskPodsAsked;
+import dev.requorum.operator.spec.Times;
+import dev.requorum.ports.Fact;
+import dev.requorum.ports.backup.BackupPlace;
+import dev.requorum.ports.backup.StoredBackup;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Turns the manifest of a cluster into the goal of its backups, and the settings of their pods.
+ * While its destination is refused, backups go where the newest one is.
+ */
+record ManifestBackups(EtcdCluster cluster, BackupAsked asked) {
+
+  /** Empty if no backups are to be made. */
+  static Optional<ManifestBackups> of(EtcdCluster cluster) {
+    return BackupAsked.by(cluster)
+        .map(asked -> asked.obstacle().isEmpty() ? asked : former(cluster, asked).orElse(asked))
+        .map(asked -> new ManifestBackups(cluster, asked));
+  }
+
+  /** Why no backup of a cluster can be made, and what is valid; empty if one can. */
+  static Optional<String> obstacle(EtcdCluster cluster) {
+    String none = "EtcdCluster %s has no spec.backup, which says where backups are kept";
+    return of(cluster)
+        .map(found -> found.asked.obstacle())
+        .orElse(Optional.of(none.formatted(cluster.name())));
+  }
+
+  private static Optional<BackupAsked> former(EtcdCluster cluster, BackupAsked asked) {
+    return cluster
+        .backupRecord()
+        .newest()
+        .flatMap(StoredBackup::place)
+        .map(place -> asked.storingAt(BackupPlaces.asRecorded(place, asked.destination())))
+        .filter(former -> former.obstacle().isEmpty());
+  }
+
+  BackupGoal goal() {
+    return new BackupGoal(
+        cluster.ref(),
+        cluster.uid(),
+        Times.instant(cluster.getMetadata().getCreationTimestamp()).orElse(Instant.EPOCH),
+        asked.every(),
+        asked.retention(),
+        asked
+            .obstacle()
+            .map(Fact::<BackupPlace>unknown)
+            .orElseGet(() -> Fact.known(BackupPlaces.of(asked.destination()))));
+  }
+
+  BackupCondition condition(Instant now) {
+    return BackupCondition.of(goal(), cluster.backupRecord(), now);
+  }
+
+  /** Pods speak to members over TLS with the operator's identity. */
+  BackupPodSettings podSettings(TlsIdentities identities) {
+    var tls =
+        new BackupPodSettings.Tls(
+            () ->
+                identities
+                    .find(cluster.ref())
+                    .map(
+                        own ->
+                            Map.of(
+                                "tls.crt",
+                                own.certificate(),
+                                "tls.key",
+                                own.key(),
+                                "ca.crt",
+                                own.trusted())),
+            EtcdTls.volumes(cluster),
+            EtcdTls.mounts(),
+            EtcdTls.clientArgs().toList());
+    return new BackupPodSettings(
+        Owners.controlledBy(cluster),
+        asked.destination(),
+        TaskPodsAsked.by(cluster).metadata(),
+        scratch(cluster),
+        Optional.of(PodDefaults.affinity(Ownership.selector(cluster))),
+        Optional.of(tls));
+  }
+
+  /** No database is larger than its quota or its claim. */
+  static BackupPodSettings.Scratch scratch(EtcdCluster cluster) {
+    TaskPodsAsked pods = TaskPodsAsked.by(cluster);
+    long quota = UpkeepAsked.quota(cluster).bytes();
+    long largest =
+        Optional.ofNullable(cluster.getSpec().storageSpec)
+            .map(storage -> storage.volumeSizeRequest)
+            .map(claim -> Math.min(quota, claim.getNumericalAmount().longValue()))
+            .orElse(quota);
+    return new BackupPodSettings.Scratch(pods.scratchClass(), pods.scratchSize(), largest);
+  }
+}

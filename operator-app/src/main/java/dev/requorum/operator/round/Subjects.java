@@ -1,0 +1,70 @@
+package dev.requorum.operator.round;
+
+import dev.requorum.core.engine.Turn;
+import dev.requorum.operator.api.EtcdCluster;
+import dev.requorum.operator.objects.Ensured.Refusal;
+import dev.requorum.operator.status.StatusReport;
+import dev.requorum.ports.PortFailure;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/**
+ * The subjects that a round takes care of after the turns of the recovery engine. Each adds its
+ * part to the report. A request of one subject that fails holds up no other subject.
+ */
+record Subjects(Wiring wiring, EtcdCluster cluster, Turn turn, StatusReport report) {
+
+  /**
+   * Updates the disruption budgets, and the size of the claims. Returns whether the manifest is
+   * followed.
+   *
+   * @param earlier why the manifest or the other objects were refused
+   */
+  boolean objects(Optional<Refusal> earlier) {
+    return attempt(
+        () -> {
+          Optional<Refusal> budgets = wiring.objects.protect(cluster, turn);
+          boolean leftAlone = earlier.filter(Refusal::leavesAlone).isPresent();
+          Optional<Refusal> claims =
+              leftAlone ? Optional.empty() : wiring.objects.growClaims(cluster, turn);
+          Optional<Refusal> refusal = earlier.or(() -> budgets).or(() -> claims);
+          refusal.ifPresent(one -> report.refusing(one.reason(), one.why()));
+          refusal.ifPresent(one -> wiring.status.announceRefusal(cluster, one.reason(), one.why()));
+          report.warnOfPods();
+          return refusal.isEmpty();
+        });
+  }
+
+  /** Marks the claims, and removes former data. */
+  void volumes() {
+    wiring.volumes.reconcile(cluster, turn, report);
+  }
+
+  /** Returns whether a backup is under way. */
+  boolean backups() {
+    return attempt(() -> wiring.backups.reconcile(cluster, () -> Optional.of(turn), report));
+  }
+
+  /** Says how much space is left, and defragments if that may begin. */
+  void databases(boolean mayBegin) {
+    wiring.databases.reconcile(cluster, turn, mayBegin, report);
+  }
+
+  void events() {
+    try {
+      wiring.status.announce(cluster, report);
+    } catch (PortFailure e) {
+      report.failing(e);
+    }
+  }
+
+  /** False if a request failed. */
+  private boolean attempt(BooleanSupplier subject) {
+    try {
+      return subject.getAsBoolean();
+    } catch (PortFailure e) {
+      report.failing(e);
+      return false;
+    }
+  }
+}

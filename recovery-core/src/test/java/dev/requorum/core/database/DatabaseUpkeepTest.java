@@ -1,0 +1,133 @@
+package dev.requorum.core.database;
+
+import static dev.requorum.core.database.Databases.COMPACT;
+import static dev.requorum.core.database.Databases.FRAGMENTED;
+import static dev.requorum.core.database.Databases.GOAL;
+import static dev.requorum.core.database.Databases.MIB;
+import static dev.requorum.core.database.Databases.allOf;
+import static dev.requorum.core.database.Databases.withAlarm;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.requorum.core.model.Look;
+import dev.requorum.core.sim.Interceptor;
+import dev.requorum.core.sim.Sandbox;
+import dev.requorum.ports.Outcome;
+import dev.requorum.ports.PortFailure;
+import dev.requorum.ports.etcd.Membership;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("The upkeep of a cluster")
+class DatabaseUpkeepTest {
+
+  private final List<String> calls = new ArrayList<>();
+  private Look look = allOf(FRAGMENTED);
+  private Optional<Look> meanwhile = Optional.empty();
+  private Optional<Outcome> end = Optional.empty();
+  private Supplier<Outcome> etcdAnswers = Outcome::done;
+
+  private final Interceptor etcd =
+      call -> {
+        calls.add(call.name());
+        return etcdAnswers.get();
+      };
+
+  private final DatabaseUpkeep upkeep =
+      new DatabaseUpkeep(
+          (endpoints, limits) -> meanwhile.orElse(look).seen().etcd(),
+          etcd.wrap(Membership.class, Sandbox.of(1).ports().membership()),
+          member -> {
+            calls.add("defragment " + member.name());
+            return () -> end;
+          });
+
+  @Test
+  @DisplayName("begins no second member before the first has ended")
+  void oneAtATime() {
+    assertThat(upkeep.isDue(GOAL, look.turn())).isTrue();
+    assertThat(advance()).contains("Defragmenting demo-1");
+    assertThat(advance()).contains("Defragmenting demo-1");
+    assertThat(upkeep.isBusy()).isTrue();
+
+    end = Optional.of(Outcome.done());
+    advance();
+    assertThat(upkeep.isBusy()).isFalse();
+    advance();
+
+    assertThat(calls).containsExactly("defragment demo-1", "defragment demo-2");
+  }
+
+  @Test
+  @DisplayName(
+      "does not begin while something else needs the members, or if one has stopped answering since the turn")
+  void waits() {
+    assertThat(upkeep.advance(GOAL, look.turn(), false)).isEmpty();
+
+    meanwhile = Optional.of(Look.of("2 unreachable"));
+    assertThat(advance()).isEmpty();
+    assertThat(calls).isEmpty();
+  }
+
+  @Test
+  @DisplayName("says why a defragmentation failed, and goes on after ten minutes")
+  void fails() {
+    end = Optional.of(Outcome.refused("no space left on device"));
+    advance();
+    advance();
+
+    assertThat(upkeep.trouble(Look.AT))
+        .contains("Defragmenting demo-1 failed: no space left on device");
+    assertThat(upkeep.isDue(GOAL, look.but("after 600 s").turn())).isFalse();
+    assertThat(upkeep.isDue(GOAL, look.but("after 601 s").turn())).isTrue();
+  }
+
+  @Test
+  @DisplayName("asks again after half a minute if the leadership could not be moved")
+  void refused() {
+    look = Databases.of(FRAGMENTED, COMPACT, COMPACT);
+    etcdAnswers =
+        () -> {
+          throw new PortFailure("move", "timed out");
+        };
+    advance();
+    advance();
+
+    assertThat(calls).containsExactly("moveLeader");
+    assertThat(upkeep.trouble(Look.AT.plusSeconds(30))).get().asString().contains("timed out");
+    assertThat(upkeep.trouble(Look.AT.plusSeconds(31))).isEmpty();
+  }
+
+  @Test
+  @DisplayName("moves the leadership, and ends the alarm")
+  void otherSteps() {
+    look = Databases.of(FRAGMENTED, COMPACT, COMPACT);
+    advance();
+    advance();
+    look = withAlarm(COMPACT, COMPACT, COMPACT);
+    advance();
+    advance();
+
+    assertThat(calls).containsExactly("moveLeader", "clearAlarm");
+    assertThat(upkeep.trouble(Look.AT)).isEmpty();
+  }
+
+  @Test
+  @DisplayName("says that a volume has no room for a copy")
+  void noRoom() {
+    look.volume(1, "capacity", OptionalLong.of(440 * MIB));
+    advance();
+    advance();
+
+    assertThat(calls).isEmpty();
+    assertThat(upkeep.trouble(Look.AT)).get().asString().contains("no room for a copy");
+  }
+
+  private Optional<String> advance() {
+    return upkeep.advance(GOAL, look.turn(), true).map(UpkeepStep::words);
+  }
+}

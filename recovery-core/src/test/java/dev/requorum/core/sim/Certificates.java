@@ -1,0 +1,99 @@
+package dev.requorum.core.sim;
+
+import dev.requorum.core.trust.CaReplacement;
+import dev.requorum.ports.etcd.MemberEndpoint;
+import dev.requorum.ports.etcd.ServedCertificates;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The CAs of a cluster, which are numbers: in its Secrets, in the files of its pods, and in its
+ * members, which read the trusted ones only when they start.
+ */
+final class Certificates implements ServedCertificates {
+
+  /**
+   * Clients need no time in a story. It is shorter than a kubelet takes to update the files of a
+   * pod.
+   */
+  static final Duration OVERLAP = Duration.ofSeconds(2);
+
+  private static final int KUBELET_SYNC_SECONDS = 40;
+
+  /** What a member's Secrets have: the trusted CAs, and the one that signed its certificate. */
+  record Mounted(Set<Integer> trusted, int signer) {
+    static final Mounted FIRST = new Mounted(Set.of(0), 0);
+  }
+
+  /** As the Secret of the CA has it. */
+  CaReplacement<Integer> stored = new CaReplacement<>(Set.of(0), Set.of(0), true, Instant.EPOCH);
+
+  Mounted handedOut = Mounted.FIRST;
+
+  /** The CAs that the StatefulSet names. */
+  Set<Integer> named = Set.of(0);
+
+  Instant createdAt = Instant.EPOCH;
+
+  /** Empty until the owner asks for a new CA. */
+  Optional<Instant> askedSince = Optional.empty();
+
+  private final World world;
+
+  Certificates(World world) {
+    this.world = world;
+  }
+
+  /** Writes the members' Secrets, and has the pods restarted if they are to trust other CAs. */
+  void handOut() {
+    int signer = stored.newestInUse() ? Collections.max(stored.newest()) : handedOut.signer();
+    handedOut = new Mounted(stored.trusted(), signer);
+    if (!named.equals(stored.trusted()) && world.rebuilding().isEmpty()) {
+      named = stored.trusted();
+      world.kube.restartAllPods();
+    }
+  }
+
+  boolean isSettled() {
+    return !stored.isUnderWay() && named.equals(stored.trusted());
+  }
+
+  /** Updates the files of some pods, and checks that all members accept each other. */
+  void second() {
+    List<Etcd> members = world.running().filter(one -> world.kube.has(one.pod)).toList();
+    for (Etcd one : members) {
+      boolean syncs = (world.kube.second + 7L * one.pod.ordinal) % KUBELET_SYNC_SECONDS == 0;
+      if (syncs && world.net.talk(one.machine.place, Network.API)) {
+        one.pod.files = Optional.of(handedOut);
+      }
+    }
+    for (Etcd one : members) {
+      for (Etcd other : members) {
+        world.forbid(
+            !one.trusted.contains(signer(other)),
+            "%s does not trust the certificate of %s",
+            one.name,
+            other.name);
+      }
+    }
+  }
+
+  private static int signer(Etcd member) {
+    return member.pod.files.orElseThrow().signer();
+  }
+
+  /** The certificate of a member is the number of its CA. */
+  @Override
+  public Optional<String> certificate(MemberEndpoint member, URI url) {
+    return world
+        .running()
+        .filter(one -> one.pod.ip.equals(url.getHost()) && !one.hangs)
+        .findFirst()
+        .map(one -> "" + signer(one));
+  }
+}

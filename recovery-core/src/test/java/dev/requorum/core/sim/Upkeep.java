@@ -1,0 +1,128 @@
+package dev.requorum.core.sim;
+
+import dev.requorum.core.backup.BackupEngine;
+import dev.requorum.core.backup.BackupGoal;
+import dev.requorum.core.backup.BackupTurn;
+import dev.requorum.core.database.DatabaseUpkeep;
+import dev.requorum.core.database.UpkeepGoal;
+import dev.requorum.core.database.UpkeepStep;
+import dev.requorum.core.engine.Turn;
+import dev.requorum.core.trust.CaEngine;
+import dev.requorum.core.trust.CaReplacement;
+import dev.requorum.core.trust.OwnCa;
+import dev.requorum.ports.Fact;
+import dev.requorum.ports.backup.BackupPods;
+import dev.requorum.ports.backup.BackupRecord;
+import dev.requorum.ports.etcd.Membership;
+import dev.requorum.ports.kubernetes.Workload;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * What one process of the operator does around the turns of its engine, in the order of the real
+ * one: the CA before a turn, and backups and defragmentation after it. A subject is played once the
+ * story has asked for it.
+ */
+final class Upkeep {
+
+  static final Duration EVERY = Duration.ofSeconds(24);
+
+  private final World world;
+  private final OperatorProcess operator;
+  private final InstantSource clock;
+  private final DatabaseUpkeep databases;
+
+  Upkeep(World world, OperatorProcess operator, InstantSource clock) {
+    this.world = world;
+    this.operator = operator;
+    this.clock = clock;
+    EtcdPorts etcd = new EtcdPorts(world, operator);
+    databases = new DatabaseUpkeep(etcd, operator.wrap(Membership.class, etcd), etcd);
+  }
+
+  /** Old backups are deleted within a story. */
+  private BackupGoal goal() {
+    return new BackupGoal(
+        World.CLUSTER,
+        "uid",
+        Instant.EPOCH,
+        EVERY,
+        EVERY.multipliedBy(2),
+        Fact.known(world.buckets.current));
+  }
+
+  void beforeTurn() {
+    Certificates cas = world.certificates;
+    if (cas.askedSince.isEmpty() || !operator.reachesApiServer()) {
+      return;
+    }
+    CaReplacement<Integer> before = cas.stored;
+    Instant now = clock.instant();
+    OwnCa ca =
+        new OwnCa(
+            now,
+            true,
+            true,
+            before.isUnderWay(),
+            Optional.of(cas.createdAt),
+            cas.askedSince,
+            List.of());
+    if (ca.decide() == OwnCa.Step.BEGIN_REPLACEMENT) {
+      cas.createdAt = now;
+      before =
+          new CaReplacement<>(
+              before.trusted(), Set.of(Collections.max(before.newest()) + 1), false, now);
+    }
+    String newest = "" + Collections.max(before.newest());
+    Interceptor current = call -> world.kube.view();
+    CaEngine engine =
+        new CaEngine(
+            World.CLUSTER,
+            current.wrap(Workload.class, new KubePorts(world, world.kube, operator)),
+            cas,
+            Certificates.OVERLAP);
+    CaReplacement<Integer> next = engine.advance(before, now, cas.named::equals, newest::equals);
+    if (!next.equals(cas.stored)) {
+      world.report.count(
+          world.record().ongoing().isPresent()
+              ? "steps of a new CA in an incident"
+              : "steps of a new CA");
+      world.report.detail("%s", next);
+    }
+    cas.stored = next;
+    cas.handOut();
+  }
+
+  /** Returns whether work is under way, for which the next turn comes soon. */
+  boolean afterTurn(Turn turn) {
+    boolean backingUp = world.backsUp && backUp(turn);
+    Optional<UpkeepStep> step =
+        world.defragments
+            ? databases.advance(UpkeepGoal.DEFAULT, turn, !backingUp)
+            : Optional.empty();
+    step.ifPresent(one -> world.report.detail("%s", one.words()));
+    return backingUp || step.isPresent();
+  }
+
+  private boolean backUp(Turn cluster) {
+    if (!operator.reachesApiServer()) {
+      return false;
+    }
+    BackupRecord stored = world.buckets.record;
+    BackupEngine engine = new BackupEngine(operator.wrap(BackupPods.class, world.tries), clock);
+    BackupTurn turn = engine.turn(goal(), stored, Optional.of(cluster), List.of());
+    world.report.detail(
+        "backups: %s. %s",
+        turn.decision().act().getClass().getSimpleName(), turn.condition().message());
+    if (operator.reachesApiServer() && world.buckets.record.equals(stored)) {
+      world.buckets.record = turn.record();
+      world.backupChecks.stored(stored, turn, cluster);
+    }
+    return turn.decision().isUnderWay();
+  }
+}

@@ -1,0 +1,71 @@
+package dev.requorum.core.trust;
+
+import static dev.requorum.ports.Copy.with;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.requorum.core.model.Look;
+import java.util.Set;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@DisplayName("The replacement of a CA")
+class CaReplacementTest extends CaFixture {
+
+  @Test
+  @DisplayName("begins at once with trust in both, the former CA first")
+  void begins() {
+    CaReplacement<String> next = advance(ASKED, BEGUN.plusMillis(1500));
+
+    assertThat(next).isEqualTo(with(TRUSTED, "since", BEGUN.plusSeconds(1)));
+    assertThat(next.trusted()).containsExactly("old", "new");
+  }
+
+  @Test
+  @DisplayName("hands out new certificates after an hour, and drops the former CA after another")
+  void goesOn() {
+    CaReplacement<String> inUse = advance(TRUSTED, LATER);
+    CaReplacement<String> done = advance(inUse, LATER.plus(HOUR));
+
+    assertThat(inUse).isEqualTo(with(IN_USE, "since", LATER));
+    assertThat(done)
+        .isEqualTo(new CaReplacement<>(Set.of("new"), Set.of("new"), true, LATER.plus(HOUR)));
+    assertThat(done.isUnderWay()).isFalse();
+  }
+
+  @Test
+  @DisplayName("does not look at the members before its time, nor when it is over")
+  void looksOnlyIfNeeded() {
+    var done = new CaReplacement<>(Set.of("new"), Set.of("new"), true, BEGUN);
+
+    assertThat(advance(TRUSTED, LATER.minusSeconds(1))).isEqualTo(TRUSTED);
+    assertThat(advance(done, LATER)).isEqualTo(done);
+    assertThat(looks).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"1 to restart", "PODS hidden", "STATEFUL_SET hidden", "0 1 2 no pod"})
+  @DisplayName("hands out no new certificate unless all pods are known to have restarted")
+  void awaitsRestarts(String look) {
+    members = Look.of(look);
+
+    assertThat(advance(TRUSTED, LATER)).isEqualTo(TRUSTED);
+  }
+
+  @Test
+  @DisplayName("hands out no new certificate while the StatefulSet names only the former CA")
+  void awaitsTheStatefulSet() {
+    namedByStatefulSet = Set.of("old");
+
+    assertThat(advance(TRUSTED, LATER)).isEqualTo(TRUSTED);
+  }
+
+  @Test
+  @DisplayName("keeps the former CA while a member presents its certificate")
+  void awaitsCertificates() {
+    withOldCertificate = Set.of("demo-2");
+
+    assertThat(advance(IN_USE, LATER)).isEqualTo(IN_USE);
+  }
+}
