@@ -29,7 +29,9 @@ public final class Announcements {
   public static List<Announcement> of(RecoveryRecord record, Instant at, Duration age) {
     List<Announcement> all = new ArrayList<>();
     record.history().forEach(old -> acknowledgement(old).ifPresent(all::add));
-    record.history().stream().filter(Incident::abandoned).forEach(old -> all.add(givenUp(old)));
+    record.history().stream()
+        .filter(old -> old.abandoned() || old.reason() == Reason.SURVIVOR_LOST)
+        .forEach(old -> all.add(givenUp(old)));
     record.incident().ifPresent(incident -> addAll(incident, record.attempts(), all));
     record.incident().flatMap(Announcements::acknowledgement).ifPresent(all::add);
     all.removeIf(one -> Duration.between(one.at(), at).compareTo(age) > 0);

@@ -116,8 +116,8 @@ public final class LastKnownUpdate {
   /**
    * The node that a member's process is on or may be: its pod's, or a silent one. A silent node
    * counts for as long as the volume is attached to it, or until the pod runs elsewhere with that
-   * volume: the pod may have moved there unseen, and its process may live on. A pod that runs on a
-   * new volume proves nothing.
+   * volume: the pod may have moved there unseen, and its process may live on. A pod on a new volume
+   * proves nothing, even while the former node reports: Kubernetes notices a silence late.
    */
   private static Optional<String> node(
       String pod, Optional<KnownMember> member, WorkloadView workload) {
@@ -129,10 +129,12 @@ public final class LastKnownUpdate {
     boolean mayLiveOn =
         !workload.nodes().isKnown() || last.filter(node -> isSilent(node, workload)).isPresent();
     boolean moved = MemberVolume.isThere(pod, member, workload);
+    boolean onNewVolume = MemberVolume.claimIsGone(pod, member, workload);
     Optional<PodView> current =
         workload
             .pod(pod)
-            .filter(found -> !mayLiveOn || last.isEmpty() || (found.running() && moved));
+            .filter(
+                found -> last.isEmpty() || (mayLiveOn ? found.running() && moved : !onNewVolume));
     return attached.or(() -> current.flatMap(PodView::node)).or(() -> last);
   }
 

@@ -45,11 +45,11 @@ public final class SurvivorChoice {
   public static Optional<Survivor> choose(
       ClusterRef cluster, Assessment assessment, LastKnown known, WorkloadView workload) {
     return assessment.up().isEmpty()
-        ? onlyWaiting(cluster, assessment, known)
+        ? onlyWaiting(cluster, assessment, known, workload)
         : freshest(cluster, assessment, known, workload);
   }
 
-  static Optional<Survivor> choose(Situation now) {
+  public static Optional<Survivor> choose(Situation now) {
     return choose(now.seen().goal().cluster(), now.assessment(), now.known(), now.workload());
   }
 
@@ -117,9 +117,12 @@ public final class SurvivorChoice {
   }
 
   private static Optional<Survivor> onlyWaiting(
-      ClusterRef cluster, Assessment assessment, LastKnown known) {
+      ClusterRef cluster, Assessment assessment, LastKnown known, WorkloadView workload) {
     int others = assessment.voters().size() - 1;
-    boolean allOthersAreGone = others > 0 && assessment.missing(Missing.GONE).size() == others;
+    boolean allOthersAreGone =
+        others > 0
+            ? assessment.missing(Missing.GONE).size() == others
+            : learnersAreGone(known, workload);
     Optional<Voter> voter = waiting(assessment).findFirst();
     if (voter.isEmpty() || !allOthersAreGone || !isLastKnown(assessment, known)) {
       return Optional.empty();
@@ -129,6 +132,17 @@ public final class SurvivorChoice {
     return last.revision() > 0
         ? Optional.of(Survivor.lastSeenAt(last.id(), voter.get().name(), ordinal, last.revision()))
         : Optional.empty();
+  }
+
+  /**
+   * The only voter would elect itself. If it waits instead, a learner was promoted after the last
+   * look.
+   */
+  private static boolean learnersAreGone(LastKnown known, WorkloadView workload) {
+    List<KnownMember> learners = known.members().stream().filter(KnownMember::learner).toList();
+    return !learners.isEmpty()
+        && learners.stream()
+            .allMatch(one -> MemberVolume.isLost(one.name(), Optional.of(one), workload));
   }
 
   /** Whether the voters match the record. No member answers that could report newer ones. */

@@ -10,8 +10,12 @@ import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.internal.plan.LastBackup;
 import dev.requorum.core.internal.plan.Plan;
 import dev.requorum.ports.Reason;
+import dev.requorum.ports.kubernetes.PodView;
 import dev.requorum.ports.record.KnownMember;
+import dev.requorum.ports.record.LastKnown;
+import dev.requorum.ports.record.Phase;
 import dev.requorum.ports.record.Step;
+import dev.requorum.ports.record.Survivor;
 import dev.requorum.ports.record.UnusableBackup;
 import java.time.Instant;
 import java.util.List;
@@ -31,7 +35,7 @@ import java.util.stream.Stream;
  *
  * <p>These cases apply only before the point of no return ({@link RebuildContext#isPastNoReturn}).
  * The decision is recorded first: the survivor has not served, and never will. After that point, a
- * survivor is abandoned only if nothing but a backup is left. A survivor that only does not run is
+ * survivor is given up only if nothing but a backup is left. A survivor that only does not run is
  * not lost, because the rebuild stops it anyway.
  */
 record AbandonedSurvivor(RebuildContext context) {
@@ -44,7 +48,10 @@ record AbandonedSurvivor(RebuildContext context) {
     if (context.isPastNoReturn()) {
       boolean onlyBackupIsLeft =
           context.volumeIsLost() && LastBackup.obstacle(context.now).isEmpty();
-      return onlyBackupIsLeft ? lost() : Optional.empty();
+      if (!onlyBackupIsLeft) {
+        return Optional.empty();
+      }
+      return context.incident.dataLoss().isPresent() ? lostAfterServing() : lost();
     }
     return first(this::ifBackupIsUnfit, this::ifLost, this::ifRefused, this::ifNodeFellSilent);
   }
@@ -79,6 +86,47 @@ record AbandonedSurvivor(RebuildContext context) {
             ? "after the point of no return, and only a backup is left"
             : "before the point of no return, so another survivor is chosen";
     return abandon(Reason.SURVIVOR_LOST, context.survivor.name() + " lost its data " + how);
+  }
+
+  /**
+   * The survivor has served as a cluster of one, so the former directory is out of date for good,
+   * even if a disk with it comes back. The rebuild is over, and the loss of the only member is a
+   * new incident. No pod may keep the flag, which would force that disk again.
+   */
+  private Optional<Decision> lostAfterServing() {
+    boolean hasFlag = context.pod().filter(PodView::forceFlag).isPresent();
+    return first(
+        new Adoption(context)::pointMembers,
+        () ->
+            hasFlag
+                ? context.restart(Reason.DISARMING, "without --force-new-cluster")
+                : Optional.empty(),
+        () -> Optional.of(observeLossOfOnlyMember()));
+  }
+
+  private Decision observeLossOfOnlyMember() {
+    Survivor survivor = context.survivor;
+    Optional<KnownMember> before = context.known.member(survivor.id());
+    KnownMember voter =
+        new KnownMember(
+            survivor.id(),
+            survivor.name(),
+            false,
+            before.flatMap(KnownMember::volumeUid),
+            before.flatMap(KnownMember::node),
+            Math.max(survivor.revision(), before.map(KnownMember::revision).orElse(0L)),
+            before.flatMap(KnownMember::seenAt),
+            before.flatMap(KnownMember::strandedSince));
+    LastKnown alone =
+        new LastKnown(true, context.known.clusterId(), List.of(voter), context.newDirectory());
+    String lost =
+        survivor.name() + " lost its data after it had served again, and only a backup is left";
+    Instant at = context.now.seen().at();
+    return context
+        .now
+        .knowing(alone)
+        .noting(it -> it.entering(Phase.SCALING_OUT, at).saying(Reason.SURVIVOR_LOST, lost))
+        .detect(Situation.AT_ONCE);
   }
 
   private Optional<Decision> ifRefused() {

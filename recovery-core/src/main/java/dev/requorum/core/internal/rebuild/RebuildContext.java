@@ -135,7 +135,8 @@ final class RebuildContext {
   /**
    * Whether the survivor was started in its new directory. Either it runs alone, with the flag if
    * needed, or the StatefulSet was scaled since and it serves as a cluster of one. That cannot be
-   * the old cluster: a cluster of one is rebuilt only after it lost its data.
+   * the old cluster: a cluster of one is rebuilt only after it lost its data, or while it elects no
+   * leader.
    */
   boolean isStarted() {
     boolean serves = assessment.verdict() == Verdict.QUORATE && assessment.voters().size() == 1;

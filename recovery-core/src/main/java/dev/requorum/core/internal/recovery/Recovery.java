@@ -18,6 +18,7 @@ import dev.requorum.core.internal.incident.LastKnownUpdate;
 import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.internal.plan.LastBackup;
 import dev.requorum.core.internal.plan.Plan;
+import dev.requorum.core.internal.plan.SurvivorChoice;
 import dev.requorum.core.internal.quorum.QuorumAssessor;
 import dev.requorum.core.internal.quorum.QuorumRule;
 import dev.requorum.core.internal.rebuild.Rebuild;
@@ -49,7 +50,8 @@ import java.util.Optional;
  * </pre>
  *
  * Calling off and abandoning are decided by {@link Rebuild}. If the only member is lost, a new
- * incident begins only if there is a backup. A pure function of its arguments.
+ * incident begins only if there is a backup ({@link #isRecoverable}). A pure function of its
+ * arguments.
  */
 public final class Recovery {
 
@@ -114,9 +116,14 @@ public final class Recovery {
         : "Waiting until all members are healthy for the first time: " + assessment.why();
   }
 
-  /** A single member can be recovered only from a backup. */
+  /**
+   * A single voter is recovered only from a backup, or if it waits for the vote of a learner that
+   * is gone.
+   */
   private boolean isRecoverable() {
-    return assessment.voters().size() > 1 || LastBackup.isThere(now);
+    return assessment.voters().size() > 1
+        || LastBackup.isThere(now)
+        || SurvivorChoice.choose(now).isPresent();
   }
 
   /** No other member has its data, so there is nothing to recover from. */

@@ -7,6 +7,7 @@ import dev.requorum.core.model.Look;
 import dev.requorum.core.model.Table;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.core.quorum.Voter;
+import dev.requorum.ports.Reason;
 import dev.requorum.ports.etcd.MemberStatus;
 import dev.requorum.ports.record.Survivor;
 import java.util.List;
@@ -75,6 +76,24 @@ class SurvivorChoiceTest {
             chosen
                 ? Optional.of(Survivor.lastSeenAt(Look.id(2), "demo-2", 2, 40))
                 : Optional.empty());
+  }
+
+  @Test
+  @DisplayName(
+      "is the only voter on record if it waits for a leader, and its learner has lost its volume")
+  void besideAPromotedLearner() {
+    Look learnerIsDown =
+        Look.of("1 voter; 1 a learner; 1 runs; on record; no leader; 0 restarted; 1 down");
+    Look learnerIsGone =
+        Look.of("1 voter; 1 a learner; 1 runs; on record; no leader; 0 restarted; 1 gone");
+
+    assertThat(choose(learnerIsDown, learnerIsDown.assess())).isEmpty();
+    assertThat(choose(learnerIsGone, learnerIsGone.assess()).map(Survivor::name))
+        .contains("demo-0");
+    assertThat(learnerIsDown.decide(learnerIsDown.record()).reason())
+        .isEqualTo(Reason.SINGLE_MEMBER);
+    assertThat(learnerIsGone.decide(learnerIsGone.record()).reason())
+        .isEqualTo(Reason.WAITING_GRACE_PERIOD);
   }
 
   @Test

@@ -9,13 +9,18 @@ import dev.requorum.core.Decision;
 import dev.requorum.core.model.Look;
 import dev.requorum.core.model.Recorded;
 import dev.requorum.core.model.Table;
+import dev.requorum.ports.Announcement;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.kubernetes.RestoreOrder;
+import dev.requorum.ports.record.Incident;
+import dev.requorum.ports.record.KnownMember;
 import dev.requorum.ports.record.Phase;
 import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.Step;
 import dev.requorum.ports.record.Strategy;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -87,6 +92,53 @@ class FromBackupTest {
         Reason.SURVIVOR_LOST,
         null);
     assertThat(abandoned.incident().orElseThrow().message()).endsWith("only a backup is left");
+  }
+
+  @Test
+  @DisplayName(
+      "a forced survivor that is lost after it has served stays the only member, in its new directory")
+  void lostAfterServing() {
+    Look look = look("pods 0 to 0; members use: i-1-1");
+    RecoveryRecord served =
+        Recorded.rebuilding(
+            look, Step.VERIFY_AGAIN, Recorded.plan(Strategy.FORCE_NEW_CLUSTER, 0), 1);
+
+    Decision decision = look.decide(served);
+    RecoveryRecord after = decision.next();
+
+    assertThat(after.incident().orElseThrow().phase()).isEqualTo(Phase.DETECTING);
+    assertThat(after.history()).map(Incident::phase).containsExactly(Phase.SCALING_OUT);
+    assertThat(decision.announcements())
+        .map(Announcement::reason)
+        .containsExactly(Reason.SURVIVOR_LOST, Reason.QUORUM_LOST);
+    assertThat(after.lastKnown().voters()).map(KnownMember::name).containsExactly("demo-0");
+    assertThat(after.lastKnown().dataDirectory()).contains("i-1-1");
+    assertThat(after.lastKnown().bootstrapped()).isTrue();
+    assertThat(look.but("0 pod runs; 0 pod forced").decide(served).action())
+        .isInstanceOf(Action.RestartPod.class);
+    assertThat(look("pods 0 to 0").decide(served).action())
+        .isInstanceOf(Action.WriteInitialCluster.class);
+  }
+
+  @Test
+  @DisplayName(
+      "and is on record as a voter with its revision, even if it was last seen as a learner")
+  void lostAfterServingUnseenAsVoter() {
+    Look look = look("pods 0 to 0; members use: i-1-1");
+    RecoveryPlan plan = Recorded.plan(Strategy.FORCE_NEW_CLUSTER, 0);
+    RecoveryRecord served = Recorded.rebuilding(look, Step.VERIFY_AGAIN, plan, 1);
+    List<KnownMember> members = new ArrayList<>(served.lastKnown().members());
+    KnownMember was = members.get(0);
+    members.set(
+        0,
+        new KnownMember(was.id(), was.name(), true, was.volumeUid(), was.node(), 1, was.seenAt()));
+
+    RecoveryRecord after =
+        look.decide(served.withLastKnown(served.lastKnown().withMembers(members))).next();
+
+    assertThat(after.lastKnown().voters())
+        .map(KnownMember::revision)
+        .containsExactly(plan.survivor().revision());
   }
 
   @Test
