@@ -79,8 +79,7 @@ world-tools:
 
 binaries:
 	@mkdir -p $(E2E)
-	@e2e/binaries/ensure.sh --for $(WORLD) >$(BIN_FILE).new
-	@mv $(BIN_FILE).new $(BIN_FILE)
+	@e2e/binaries/ensure.sh --for $(WORLD) >$(BIN_FILE).$$$$ && mv $(BIN_FILE).$$$$ $(BIN_FILE)
 	@echo "binaries: all there, in $$(cat $(BIN_FILE))"
 
 package: $(CLASSPATH_FILE)
@@ -173,7 +172,7 @@ test: world-tools
 	@scripts/test
 
 scenarios: world-tools binaries
-	@for program in azurite fake-gcs-server; do e2e/binaries/ensure.sh $$program >/dev/null || true; done
+	@for program in azurite fake-gcs-server garage prometheus; do e2e/binaries/ensure.sh $$program >/dev/null || true; done
 	@REQUORUM_BIN="$$(cat $(BIN_FILE))" scripts/maven target/scenarios.log test -pl e2e -am -Dspotless.check.skip \
 	  '-Dscenario.groups=assurance | rule-off' '-Dtest=**/e2e/**/*Test' -Dsurefire.failIfNoSpecifiedTests=false
 

@@ -5,6 +5,7 @@ import static dev.requorum.e2e.backup.LocalBackups.BUCKET;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.requorum.e2e.stage.Scenario;
 import dev.requorum.e2e.world.GarageServer;
 import dev.requorum.e2e.world.S3Server;
 import dev.requorum.ports.task.Destination;
@@ -14,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,6 +34,7 @@ class S3ServersTest {
   }
 
   @Test
+  @Tag(Scenario.ASSURANCE)
   void garage() throws IOException {
     assumeTrue(GarageServer.isThere(), "garage is missing: e2e/binaries/ensure.sh garage");
     try (GarageServer server = GarageServer.start(directory, ACCESS, BUCKET)) {

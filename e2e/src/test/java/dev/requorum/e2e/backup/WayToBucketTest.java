@@ -5,6 +5,7 @@ import static dev.requorum.e2e.backup.LocalBackups.BUCKET;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.requorum.e2e.stage.Scenario;
 import dev.requorum.e2e.world.S3Server;
 import dev.requorum.e2e.world.ServerCertificate;
 import dev.requorum.programs.backup.TlsProxy;
@@ -15,10 +16,12 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** OpenDAL reads the environment of its process, so these commands have processes of their own. */
+@Tag(Scenario.ASSURANCE)
 @DisplayName("Backups reach a bucket")
 class WayToBucketTest {
 

@@ -5,13 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.e2e.stage.OnRealNodes;
 import dev.requorum.e2e.stage.OwnCluster;
+import dev.requorum.e2e.stage.Scenario;
 import dev.requorum.e2e.world.S3Server;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag(Scenario.ASSURANCE)
 @DisplayName("With the commands of the documentation, Helm")
 @OnRealNodes
 class HelmTest extends FromNothing {

@@ -25,11 +25,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Order(1)
 @DisplayName("Alerts, dashboard and plugin")
 class WatchedRecoveryTest extends Scenario {
   private static final Path MONITORING = Terminal.REPOSITORY.resolve("deploy/monitoring");
@@ -63,6 +62,7 @@ class WatchedRecoveryTest extends Scenario {
   }
 
   @Test
+  @Tag(ASSURANCE)
   @DisplayName("show a lost quorum that waits while the cluster is paused, and its recovery")
   void recovery() throws IOException {
     startPrometheus(Terminal.with(home, "kubectl", "prometheus"));

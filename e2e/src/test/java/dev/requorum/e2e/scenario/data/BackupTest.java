@@ -104,6 +104,7 @@ class BackupTest extends Scenario {
   }
 
   @Test
+  @Tag(ASSURANCE)
   @Order(3)
   @DisplayName("a cluster starts from an etcd with passwords, and grows if the operator has a user")
   void bootstrapWithPasswords() {

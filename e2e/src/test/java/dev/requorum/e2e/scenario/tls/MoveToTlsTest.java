@@ -12,13 +12,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@Order(1)
+@Tag(Scenario.ASSURANCE)
 @DisplayName("A cluster in plain text that is given spec.tls")
 class MoveToTlsTest extends Scenario {
   @BeforeEach
@@ -50,7 +49,6 @@ class MoveToTlsTest extends Scenario {
   }
 
   @ParameterizedTest(name = "is rebuilt by {0} if it loses a majority when a member listens on {1}")
-  @Tag(ASSURANCE)
   @CsvSource({
     "Restore, 'https://0.0.0.0:2379,http://0.0.0.0:2379'",
     "ForceNewCluster, https://0.0.0.0:2379"

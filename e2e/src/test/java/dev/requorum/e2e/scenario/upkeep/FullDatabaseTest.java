@@ -6,8 +6,10 @@ import dev.requorum.e2e.stage.EtcdHttpClient;
 import dev.requorum.e2e.stage.Scenario;
 import java.io.UncheckedIOException;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag(Scenario.ASSURANCE)
 @DisplayName("A full database with passwords")
 class FullDatabaseTest extends Scenario {
   @Test
