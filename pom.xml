@@ -72,7 +72,7 @@
     <!-- Later versions need JDK 21. -->
     <error-prone.version>2.42.0</error-prone.version>
     <nullaway.version>0.13.2</nullaway.version>
-    <japicmp.version>0.27.0</japicmp.version>
+    <japicmp.version>0.26.1</japicmp.version>
     <jacoco-plugin.version>0.8.15</jacoco-plugin.version>
     <pitest-plugin.version>1.30.2</pitest-plugin.version>
     <pitest-junit5.version>1.2.3</pitest-junit5.version>
