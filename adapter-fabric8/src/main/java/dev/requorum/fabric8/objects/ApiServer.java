@@ -147,7 +147,7 @@ public final class ApiServer {
     String next = "";
     do {
       var page = new ListOptionsBuilder().withLimit(perPage).withContinue(next).build();
-      var read = call("list Nodes", () -> client.nodes().list(page));
+      var read = call("list Nodes", () -> client.resources(Node.class, NodePage.class).list(page));
       all.addAll(read.getItems());
       next = Strings.nullToEmpty(read.getMetadata().getContinue());
     } while (!next.isEmpty());

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.requorum.fabric8.controlplane.Manifests;
 import dev.requorum.ports.kubernetes.NodeView;
 import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
@@ -27,5 +28,25 @@ class NodesTest {
         .map(
             name -> Manifests.parse(Node.class, "metadata: {name: %s}, spec: {}, status: {}", name))
         .toList();
+  }
+
+  @Test
+  @DisplayName("are read without images and managed fields, and with all that a look needs")
+  void outline() {
+    NodePage page =
+        Serialization.unmarshal(
+            """
+            items:
+              - metadata: {name: a, labels: {zone: east}, managedFields: [{manager: kubelet}]}
+                status:
+                  conditions: [{type: Ready, status: 'True'}]
+                  images: [{names: [etcd]}]
+            """,
+            NodePage.class);
+    Node node = page.getItems().get(0);
+
+    assertThat(Nodes.view(node)).isEqualTo(new NodeView("a", true, false));
+    assertThat(node.getMetadata().getLabels()).containsEntry("zone", "east");
+    assertThat(Serialization.asJson(node)).doesNotContain("kubelet", "etcd");
   }
 }
