@@ -18,6 +18,7 @@ import dev.requorum.ports.etcd.Membership;
 import dev.requorum.ports.kubernetes.VolumeMarks;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -31,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DatabasesTest {
 
   private static final long MIB = 1 << 20;
-  private static final String FRAGMENTED = "60/20 60/20 60/20";
+  private static final List<Size> FRAGMENTED = three(60, 20);
 
   private final EtcdCluster cluster =
       SampleClusters.cluster("upkeep: {}, etcdOptions: [--quota-backend-bytes, '104857600']");
@@ -78,7 +79,7 @@ class DatabasesTest {
   @CsvSource({"440,", "70, NOSPACE"})
   @DisplayName("does not begin on a volume without room for a copy")
   void smallVolume(long claim, String alarm) {
-    Turns members = members("95/20 95/20 95/20", alarm).claim(1, claim * MIB, VolumeMarks.none());
+    Turns members = members(three(95, 20), alarm).claim(1, claim * MIB, VolumeMarks.none());
 
     assertThat(look(members, 0).message()).contains("no room for a copy");
     assertThat(started).isEmpty();
@@ -87,7 +88,7 @@ class DatabasesTest {
   @Test
   @DisplayName("warns of the member whose claim is full before the quota is reached")
   void claimIsNearer() {
-    Turns members = members("50/50 50/50 50/50", null).claim(0, 1024 * MIB, VolumeMarks.none());
+    Turns members = members(three(50, 50), null).claim(0, 1024 * MIB, VolumeMarks.none());
     assertThat(look(members, 0).reason()).isEqualTo(Reason.DATABASE_HAS_ROOM);
 
     Finding space = look(members.claim(2, 420 * MIB, VolumeMarks.none()), 0);
@@ -101,7 +102,7 @@ class DatabasesTest {
   @Test
   @DisplayName("shows that it is the WAL which does not fit, if the database is tiny")
   void walFillsClaim() {
-    Turns members = members("1/1", null).claim(0, 64 * MIB, VolumeMarks.none());
+    Turns members = members(one(1, 1), null).claim(0, 64 * MIB, VolumeMarks.none());
 
     assertThat(look(members, 0).message())
         .startsWith(
@@ -113,7 +114,7 @@ class DatabasesTest {
   void formerData() {
     var former = List.of(new VolumeMarks.KeptDirectory("incident", Optional.empty()));
     var marks = new VolumeMarks(Optional.of("new"), Optional.empty(), former);
-    Turns members = members("50/50", null).claim(0, 840 * MIB, marks);
+    Turns members = members(one(50, 50), null).claim(0, 840 * MIB, marks);
     assertThat(look(members, 0).message())
         .startsWith(
             "The claim of demo-0 holds 840 MiB: the WAL will take 367 MiB, former data 420 MiB, and the database takes about 50 MiB.")
@@ -125,14 +126,14 @@ class DatabasesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {FRAGMENTED, "85/20 85/20 85/20"})
+  @ValueSource(longs = {60, 85})
   @DisplayName("begins only for NOSPACE if a member runs an etcd with known defects, and says so")
-  void defectiveVersion(String sizes) {
-    assertThat(look(members(Turns.healthy().patch(6), sizes, null), 0).message())
+  void defectiveVersion(long fileMib) {
+    assertThat(look(members(Turns.healthy().patch(6), three(fileMib, 20), null), 0).message())
         .contains("Upgrade to etcd 3.6.5 or newer: 3.6.4 is only defragmented when it is full");
     assertThat(started).isEmpty();
 
-    look(members(Turns.healthy().patch(6), "99/20 99/20 99/20", "NOSPACE"), 0);
+    look(members(Turns.healthy().patch(6), three(99, 20), "NOSPACE"), 0);
 
     assertThat(started).containsExactly("demo-1");
   }
@@ -140,10 +141,10 @@ class DatabasesTest {
   @Test
   @DisplayName("warns with the growth rate and the date, long before the quota is near")
   void forecast() {
-    look(members("10/10", null), 0);
-    look(members("11/11", null), 60);
-    assertThat(look(members("12/12", null), 120).reason()).isEqualTo(Reason.DATABASE_HAS_ROOM);
-    assertThat(after(members("13/13", null), 180).warnings().get(0).message())
+    look(members(one(10, 10), null), 0);
+    look(members(one(11, 11), null), 60);
+    assertThat(look(members(one(12, 12), null), 120).reason()).isEqualTo(Reason.DATABASE_HAS_ROOM);
+    assertThat(after(members(one(13, 13), null), 180).warnings().get(0).message())
         .startsWith(
             "The database takes 13 % of its quota of 100 MiB, grows by 24 MiB a day, and will be full on 2026-02-04.");
   }
@@ -173,19 +174,27 @@ class DatabasesTest {
     return report;
   }
 
-  private static Turns members(String sizes, String alarm) {
+  private static Turns members(List<Size> sizes, String alarm) {
     return members(Turns.healthy(), sizes, alarm);
   }
 
-  private static Turns members(Turns three, String sizes, String alarm) {
+  private static Turns members(Turns three, List<Size> sizes, String alarm) {
     String[] errors =
         Stream.ofNullable(alarm).map("memberID:256 alarm:"::concat).toArray(String[]::new);
-    long[] bytes =
-        Stream.of(sizes.split("[ /]")).mapToLong(one -> Long.parseLong(one) * MIB).toArray();
     Turns members = three.without(1).without(2);
-    for (int i = 0; i < bytes.length; i += 2) {
-      members.database(i / 2, bytes[i], bytes[i + 1], errors);
+    for (int i = 0; i < sizes.size(); i++) {
+      members.database(i, sizes.get(i).fileMib() * MIB, sizes.get(i).inUseMib() * MIB, errors);
     }
     return members;
+  }
+
+  private record Size(long fileMib, long inUseMib) {}
+
+  private static List<Size> one(long fileMib, long inUseMib) {
+    return List.of(new Size(fileMib, inUseMib));
+  }
+
+  private static List<Size> three(long fileMib, long inUseMib) {
+    return Collections.nCopies(3, new Size(fileMib, inUseMib));
   }
 }

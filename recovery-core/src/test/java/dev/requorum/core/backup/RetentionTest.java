@@ -6,46 +6,67 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("Of the backups of a cluster")
 class RetentionTest {
 
   private static final Instant NOW = Instant.parse("2026-12-23T12:00:00Z");
 
-  @ParameterizedTest(name = "{0}: {1} of {2}")
-  @CsvSource(
-      delimiter = '|',
-      textBlock =
-          """
-          none                                  |                   |
-          all of the last day                   | 23T11 23T10 23T01 22T13 | 23T11 23T10 23T01 22T13
-          the newest of each day before         | 23T11 22T23 21T23 20T05 | 23T11 22T23 21T23 21T22 21T01 20T05 20T04
-          nothing older than the retention      | 23T11 22T23 21T23 | 23T11 22T23 21T23 16T12 16T11 15T23
-          always three, also of one day         | 10T03 10T02 10T01 | 10T03 10T02 10T01 10T00 09T23
-          all if there are fewer                | 01T03 01T02       | 01T03 01T02
-          those of a clock that was ahead       | 24T11 23T11 22T23 21T23 | 24T11 23T11 22T23 21T23 21T22
-          """)
-  @DisplayName("are kept")
-  void kept(String what, String kept, String all) {
-    assertThat(new Retention(Duration.ofDays(7)).kept(backups(all), NOW))
-        .hasSameElementsAs(backups(kept));
+  @Test
+  @DisplayName("all of the last day are kept")
+  void lastDay() {
+    assertKept(
+        List.of(december(23, 11), december(23, 10), december(23, 1), december(22, 13)), List.of());
   }
 
-  private static List<BackupName> backups(String times) {
-    return times == null
-        ? List.of()
-        : Arrays.stream(times.split(" ")).map(RetentionTest::backup).toList();
+  @Test
+  @DisplayName("the newest of each day before is kept")
+  void oneADay() {
+    assertKept(
+        List.of(december(23, 11), december(22, 23), december(21, 23), december(20, 5)),
+        List.of(december(21, 22), december(21, 1), december(20, 4)));
   }
 
-  private static BackupName backup(String time) {
-    return backup(Instant.parse("2026-12-%s:00:00Z".formatted(time)));
+  @Test
+  @DisplayName("none is kept that is older than the retention")
+  void tooOld() {
+    assertKept(
+        List.of(december(23, 11), december(22, 23), december(21, 23)),
+        List.of(december(16, 12), december(16, 11), december(15, 23)));
+  }
+
+  @Test
+  @DisplayName("three are always kept, also old ones of one day, or all if there are fewer")
+  void alwaysThree() {
+    assertKept(
+        List.of(december(10, 3), december(10, 2), december(10, 1)),
+        List.of(december(10, 0), december(9, 23)));
+    assertKept(List.of(december(1, 3), december(1, 2)), List.of());
+    assertKept(List.of(), List.of());
+  }
+
+  @Test
+  @DisplayName("those of a clock that was ahead are kept")
+  void future() {
+    assertKept(
+        List.of(december(24, 11), december(23, 11), december(22, 23), december(21, 23)),
+        List.of(december(21, 22)));
+  }
+
+  /** At noon on December 23, with a retention of seven days. */
+  private static void assertKept(List<BackupName> kept, List<BackupName> deleted) {
+    List<BackupName> all =
+        Stream.concat(kept.stream(), deleted.stream()).sorted(BackupName.NEWEST_FIRST).toList();
+
+    assertThat(new Retention(Duration.ofDays(7)).kept(all, NOW)).hasSameElementsAs(kept);
+  }
+
+  private static BackupName december(int day, int hour) {
+    return backup(Instant.parse("2026-12-%02dT%02d:00:00Z".formatted(day, hour)));
   }
 
   private static BackupName backup(Instant takenAt) {
@@ -71,23 +92,23 @@ class RetentionTest {
   @Test
   @DisplayName("those that expire lose their description first, and halves of older ones go, too")
   void expired() {
-    BackupName stored = backup("23T12");
-    BackupName later = backup("23T13");
+    BackupName stored = december(23, 12);
+    BackupName later = december(23, 13);
     BackupName ofTheSameSecond = new BackupName(stored.directory(), stored.takenAt(), 1);
     BackupName ofAnotherCluster = new BackupName("default/demo/other/", Instant.EPOCH, 1);
     List<String> files =
         new ArrayList<>(
             List.of(
                 "notes.txt",
-                backup("23T11").snapshot(),
+                december(23, 11).snapshot(),
                 later.snapshot(),
                 ofTheSameSecond.snapshot()));
     Stream.of(
-            backup("23T14"),
+            december(23, 14),
             stored,
-            backup("03T00"),
-            backup("02T00"),
-            backup("01T00"),
+            december(3, 0),
+            december(2, 0),
+            december(1, 0),
             ofAnotherCluster)
         .forEach(one -> files.addAll(one.files()));
 
@@ -102,8 +123,8 @@ class RetentionTest {
   @DisplayName(
       "one of exactly a day ago is thinned out, and one as old as the retention is deleted")
   void borders() {
-    assertThat(
-            new Retention(Duration.ofDays(7)).kept(backups("23T11 23T10 22T13 22T12 16T12"), NOW))
-        .hasSameElementsAs(backups("23T11 23T10 22T13"));
+    assertKept(
+        List.of(december(23, 11), december(23, 10), december(22, 13)),
+        List.of(december(22, 12), december(16, 12)));
   }
 }

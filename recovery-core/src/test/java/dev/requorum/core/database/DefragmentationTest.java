@@ -43,33 +43,33 @@ class DefragmentationTest {
         .contains("Moving the leadership from demo-0 to demo-2");
   }
 
-  @ParameterizedTest(name = "{0} MiB with {1} in use: {2}")
+  @ParameterizedTest(name = "{0}: {1} MiB with {2} in use")
   @CsvSource({
-    "60, 30, true",
-    "60, 31, false",
-    "20, 10, true",
-    "9, 1, false",
-    "85, 75, true",
-    "85, 76, false",
-    "95, 95, false"
+    "half of the file is free, 60, 30, true",
+    "less than half is free, 60, 31, false",
+    "a tenth of the quota is free, 20, 10, true",
+    "less than a tenth is free, 9, 1, false",
+    "near the limit a tenth is enough, 85, 75, true",
+    "but less is not, 85, 76, false",
+    "nothing is free, 95, 95, false"
   })
   @DisplayName(
       "needs free space of a tenth of the quota, and of half the file unless the limit is near")
-  void worthIt(long file, long inUse, boolean begins) {
+  void worthIt(String name, long file, long inUse, boolean begins) {
     assertThat(step(allOf(new Size(file, inUse))).isPresent()).isEqualTo(begins);
   }
 
-  @ParameterizedTest(name = "from {0} until {1}: {2}")
+  @ParameterizedTest(name = "noon is {0}: from {1} until {2}")
   @CsvSource({
-    "22:00, 04:00, false",
-    "22:00, 12:01, true",
-    "11:00, 04:00, true",
-    "12:00, 13:00, true",
-    "11:00, 12:00, false",
-    "13:00, 14:00, false"
+    "outside a window over midnight, 22:00, 04:00, false",
+    "at the end of a window over midnight, 22:00, 12:01, true",
+    "at the start of a window over midnight, 11:00, 04:00, true",
+    "the first minute, 12:00, 13:00, true",
+    "the first minute after it, 11:00, 12:00, false",
+    "before it, 13:00, 14:00, false"
   })
   @DisplayName("waits for its window, unless the database is full")
-  void window(LocalTime from, LocalTime until, boolean begins) {
+  void window(String name, LocalTime from, LocalTime until, boolean begins) {
     goal = with(GOAL, "window", Optional.of(new UpkeepGoal.Window(from, until)));
 
     assertThat(step(allOf(FRAGMENTED)).isPresent()).isEqualTo(begins);
@@ -136,15 +136,15 @@ class DefragmentationTest {
     assertThat(step(allOf(new Size(85, 20)))).contains("Defragmenting demo-2");
   }
 
-  @ParameterizedTest(name = "a claim of {0} MiB, full: {1}")
+  @ParameterizedTest(name = "{0}: a claim of {1} MiB")
   @CsvSource({
-    "440, false, LackRoom",
-    "500, false, Defragment",
-    "115, true, LackRoom",
-    "116, true, Defragment"
+    "no room beside database and WAL, 440, false, LackRoom",
+    "room beside database and WAL, 500, false, Defragment",
+    "no room beside a full database, 115, true, LackRoom",
+    "room beside a full database, 116, true, Defragment"
   })
   @DisplayName("needs room for a copy on the volume. For a full database, the WAL does not count")
-  void room(long claim, boolean full, String step) {
+  void room(String name, long claim, boolean full, String step) {
     Size size = new Size(95, 20);
     Look look =
         (full ? withAlarm(size, size, size) : allOf(size))

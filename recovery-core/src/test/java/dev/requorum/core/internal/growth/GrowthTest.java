@@ -108,7 +108,6 @@ class GrowthTest {
       1 runs; 1 crashed twice            | wait | MEMBER_UNHEALTHY | ...does not start: CrashLoopBackOff...etcdctl member remove 201...
       1 runs; 1 answers as of cluster 9  | wait | MEMBER_UNHEALTHY | ...its claim etcd-data-demo-1 has data...
       1 pod Ready; 1 answers as member 9 | wait | MEMBER_UNHEALTHY | ...since its claim has data of member 9 of cluster c1...
-      1 new volume; 1 restarted on other data | wait | MEMBER_UNHEALTHY | ...has data of cluster 9. If nobody needs that data, delete the claim and the pod
       # it is not listed at another URL, since etcd could make it a voter
       1 pod waits; 1 serves over TLS | Remove 201 | MEMBER_REPLACED
       # it serves no clients yet, and is promoted as soon as etcd accepts it
@@ -126,6 +125,17 @@ class GrowthTest {
         act,
         reason,
         message);
+  }
+
+  @Test
+  @DisplayName(
+      "a new learner that answers only peers, as a member of another cluster, needs a human")
+  void learnerOfAnotherCluster() {
+    starts(
+        "1 new volume; 1 restarted on other data",
+        "wait",
+        Reason.MEMBER_UNHEALTHY,
+        "...has data of cluster 9. If nobody needs that data, delete the claim and the pod");
   }
 
   @Table(

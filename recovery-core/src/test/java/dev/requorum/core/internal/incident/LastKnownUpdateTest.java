@@ -142,8 +142,6 @@ class LastKnownUpdateTest {
       1 pod waits; 1 pod on node-2; NODES hidden               | node-1
       1 pod runs; 1 pod on node-2; 1 node silent               | node-2
       1 pod runs; 1 pod on node-2; 1 node silent; 1 new volume | node-1
-      # so may one that has not been found silent yet, if pod and claim were deleted by force
-      1 pod runs; 1 pod on node-2; 1 new volume                | node-1
       # so may one that has the volume, though its pod was never seen there
       no leader; 1 down; 1 attached to node-0                  | node-1
       no leader; 1 down; 1 attached to node-0; 0 node silent   | node-0
@@ -154,6 +152,12 @@ class LastKnownUpdateTest {
     LastKnown known = LastKnownUpdate.withNodes(look.seen(), look.lastKnown());
 
     assertThat(known.member(Look.id(1)).flatMap(KnownMember::node)).contains(node);
+  }
+
+  @Test
+  @DisplayName("a member may live on its former node if its pod runs elsewhere on a new volume")
+  void deletedByForce() {
+    node(Look.of("1 pod runs; 1 pod on node-2; 1 new volume"), "node-1");
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.requorum.core.internal.plan;
 
 import static dev.requorum.ports.Copy.with;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 
 import dev.requorum.core.Decision;
 import dev.requorum.core.Observation;
@@ -9,7 +10,6 @@ import dev.requorum.core.RecoveryPolicy;
 import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.model.Look;
 import dev.requorum.core.model.Recorded;
-import dev.requorum.core.model.Table;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.core.quorum.Voter;
 import dev.requorum.ports.Fact;
@@ -26,35 +26,71 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 @DisplayName("The newest backup as the last survivor")
 class LastBackupTest {
 
   private static final String ALL_GONE = "lost; 2 gone; backup 10 min old; ";
 
-  @Table(
-      """
-      sealed                                                                                          | RECOVERY_STARTED
-      2 own volume; 2 down                                                                            | NO_SURVIVOR
-      2 unreachable                                                                                   | MEMBER_UNREACHABLE
-      remains unknown                                                                                 | EVIDENCE_INCOMPLETE
-      # a former member had it before the backup, or a member got it for its lost one
-      left: claim-9                                                                                   | RECOVERY_STARTED
-      1 new volume; left, used since: new                                                             | RECOVERY_STARTED
-      # a member had it, or a learner, or an earlier rebuild passed it over
-      left: claim-1                                                                                   | FRESHER_VOLUME
-      0 1 2 runs; 3 a learner; on record; 0 1 2 3 gone; left, used since: claim-3                     | FRESHER_VOLUME
-      passed over: old; left, used since: old                                                         | FRESHER_VOLUME
-      # it may be that of a member whose claim was never seen
-      2 claim never seen; left, used since: claim-2                                                   | FRESHER_VOLUME
-      0 1 runs; 2 a learner; on record; 2 claim never seen; lost; 2 no pod; left, used since: claim-2 | AWAITING_APPROVAL
-      # its etcd may be unable to raise the revision
-      image: v3.5.9                                                                                   | VERSION_UNSAFE
-      image: latest                                                                                   | VERSION_UNSAFE
-      """)
+  // The learner was recorded while the voters ran. Then the voters lost their volumes.
+  private static final String WITH_LEARNER_2 = "0 1 runs; 2 a learner; on record; lost; ";
+  private static final String WITH_LEARNER_3 = "0 1 2 runs; 3 a learner; on record; 0 1 2 gone; ";
+
+  static Stream<Arguments> allDisksAreLost() {
+    return Stream.of(
+        argumentSet("and nothing else is left", "sealed", Reason.RECOVERY_STARTED),
+        argumentSet(
+            "but a member that is down has its volume", "2 own volume; 2 down", Reason.NO_SURVIVOR),
+        argumentSet("but a member may be alive", "2 unreachable", Reason.MEMBER_UNREACHABLE),
+        argumentSet(
+            "but the PersistentVolumes cannot be listed",
+            "remains unknown",
+            Reason.EVIDENCE_INCOMPLETE),
+        argumentSet(
+            "except one that a former member had before the backup",
+            "left: claim-9",
+            Reason.RECOVERY_STARTED),
+        argumentSet(
+            "except one that a member got for its lost one",
+            "1 new volume; " + usedSinceTheBackup("new"),
+            Reason.RECOVERY_STARTED),
+        argumentSet(
+            "except the PersistentVolume of a voter", "left: claim-1", Reason.FRESHER_VOLUME),
+        argumentSet(
+            "except the PersistentVolume of a learner",
+            WITH_LEARNER_3 + "3 gone; " + usedSinceTheBackup("claim-3"),
+            Reason.FRESHER_VOLUME),
+        argumentSet(
+            "except one that an earlier rebuild passed over",
+            "passed over: old; " + usedSinceTheBackup("old"),
+            Reason.FRESHER_VOLUME),
+        argumentSet(
+            "except one that may be of a voter whose claim was never seen",
+            "2 claim never seen; " + usedSinceTheBackup("claim-2"),
+            Reason.FRESHER_VOLUME),
+        argumentSet(
+            "except one that may be of a learner whose claim was never seen",
+            WITH_LEARNER_2 + "2 claim never seen; 2 no pod; " + usedSinceTheBackup("claim-2"),
+            Reason.AWAITING_APPROVAL),
+        argumentSet(
+            "and etcd is too old to raise the revision", "image: v3.5.9", Reason.VERSION_UNSAFE),
+        argumentSet("and the version of etcd is unknown", "image: latest", Reason.VERSION_UNSAFE));
+  }
+
+  /** The PersistentVolume of that claim is left, and may have writes that the backup lacks. */
+  private static String usedSinceTheBackup(String claim) {
+    return "left, used since: " + claim;
+  }
+
+  @ParameterizedTest
+  @MethodSource("allDisksAreLost")
   @Tag("S02")
   @DisplayName("S02: is used only if no volume is left that may have later writes")
   void used(String given, Reason reason) {
@@ -72,8 +108,8 @@ class LastBackupTest {
       "S02: needs approval beside the new volume of a learner, which may have joined again")
   void learnerOnANewVolume() {
     Look look =
-        Look.of(ALL_GONE + "0 1 2 runs; 3 a learner; on record; 0 1 2 gone")
-            .but("3 down; 3 new volume; left, used since: new");
+        Look.of(ALL_GONE + WITH_LEARNER_3)
+            .but("3 down; 3 new volume; " + usedSinceTheBackup("new"));
 
     assertThat(look.decide(Recorded.overdue(look)).reason()).isEqualTo(Reason.AWAITING_APPROVAL);
   }
@@ -94,7 +130,7 @@ class LastBackupTest {
   void volumeOfAnotherClaim() {
     Look look =
         Look.of("1 claim: second; on record; " + ALL_GONE)
-            .but("1 volume bound again; left, used since: new");
+            .but("1 volume bound again; " + usedSinceTheBackup("new"));
 
     assertThat(look.decide(Recorded.overdue(look)).reason()).isEqualTo(Reason.AWAITING_APPROVAL);
   }

@@ -82,10 +82,10 @@ class SurvivorChoiceTest {
   @DisplayName(
       "is the only voter on record if it waits for a leader, and its learner has lost its volume")
   void besideAPromotedLearner() {
-    Look learnerIsDown =
-        Look.of("1 voter; 1 a learner; 1 runs; on record; no leader; 0 restarted; 1 down");
-    Look learnerIsGone =
-        Look.of("1 voter; 1 a learner; 1 runs; on record; no leader; 0 restarted; 1 gone");
+    String recordedWithLearner = "1 voter; 1 a learner; 1 runs; on record";
+    String voterWaitsForLeader = "no leader; 0 restarted";
+    Look learnerIsDown = Look.of(recordedWithLearner).but(voterWaitsForLeader).but("1 down");
+    Look learnerIsGone = Look.of(recordedWithLearner).but(voterWaitsForLeader).but("1 gone");
 
     assertThat(choose(learnerIsDown, learnerIsDown.assess())).isEmpty();
     assertThat(choose(learnerIsGone, learnerIsGone.assess()).map(Survivor::name))

@@ -3,12 +3,12 @@ package dev.requorum.core.internal.rebuild;
 import static dev.requorum.core.model.Expected.assertStep;
 import static dev.requorum.ports.Copy.with;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 
 import dev.requorum.core.Action;
 import dev.requorum.core.Decision;
 import dev.requorum.core.model.Look;
 import dev.requorum.core.model.Recorded;
-import dev.requorum.core.model.Table;
 import dev.requorum.ports.Announcement;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.kubernetes.RestoreOrder;
@@ -22,9 +22,14 @@ import dev.requorum.ports.record.Strategy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("S23")
 @DisplayName("S23: all volumes are lost, and a backup is restored to a volume of demo-0")
@@ -33,28 +38,76 @@ class FromBackupTest {
   private static final RecoveryPlan PLAN =
       with(Recorded.plan(Strategy.RESTORE, 0), "backup", Optional.of(Recorded.backup(10)));
 
-  @Table(
-      """
-      # all pods are stopped, though demo-0 has no data that could be checked
-      pods 0 to 0                                   | STOP    | Resize [0, 0)            | STOP    | STOPPING
-      # its volume is replaced if no node can mount it
-      0 new volume; 0 stranded; 0 no pod            | STOP    | ReplaceVolume demo-0 new | RESTORE | RESTORING
-      0 new volume; 0 in an empty zone; 0 no pod    | STOP    | ReplaceVolume demo-0 new | RESTORE | RESTORING
-      0 new volume; 0 stranded; 0 no pod; restoring | RESTORE | DiscardRestore           | RESTORE | RESTORING
-      0 new volume; 0 claim doomed                  | RESTORE | wait                     | RESTORE | RESTORING
-      0 new volume; restoring                       | RESTORE | wait                     | RESTORE | RESTORING
-      # the backup is given up for a volume that comes back, for a newer one, and if a member may be alive
-      1 own volume; 1 down                          | STOP    | CallOff                  | ABANDON | FRESHER_VOLUME
-      backup 9 min old                              | STOP    | CallOff                  | ABANDON | FRESHER_VOLUME
-      1 node silent                                 | RESTORE | CallOff                  | ABANDON | MEMBER_UNREACHABLE
-      # but not because of what cannot be read
-      NODES hidden                                  | STOP    | block                    | STOP    | EVIDENCE_INCOMPLETE
-      VOLUMES hidden                                | STOP    | block                    | STOP    | EVIDENCE_INCOMPLETE
-      # after the start, its volume is not lost while the PersistentVolume is there
-      pods 0 to 0; left, used since: claim-0        | VERIFY  | block                    | VERIFY  | FRESHER_VOLUME
-      """)
-  void next(String given, Step at, String act, Step then, Reason reason) {
-    Rebuilds.assertNext(look(given), at(at), act, then, reason, null);
+  @Test
+  @DisplayName("all pods are stopped, though demo-0 has no data that could be checked")
+  void stops() {
+    Rebuilds.assertNext(
+        look("pods 0 to 0"), at(Step.STOP), "Resize [0, 0)", Step.STOP, Reason.STOPPING, null);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"0 stranded", "0 in an empty zone"})
+  @DisplayName("the new volume of demo-0 is replaced if no node can mount it")
+  void unmountable(String volume) {
+    Look look = look("0 new volume").but(volume).but("0 no pod");
+
+    assertRestoring(look, Step.STOP, "ReplaceVolume demo-0 new");
+  }
+
+  @Test
+  @DisplayName("a restore is discarded if no node can mount its volume")
+  void unmountableMeanwhile() {
+    assertRestoring(
+        look("0 new volume; 0 stranded; 0 no pod; restoring"), Step.RESTORE, "DiscardRestore");
+  }
+
+  @Test
+  @DisplayName("it waits for a claim that is being deleted, and for a restore that is under way")
+  void waits() {
+    assertRestoring(look("0 new volume; 0 claim doomed"), Step.RESTORE, "wait");
+    assertRestoring(look("0 new volume; restoring"), Step.RESTORE, "wait");
+  }
+
+  private static void assertRestoring(Look look, Step step, String act) {
+    Rebuilds.assertNext(look, at(step), act, Step.RESTORE, Reason.RESTORING, null);
+  }
+
+  static Stream<Arguments> betterData() {
+    return Stream.of(
+        argumentSet(
+            "the volume of a member comes back",
+            "1 own volume; 1 down",
+            Step.STOP,
+            Reason.FRESHER_VOLUME),
+        argumentSet("a newer backup appears", "backup 9 min old", Step.STOP, Reason.FRESHER_VOLUME),
+        argumentSet(
+            "a member may be alive on a silent node",
+            "1 node silent",
+            Step.RESTORE,
+            Reason.MEMBER_UNREACHABLE));
+  }
+
+  @ParameterizedTest
+  @MethodSource("betterData")
+  @DisplayName("the backup is given up if")
+  void givenUp(String given, Step step, Reason reason) {
+    Rebuilds.assertNext(look(given), at(step), "CallOff", Step.ABANDON, reason, null);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"NODES hidden", "VOLUMES hidden"})
+  @DisplayName("it is blocked, and not given up, while a part of Kubernetes cannot be read")
+  void unreadable(String part) {
+    Rebuilds.assertNext(
+        look(part), at(Step.STOP), "block", Step.STOP, Reason.EVIDENCE_INCOMPLETE, null);
+  }
+
+  @Test
+  @DisplayName("after the start, its volume is not lost while the PersistentVolume is left")
+  void persistentVolumeIsLeft() {
+    Look look = look("pods 0 to 0").but("left, used since: claim-0");
+
+    Rebuilds.assertNext(look, at(Step.VERIFY), "block", Step.VERIFY, Reason.FRESHER_VOLUME, null);
   }
 
   @Test
