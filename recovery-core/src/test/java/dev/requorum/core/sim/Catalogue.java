@@ -276,6 +276,18 @@ final class Catalogue {
             "the claim of a bootstrap that failed counts as data",
             "bootstrap.Bootstrap",
             "claim == ClaimState.UNUSED ? waiting(RESTORING, RESERVE_CLAIM) : restore()",
-            "restore()"));
+            "restore()"),
+        new PlantedBug(
+            "sound member blamed",
+            "the members that agree are named as corrupt",
+            "quorum.DataComparison",
+            "&& !agreeing.contains(name)",
+            "&& agreeing.contains(name)"),
+        new PlantedBug(
+            "another zone",
+            "a restore pod that cannot be scheduled counts as under way",
+            "internal.rebuild.NewDirectory",
+            "pod.isUnschedulable() ?",
+            "pod == null ?"));
   }
 }

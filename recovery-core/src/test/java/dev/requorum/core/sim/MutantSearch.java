@@ -40,18 +40,18 @@ public final class MutantSearch {
   private static boolean hunt(Path root, PlantedBug bug) {
     try {
       MutantLoader mutation = new MutantLoader(root, bug);
-      for (int seed = 1; seed <= SEEDS_AT_MOST; seed++) {
-        Story story = StoryGenerator.of(seed);
+      for (int played = 1; played <= 2 * SEEDS_AT_MOST; played++) {
+        Story story = StoryGenerator.of(played <= SEEDS_AT_MOST ? played : SEEDS_AT_MOST - played);
         String what = causedBy(mutation, story);
         if (!what.isEmpty()) {
           Story shortest = story.shortened(shorter -> causedBy(mutation, shorter));
           Files.write(bug.story(root), shortest.lines());
-          String after = seed == 1 ? "1 story" : "%,d stories".formatted(seed);
+          String after = played == 1 ? "1 story" : "%,d stories".formatted(played);
           enter(root, bug, after + " | " + what.split(": ")[0].replace("|", "/"));
           return true;
         }
       }
-      enter(root, bug, "NOT FOUND in %,d stories | ".formatted(SEEDS_AT_MOST));
+      enter(root, bug, "NOT FOUND in %,d stories | ".formatted(2 * SEEDS_AT_MOST));
       return false;
     } catch (IOException failure) {
       throw new UncheckedIOException(failure);
