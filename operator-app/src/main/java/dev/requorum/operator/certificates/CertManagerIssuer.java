@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Has cert-manager issue the certificates of a cluster. cert-manager writes to Secrets of its own,
@@ -120,17 +121,11 @@ final class CertManagerIssuer {
   }
 
   private CaReplacement<X509Certificate> replacement(Map<CertificateUse, TlsIdentity> issued) {
-    Set<X509Certificate> newest = X509.parse(issued.values().stream().map(TlsIdentity::trusted));
-    Set<X509Certificate> stored =
-        secrets.trusted(List.of(CertificateUse.PEER, CertificateUse.CLIENT));
-    Set<X509Certificate> trusted = stored.isEmpty() ? newest : stored;
-    // cert-manager issues one certificate after the other, so they can come from different CAs
-    boolean sameCa =
-        issued.values().stream()
-            .allMatch(one -> Set.copyOf(X509.parse(one.trusted())).equals(trusted));
-    boolean renewed =
-        issued.entrySet().stream().allMatch(one -> isRenewal(one.getKey(), one.getValue()));
-    return new CaReplacement<>(trusted, newest, sameCa || renewed, secrets.lastStep());
+    return CaReplacement.passingOn(
+        issued.values().stream().map(one -> X509.parse(Stream.of(one.trusted()))).toList(),
+        issued.entrySet().stream().allMatch(one -> isRenewal(one.getKey(), one.getValue())),
+        secrets.trusted(List.of(CertificateUse.PEER, CertificateUse.CLIENT)),
+        secrets.lastStep());
   }
 
   /** Whether the certificate in use is this one, or leads to its CA in the same way. */

@@ -48,17 +48,12 @@ final class OwnIssuer {
    * @param operator the operator's certificate until now, which is only in memory
    */
   TlsRound.Result issue(Optional<TlsIdentity> operator) {
-    Set<X509Certificate> stored = secrets.trusted(List.of(CertificateUse.CA));
-    boolean unused =
-        !inUse.stream().allMatch(one -> X509.signed(stored, one)) && round.servesPlainText();
-    boolean exists = secrets.has(CertificateUse.CA) || !(secrets.isEmpty() || unused);
+    OwnCa.Stored stored = stored();
     Set<X509Certificate> trusted =
-        exists && !secrets.has(CertificateUse.CA)
-            ? secrets.trusted(CertificateUse.MOUNTED)
-            : stored;
+        secrets.trusted(
+            stored.hasCa() && !stored.ca() ? CertificateUse.MOUNTED : List.of(CertificateUse.CA));
     Optional<KeyedCertificate> next = secrets.keyed(CertificateUse.CA, NEXT);
-    boolean replacing = next.isPresent() || (signer.isPresent() && trusted.size() > 1);
-    OwnCa.Step step = view(exists, replacing).decide();
+    OwnCa.Step step = view(stored, trusted, next).decide();
     if (step == OwnCa.Step.WAIT) {
       return TlsRound.Result.NO_CERTIFICATES;
     } else if (step == OwnCa.Step.CREATE_FIRST) {
@@ -72,9 +67,8 @@ final class OwnIssuer {
     }
     CaReplacement<X509Certificate> state = advance(trusted, next, step);
     for (CertificateUse use : CertificateUse.MOUNTED) {
-      // members that use a certificate of an unknown CA would not accept a new one
       X509Certificate has = secrets.certificates().get(use);
-      if (unused || has == null || X509.signed(state.trusted(), has)) {
+      if (has == null || stored.mayReplace(X509.signed(state.trusted(), has))) {
         renewed(use, secrets.identity(use))
             .ifPresent(one -> secrets.handOut(use, one, state.trusted()));
       }
@@ -87,13 +81,23 @@ final class OwnIssuer {
     return KeyedCertificate.newCa(round.cluster().name(), round.now());
   }
 
-  private OwnCa view(boolean exists, boolean replacing) {
+  private OwnCa.Stored stored() {
+    Set<X509Certificate> known = secrets.trusted(List.of(CertificateUse.CA));
+    return new OwnCa.Stored(
+        secrets.has(CertificateUse.CA),
+        CertificateUse.MOUNTED.stream().anyMatch(secrets::has),
+        !inUse.stream().allMatch(one -> X509.signed(known, one)) && round.servesPlainText());
+  }
+
+  private OwnCa view(
+      OwnCa.Stored stored, Set<X509Certificate> trusted, Optional<KeyedCertificate> next) {
     Optional<X509Certificate> ca = signer.map(KeyedCertificate::certificate);
     return new OwnCa(
         round.now(),
         round.accepted(),
-        exists,
-        replacing,
+        stored,
+        trusted.size(),
+        next.isPresent(),
         ca.map(KeyedCertificate::created),
         round.asked().newCaSince(),
         ca.map(List::of).orElse(inUse).stream().map(X509::renewal).toList());
@@ -102,16 +106,16 @@ final class OwnIssuer {
   /** Stores each step in the Secret of the CA, before any other Secret shows it. */
   private CaReplacement<X509Certificate> advance(
       Set<X509Certificate> trusted, Optional<KeyedCertificate> next, OwnCa.Step step) {
-    Set<X509Certificate> newest = Set.of(next.or(() -> signer).orElseThrow().certificate());
-    Instant since =
-        (next.isPresent() ? newest : inUse)
-            .stream().map(KeyedCertificate::created).max(Instant::compareTo).orElse(Instant.EPOCH);
+    X509Certificate newest = next.or(() -> signer).orElseThrow().certificate();
+    List<Instant> issuedAt = inUse.stream().map(KeyedCertificate::created).toList();
     CaReplacement<X509Certificate> before =
-        new CaReplacement<>(trusted, newest, next.isEmpty(), since);
+        next.isPresent()
+            ? CaReplacement.awaiting(newest, KeyedCertificate.created(newest), trusted)
+            : CaReplacement.signedBy(newest, issuedAt, trusted);
     CaReplacement<X509Certificate> state =
         step == OwnCa.Step.HOLD
             ? before
-            : round.advance(before, secrets, one -> X509.signed(newest, one));
+            : round.advance(before, secrets, one -> X509.signed(before.newest(), one));
     if (!state.equals(before)) {
       Map<String, TlsIdentity> cas = new TreeMap<>();
       if (!state.newestInUse()) {

@@ -148,7 +148,7 @@ public final class ClusterObjects {
 
   /** Whether the cluster has lived, and no other controller has its StatefulSet or its state. */
   public boolean canBeRecovered(EtcdCluster cluster, RecoveryRecord record) {
-    return hasLived(record)
+    return Bootstrap.hasLived(record)
         && read(api(cluster), Optional.empty()).foreign(cluster, true).isEmpty();
   }
 
@@ -171,11 +171,6 @@ public final class ClusterObjects {
         : Optional.empty();
   }
 
-  /** Whether all members of the cluster were healthy once, or it has an incident. */
-  public static boolean hasLived(RecoveryRecord record) {
-    return record.lastKnown().bootstrapped() || record.ongoing().isPresent();
-  }
-
   static boolean isRebuilding(RecoveryRecord record) {
     return record.ongoing().filter(incident -> incident.phase() == Phase.REBUILDING).isPresent();
   }
@@ -192,13 +187,13 @@ public final class ClusterObjects {
       return Optional.of(new Ensured.Overtaken());
     }
     Optional<Ensured> refusal =
-        live.foreign(request.cluster(), hasLived(record))
+        live.foreign(request.cluster(), Bootstrap.hasLived(record))
             .map(Ownership::nameRefused)
             .or(new ForbiddenChanges(request, set.map(EtcdContainer::of))::first);
     if (refusal.isPresent() || live.state().isPresent() || set.isPresent()) {
       return refusal;
     }
-    if (!hasLived(record) && Bootstrap.advance(first) instanceof BootstrapStep.Hold hold) {
+    if (Bootstrap.advance(first, record) instanceof BootstrapStep.Hold hold) {
       return Optional.of(new Ensured.Bootstrapping(hold));
     }
     return former.obstacle(request, image.name());

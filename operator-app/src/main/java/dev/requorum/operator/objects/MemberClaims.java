@@ -3,6 +3,7 @@ package dev.requorum.operator.objects;
 import static dev.requorum.fabric8.objects.ClusterReader.claimName;
 
 import com.google.common.base.Strings;
+import dev.requorum.core.bootstrap.Bootstrap;
 import dev.requorum.core.engine.Turn;
 import dev.requorum.core.quorum.Verdict;
 import dev.requorum.fabric8.objects.ApiFailure;
@@ -133,7 +134,7 @@ record MemberClaims(ClusterApi api, Turn turn) {
         turn.assessment().verdict() == Verdict.QUORATE
             && turn.record().ongoing().filter(now -> now.phase() != Phase.SCALING_OUT).isEmpty();
     var seen = turn.observation().workload().statefulSet().value().flatMap(found -> found);
-    return (serves || !ClusterObjects.hasLived(turn.record()))
+    return (serves || !Bootstrap.hasLived(turn.record()))
         && seen.filter(set -> !set.armed() && set.storage() == Storage.CLAIM_PER_MEMBER)
             .isPresent();
   }

@@ -143,12 +143,7 @@ record ClusterRound(
 
   private Duration afterTurn(Turn turn, Ensured ensured, Runnable whenCalm) {
     StatusReport report = report(turn, ensured.urls());
-    Subjects subjects = new Subjects(wiring, cluster, turn, report);
-    subjects.volumes();
-    boolean followed = subjects.objects(ensured.refusal());
-    boolean backingUp = subjects.backups();
-    subjects.databases(followed && !backingUp);
-    subjects.events();
+    new Subjects(wiring, cluster, turn, report).all(ensured.refusal());
     ensured.refusal().ifPresent(one -> report.refusing(one.reason(), one.why()));
     wiring.status.write(cluster, report);
     if (report.isCalm() && ensured.urls().isEmpty()) {
@@ -169,9 +164,7 @@ record ClusterRound(
     wiring.status.announceRefusal(cluster, Reason.PAUSED, Messages.paused());
     Turn turn = wiring.engine.paused(request.get().goal(), request.get().policy(), record);
     StatusReport report = report(turn, Optional.empty());
-    Subjects subjects = new Subjects(wiring, cluster, turn, report);
-    subjects.databases(!subjects.backups());
-    subjects.events();
+    new Subjects(wiring, cluster, turn, report).whilePaused();
     Optional<String> pending = wiring.objects.pending(cluster);
     pending.ifPresent(change -> report.refusing(Reason.PAUSED, Messages.paused(change)));
     wiring.status.write(cluster, report);
@@ -186,10 +179,7 @@ record ClusterRound(
     }
     Turn turn = wiring.engine.look(request.get().goal(), request.get().policy(), unreadable);
     StatusReport report = report(turn, Optional.empty());
-    Subjects subjects = new Subjects(wiring, cluster, turn, report);
-    subjects.backups();
-    subjects.databases(false);
-    subjects.events();
+    new Subjects(wiring, cluster, turn, report).withoutRecord();
     wiring.status.write(cluster, report);
     wiring.status.announceRefusal(cluster, Reason.RECORD_UNREADABLE, why);
     return next(report, WHILE_REFUSED);

@@ -3,10 +3,10 @@ package dev.requorum.operator.round;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import dev.requorum.core.RecoveryPolicy;
+import dev.requorum.core.bootstrap.Bootstrap;
 import dev.requorum.core.engine.Turn;
 import dev.requorum.core.pace.StartQueue;
 import dev.requorum.operator.api.EtcdCluster;
-import dev.requorum.operator.objects.ClusterObjects;
 import dev.requorum.operator.status.StatusReport;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.record.RecoveryRecord;
@@ -96,7 +96,7 @@ public final class EtcdClusterReconciler implements Reconciler<EtcdCluster> {
 
   private boolean wantsToStart(EtcdCluster seen, Context<EtcdCluster> context) {
     return context.getSecondaryResourcesAsStream(StatefulSet.class).findAny().isEmpty()
-        && !ClusterObjects.hasLived(seen.recordOrEmpty())
+        && !Bootstrap.hasLived(seen.recordOrEmpty())
         && !seen.paused()
         && wiring.specs.refusal(seen).isEmpty();
   }

@@ -15,12 +15,37 @@ import java.util.function.BooleanSupplier;
 record Subjects(Wiring wiring, EtcdCluster cluster, Turn turn, StatusReport report) {
 
   /**
+   * Takes care of all subjects.
+   *
+   * @param earlier why the manifest or the objects were refused
+   */
+  void all(Optional<Refusal> earlier) {
+    volumes();
+    boolean followed = budgetsAndClaims(earlier);
+    boolean backingUp = backups();
+    databases(followed && !backingUp);
+    events();
+  }
+
+  /** Changes no object. */
+  void whilePaused() {
+    boolean backingUp = backups();
+    databases(!backingUp);
+    events();
+  }
+
+  /** Changes no object and no member. */
+  void withoutRecord() {
+    backups();
+    databases(false);
+    events();
+  }
+
+  /**
    * Updates the disruption budgets, and the size of the claims. Returns whether the manifest is
    * followed.
-   *
-   * @param earlier why the manifest or the other objects were refused
    */
-  boolean objects(Optional<Refusal> earlier) {
+  private boolean budgetsAndClaims(Optional<Refusal> earlier) {
     return attempt(
         () -> {
           Optional<Refusal> budgets = wiring.objects.protect(cluster, turn);
@@ -36,21 +61,21 @@ record Subjects(Wiring wiring, EtcdCluster cluster, Turn turn, StatusReport repo
   }
 
   /** Marks the claims, and removes former data. */
-  void volumes() {
+  private void volumes() {
     wiring.volumes.reconcile(cluster, turn, report);
   }
 
-  /** Returns whether a backup is under way. */
-  boolean backups() {
+  /** Returns whether a backup is known to be under way. */
+  private boolean backups() {
     return attempt(() -> wiring.backups.reconcile(cluster, () -> Optional.of(turn), report));
   }
 
   /** Says how much space is left, and defragments if that may begin. */
-  void databases(boolean mayBegin) {
+  private void databases(boolean mayBegin) {
     wiring.databases.reconcile(cluster, turn, mayBegin, report);
   }
 
-  void events() {
+  private void events() {
     try {
       wiring.status.announce(cluster, report);
     } catch (PortFailure e) {

@@ -57,9 +57,7 @@ record FetchBackupCommand(FetchOrder order) {
           : new BackupFailure(TaskCommands.DAMAGED, none + ", only files without a description");
     }
     Instant latest = order.before().orElse(Instant.MAX);
-    return all.stream()
-        .filter(one -> !one.takenAt().isAfter(latest))
-        .findFirst()
+    return BackupName.newest(all, latest)
         .orElseThrow(
             () -> new BackupFailure(TaskCommands.MISSING, none + " from before " + latest));
   }

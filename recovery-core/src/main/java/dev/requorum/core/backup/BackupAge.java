@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param dueAt when the next one is to be made
  * @param failed whether a try has failed since the newest backup
  */
-public record BackupAge(Duration every, Optional<Instant> takenAt, Instant dueAt, boolean failed) {
+record BackupAge(Duration every, Optional<Instant> takenAt, Instant dueAt, boolean failed) {
 
   /** One backup may be left out. */
   public boolean isRecent(Instant now) {

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -40,6 +41,11 @@ public record BackupName(String directory, Instant takenAt, long revision) {
     } catch (DateTimeParseException e) {
       return Optional.empty();
     }
+  }
+
+  /** Of these backups, the one to begin with if nothing later than that time is wanted. */
+  public static Optional<BackupName> newest(Collection<BackupName> backups, Instant latest) {
+    return backups.stream().filter(one -> !one.takenAt.isAfter(latest)).min(NEWEST_FIRST);
   }
 
   public String snapshot() {

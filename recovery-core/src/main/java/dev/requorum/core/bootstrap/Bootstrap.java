@@ -18,6 +18,7 @@ import dev.requorum.ports.bootstrap.BootstrapView.PodState;
 import dev.requorum.ports.bootstrap.BootstrapView.Source;
 import dev.requorum.ports.bootstrap.FirstData;
 import dev.requorum.ports.record.LastKnown;
+import dev.requorum.ports.record.RecoveryRecord;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -56,8 +57,20 @@ public final class Bootstrap {
     return new Bootstrap(seen).next();
   }
 
-  /** Observes, decides and acts once. Returns whether the members may start. */
-  public static BootstrapStep.Next advance(FirstData cluster) {
+  /** Whether all members of the cluster were healthy once, or it has an incident. */
+  public static boolean hasLived(RecoveryRecord record) {
+    return record.lastKnown().bootstrapped() || record.ongoing().isPresent();
+  }
+
+  /**
+   * Observes, decides and acts once, before the objects of the members are created. Returns whether
+   * the members may start. A cluster that has lived gets no first data, even if all its volumes are
+   * lost: that is for a recovery, which reports what is lost.
+   */
+  public static BootstrapStep.Next advance(FirstData cluster, RecoveryRecord record) {
+    if (hasLived(record)) {
+      return new Start();
+    }
     BootstrapStep step = decide(cluster.observe());
     step.acts().forEach(cluster::perform);
     return step.next();

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -27,6 +28,38 @@ import java.util.Set;
  * @param since when the last step was taken
  */
 public record CaReplacement<C>(Set<C> trusted, Set<C> newest, boolean newestInUse, Instant since) {
+
+  /** The state of an issuer that has stored its next CA, which does not sign yet. */
+  public static <C> CaReplacement<C> awaiting(C next, Instant createdAt, Set<C> trusted) {
+    return new CaReplacement<>(trusted, Set.of(next), false, createdAt);
+  }
+
+  /**
+   * The state of an issuer whose newest CA signs.
+   *
+   * @param issuedAt when each certificate in use was made. Clients have their time from the last
+   */
+  public static <C> CaReplacement<C> signedBy(C signer, List<Instant> issuedAt, Set<C> trusted) {
+    Instant since = issuedAt.stream().max(Instant::compareTo).orElse(Instant.EPOCH);
+    return new CaReplacement<>(trusted, Set.of(signer), true, since);
+  }
+
+  /**
+   * The state of an issuer that passes on the certificates of another one. Those of another CA wait
+   * until the members trust it. They are issued one after the other, so their CAs can differ.
+   *
+   * @param casOfIssued for each of the newest certificates, the CAs that came with it
+   * @param onlyRenewed whether each of them leads to its CA as the one in use does
+   * @param stored the CAs that the members are told to trust; none for a new cluster
+   */
+  public static <C> CaReplacement<C> passingOn(
+      List<Set<C>> casOfIssued, boolean onlyRenewed, Set<C> stored, Instant lastStep) {
+    Set<C> newest = new LinkedHashSet<>();
+    casOfIssued.forEach(newest::addAll);
+    Set<C> trusted = stored.isEmpty() ? newest : stored;
+    boolean sameCas = casOfIssued.stream().allMatch(trusted::equals);
+    return new CaReplacement<>(trusted, newest, sameCas || onlyRenewed, lastStep);
+  }
 
   /**
    * Takes the next step if the members are ready for it, and clients had time to read their files.

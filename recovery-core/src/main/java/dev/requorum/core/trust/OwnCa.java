@@ -10,8 +10,8 @@ import java.util.stream.Stream;
  * begins.
  *
  * @param mayChange false while the cluster is paused or its manifest is refused
- * @param exists whether there is a CA, or members use the certificates of one whose key is lost
- * @param replacing whether a {@link CaReplacement} is under way
+ * @param trustedCas how many CAs the members are told to trust
+ * @param hasNext whether the next CA is stored, and does not sign yet
  * @param createdAt of the CA that signs; empty if its key is lost
  * @param askedSince the owner wants no CA that is older than this
  * @param renewals when that CA is to be renewed. If its key is lost, when each certificate is
@@ -19,11 +19,35 @@ import java.util.stream.Stream;
 public record OwnCa(
     Instant at,
     boolean mayChange,
-    boolean exists,
-    boolean replacing,
+    Stored stored,
+    int trustedCas,
+    boolean hasNext,
     Optional<Instant> createdAt,
     Optional<Instant> askedSince,
     List<Instant> renewals) {
+
+  /**
+   * What the cluster has in its Secrets.
+   *
+   * @param ca whether there is a Secret for the CA, even one without a key
+   * @param others whether there is any Secret for certificates
+   * @param unused whether these come from an unknown CA, and no member uses a certificate yet
+   */
+  public record Stored(boolean ca, boolean others, boolean unused) {
+
+    /** Whether there is a CA, or members use the certificates of one whose key is lost. */
+    public boolean hasCa() {
+      return ca || (others && !unused);
+    }
+
+    /**
+     * Whether a certificate may be replaced without the steps of a {@link CaReplacement}. Members
+     * that use one of a CA that is not trusted would not accept a new one.
+     */
+    public boolean mayReplace(boolean ofTrustedCa) {
+      return ofTrustedCa || unused;
+    }
+  }
 
   /** What the issuer does about its CA. */
   public enum Step {
@@ -42,13 +66,18 @@ public record OwnCa(
   }
 
   public Step decide() {
-    if (!exists) {
+    if (!stored.hasCa()) {
       return mayChange ? Step.CREATE_FIRST : Step.WAIT;
     }
     if (!mayChange) {
       return Step.HOLD;
     }
-    return !replacing && isDue() ? Step.BEGIN_REPLACEMENT : Step.GO_ON;
+    return !isBeingReplaced() && isDue() ? Step.BEGIN_REPLACEMENT : Step.GO_ON;
+  }
+
+  /** Without the key of a CA, several trusted ones are what somebody else left. */
+  private boolean isBeingReplaced() {
+    return hasNext || (createdAt.isPresent() && trustedCas > 1);
   }
 
   private boolean isDue() {

@@ -67,7 +67,7 @@ class BackupRulesProperties extends BackupFixture {
   @Property
   @Tag("B02")
   @Label(
-      "A try whose pod is evicted, is on a silent node or has passed its deadline fails, is discarded, and is repeated within a minute")
+      "A try whose pod is evicted, is on a silent node or has passed its deadline fails, and is discarded. After its first failure, a backup that is due is tried again within a minute")
   void givenUpAndRepeated(
       @ForAll("unfinished") BackupTry.Progress progress, @ForAll @IntRange(max = 2) int cause) {
     BackupTry attempt = attempt(progress);

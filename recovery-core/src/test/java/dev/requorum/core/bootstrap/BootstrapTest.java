@@ -10,6 +10,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.core.bootstrap.BootstrapStep.Hold;
 import dev.requorum.core.bootstrap.BootstrapStep.Start;
+import dev.requorum.core.model.Look;
+import dev.requorum.core.model.Recorded;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.bootstrap.BootstrapAct;
 import dev.requorum.ports.bootstrap.BootstrapView;
@@ -19,6 +21,7 @@ import dev.requorum.ports.bootstrap.BootstrapView.Pod;
 import dev.requorum.ports.bootstrap.BootstrapView.PodState;
 import dev.requorum.ports.bootstrap.BootstrapView.Source;
 import dev.requorum.ports.bootstrap.FirstData;
+import dev.requorum.ports.record.RecoveryRecord;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -238,7 +241,14 @@ class BootstrapTest {
           }
         };
 
-    assertThat(Bootstrap.advance(port)).isInstanceOf(BootstrapStep.Hold.class);
+    RecoveryRecord wasHealthy = Look.of("3 voters").record();
+    RecoveryRecord inIncident =
+        Recorded.overdue(Look.of("lost")).withLastKnown(RecoveryRecord.empty().lastKnown());
+
+    assertThat(Bootstrap.advance(port, wasHealthy)).isInstanceOf(BootstrapStep.Start.class);
+    assertThat(Bootstrap.advance(port, inIncident)).isInstanceOf(BootstrapStep.Start.class);
+    assertThat(Bootstrap.advance(port, RecoveryRecord.empty()))
+        .isInstanceOf(BootstrapStep.Hold.class);
     assertThat(performed).containsExactly(BootstrapAct.CREATE_CLAIM);
   }
 }

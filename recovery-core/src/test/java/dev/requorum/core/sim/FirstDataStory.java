@@ -4,6 +4,7 @@ import dev.requorum.core.bootstrap.Bootstrap;
 import dev.requorum.core.bootstrap.BootstrapStep;
 import dev.requorum.ports.bootstrap.BootstrapView.Source;
 import dev.requorum.ports.bootstrap.FirstData;
+import dev.requorum.ports.record.RecoveryRecord;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -83,7 +84,8 @@ final class FirstDataStory {
           return call.proceed();
         };
     try {
-      BootstrapStep.Next next = Bootstrap.advance(mortal.wrap(FirstData.class, claim));
+      BootstrapStep.Next next =
+          Bootstrap.advance(mortal.wrap(FirstData.class, claim), RecoveryRecord.empty());
       report.detail("before the first start: %s", next);
       dieByChance(mayDie);
       if (next instanceof BootstrapStep.Hold hold) {

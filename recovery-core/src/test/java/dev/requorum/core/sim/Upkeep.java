@@ -21,7 +21,6 @@ import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * What one process of the operator does around the turns of its engine, in the order of the real
@@ -67,16 +66,15 @@ final class Upkeep {
         new OwnCa(
             now,
             true,
-            true,
-            before.isUnderWay(),
+            new OwnCa.Stored(true, true, false),
+            before.trusted().size(),
+            !before.newestInUse(),
             Optional.of(cas.createdAt),
             cas.askedSince,
             List.of());
     if (ca.decide() == OwnCa.Step.BEGIN_REPLACEMENT) {
       cas.createdAt = now;
-      before =
-          new CaReplacement<>(
-              before.trusted(), Set.of(Collections.max(before.newest()) + 1), false, now);
+      before = CaReplacement.awaiting(Collections.max(before.newest()) + 1, now, before.trusted());
     }
     String newest = "" + Collections.max(before.newest());
     Interceptor current = call -> world.kube.view();

@@ -4,6 +4,7 @@ import static dev.requorum.ports.Copy.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.core.model.Look;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -67,5 +68,29 @@ class CaReplacementTest extends CaFixture {
     withOldCertificate = Set.of("demo-2");
 
     assertThat(advance(IN_USE, LATER)).isEqualTo(IN_USE);
+  }
+
+  @Test
+  @DisplayName("of an own CA counts from its creation, and then from the last new certificate")
+  void ofOwnCa() {
+    Set<String> both = Set.of("old", "new");
+
+    assertThat(CaReplacement.awaiting("new", BEGUN, both)).isEqualTo(TRUSTED);
+    assertThat(CaReplacement.signedBy("new", List.of(LATER, BEGUN), both))
+        .isEqualTo(with(IN_USE, "since", LATER));
+  }
+
+  @Test
+  @DisplayName(
+      "passes on first and renewed certificates at once, and none while one has another CA")
+  void ofAnotherIssuer() {
+    Set<String> old = Set.of("old");
+    List<Set<String>> mixed = List.of(old, Set.of("new"));
+
+    assertThat(CaReplacement.passingOn(List.of(old, old), false, Set.of(), BEGUN))
+        .isEqualTo(new CaReplacement<>(old, old, true, BEGUN));
+    assertThat(CaReplacement.passingOn(mixed, false, old, BEGUN))
+        .isEqualTo(new CaReplacement<>(old, Set.of("old", "new"), false, BEGUN));
+    assertThat(CaReplacement.passingOn(mixed, true, old, BEGUN).newestInUse()).isTrue();
   }
 }

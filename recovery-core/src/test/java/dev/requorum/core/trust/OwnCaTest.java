@@ -20,7 +20,8 @@ class OwnCaTest {
       new OwnCa(
           NOW,
           true,
-          true,
+          new OwnCa.Stored(true, true, false),
+          1,
           false,
           Optional.of(EARLIER),
           Optional.empty(),
@@ -30,7 +31,7 @@ class OwnCaTest {
   @Test
   @DisplayName("is created only for a manifest that is followed")
   void first() {
-    OwnCa none = with(SOUND, "exists", false);
+    OwnCa none = with(SOUND, "stored", new OwnCa.Stored(false, false, false));
 
     assertThat(none.decide()).isEqualTo(Step.CREATE_FIRST);
     assertThat(with(none, "mayChange", false).decide()).isEqualTo(Step.WAIT);
@@ -42,7 +43,8 @@ class OwnCaTest {
   void aging() {
     assertThat(SOUND.decide()).isEqualTo(Step.GO_ON);
     assertThat(AGING.decide()).isEqualTo(Step.BEGIN_REPLACEMENT);
-    assertThat(with(AGING, "replacing", true).decide()).isEqualTo(Step.GO_ON);
+    assertThat(with(AGING, "hasNext", true).decide()).isEqualTo(Step.GO_ON);
+    assertThat(with(AGING, "trustedCas", 2).decide()).isEqualTo(Step.GO_ON);
     assertThat(with(AGING, "mayChange", false).decide()).isEqualTo(Step.HOLD);
   }
 
@@ -52,6 +54,26 @@ class OwnCaTest {
     assertThat(askedSince(NOW)).isEqualTo(Step.BEGIN_REPLACEMENT);
     assertThat(askedSince(NOW.plusSeconds(1))).isEqualTo(Step.GO_ON);
     assertThat(askedSince(EARLIER)).isEqualTo(Step.GO_ON);
+  }
+
+  @Test
+  @DisplayName("takes over from a CA whose key is lost by a replacement, however many are trusted")
+  void keyIsLost() {
+    OwnCa.Stored inUse = new OwnCa.Stored(false, true, false);
+    OwnCa withoutKey = with(with(AGING, "stored", inUse), "createdAt", Optional.empty());
+
+    assertThat(with(withoutKey, "trustedCas", 2).decide()).isEqualTo(Step.BEGIN_REPLACEMENT);
+    assertThat(inUse.mayReplace(false)).isFalse();
+    assertThat(inUse.mayReplace(true)).isTrue();
+  }
+
+  @Test
+  @DisplayName("replaces the certificates of an unknown CA at once while members serve plain text")
+  void leftOver() {
+    OwnCa.Stored leftOver = new OwnCa.Stored(false, true, true);
+
+    assertThat(with(SOUND, "stored", leftOver).decide()).isEqualTo(Step.CREATE_FIRST);
+    assertThat(leftOver.mayReplace(false)).isTrue();
   }
 
   private static Step askedSince(Instant since) {
