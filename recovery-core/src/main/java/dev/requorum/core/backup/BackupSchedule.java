@@ -4,6 +4,8 @@ import dev.requorum.core.internal.Sha256;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 
 /**
  * When a cluster's backups are due. Each cluster has a moment of its own in every interval, so many
@@ -42,7 +44,7 @@ record BackupSchedule(String uid, Duration every) {
   Instant retry(Instant now, int failures) {
     long doublings = Math.min(failures - 1L, LONGEST_DOUBLING);
     Duration pause = FIRST_PAUSE.multipliedBy(1L << doublings);
-    return now.plus(pause.compareTo(every) < 0 ? pause : every);
+    return now.plus(Collections.min(List.of(pause, every)));
   }
 
   /**

@@ -2,6 +2,7 @@ package dev.requorum.core.pace;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -52,7 +53,7 @@ public record StartQueue<C>(List<C> waiting, List<Instant> starts, boolean rebui
       return Optional.empty();
     }
     Duration wait = SHORTEST_WAIT.multipliedBy(1L + ahead / PLACES);
-    return Optional.of(wait.compareTo(LONGEST_WAIT) < 0 ? wait : LONGEST_WAIT);
+    return Optional.of(Collections.min(List.of(wait, LONGEST_WAIT)));
   }
 
   /** A start in the far future means that the clock was set back. */

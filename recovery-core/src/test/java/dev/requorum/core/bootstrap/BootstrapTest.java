@@ -251,4 +251,75 @@ class BootstrapTest {
         .isInstanceOf(BootstrapStep.Hold.class);
     assertThat(performed).containsExactly(BootstrapAct.CREATE_CLAIM);
   }
+
+  @Test
+  @DisplayName("a copy is restored only if its claim is there")
+  void copyNeedsItsClaim() {
+    source = Optional.of(Source.COPY);
+
+    for (ClaimState there : List.of(ClaimState.USED, ClaimState.UNUSED)) {
+      claim = there;
+      assertThat(decide().acts()).containsExactly(CREATE_POD);
+    }
+    claim = ClaimState.MISSING;
+    assertThat(decide().next()).hasFieldOrPropertyWithValue("reason", Reason.INVALID_SPEC);
+  }
+
+  @Test
+  @DisplayName("a pod that does not start says why")
+  void doesNotStart() {
+    pod = pod(PodState.UNDER_WAY, "no such Secret", false);
+
+    assertThat(decide().next())
+        .hasFieldOrPropertyWithValue(
+            "message", "Pod demo-bootstrap does not start: no such Secret");
+  }
+
+  @Test
+  @DisplayName("a failed pod stays for the whole minute")
+  void failedPodStays() {
+    pod = Optional.of(new Pod("demo-bootstrap", PodState.FAILED, "", false, Duration.ofMinutes(1)));
+
+    assertThat(decide().acts()).isEmpty();
+  }
+
+  @Test
+  @DisplayName("only a pod that succeeded says what was restored")
+  void restoredBesideAFailedPod() {
+    claim = ClaimState.RESTORED;
+    pod = pod(PodState.FAILED, "its error", true);
+
+    assertThat(decide().next())
+        .hasFieldOrPropertyWithValue(
+            "message", "The cluster began with the data that spec.bootstrap named");
+  }
+
+  @Test
+  @DisplayName("an unused claim is reserved before the pod of a bootstrap that was taken back goes")
+  void reservedBeforeThePodGoes() {
+    source = Optional.empty();
+    claim = ClaimState.UNUSED;
+    assertThat(decide()).isEqualTo(new BootstrapStep(List.of(), new Start()));
+
+    pod = pod(PodState.FAILED, "", false);
+    assertThat(decide().acts()).containsExactly(RESERVE_CLAIM);
+  }
+
+  @Test
+  @DisplayName("there is a warning unless the cluster gets the data that its manifest names")
+  void warnings() {
+    assertThat(new Hold(Reason.BOOTSTRAPPING, "", false).isWarning()).isFalse();
+    assertThat(new Hold(Reason.DATA_RESTORED, "", false).isWarning()).isFalse();
+    assertThat(new Hold(Reason.STARTED_EMPTY, "", false).isWarning()).isTrue();
+  }
+
+  @Test
+  @DisplayName(
+      "a cluster that was healthy with its data at the top of its volumes restored nothing")
+  void restoredNothing() {
+    assertThat(Bootstrap.restoredNothing(Look.of("3 voters").lastKnown())).isTrue();
+    assertThat(Bootstrap.restoredNothing(Look.of("never healthy").lastKnown())).isFalse();
+    assertThat(Bootstrap.restoredNothing(Look.of("directory on record: first-data-1").lastKnown()))
+        .isFalse();
+  }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -28,5 +29,12 @@ class DefragmentationDefectTest {
     var defect = DefragmentationDefect.among(List.of(versions.split(" ")));
 
     assertThat(defect.map(DefragmentationDefect::fixedIn)).isEqualTo(Optional.ofNullable(fixedIn));
+  }
+
+  @Test
+  @DisplayName("names the version to upgrade to")
+  void advice() {
+    assertThat(new DefragmentationDefect("3.6.4", "3.6.5").advice())
+        .startsWith("Upgrade to etcd 3.6.5 or newer: 3.6.4 is only defragmented when it is full");
   }
 }

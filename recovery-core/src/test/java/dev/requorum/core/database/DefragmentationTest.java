@@ -11,7 +11,9 @@ import static dev.requorum.ports.Copy.with;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.requorum.core.Decision;
 import dev.requorum.core.database.Databases.Size;
+import dev.requorum.core.engine.Turn;
 import dev.requorum.core.model.Look;
 import java.time.Duration;
 import java.time.LocalTime;
@@ -169,5 +171,15 @@ class DefragmentationTest {
 
   private Optional<String> step(Look look) {
     return Defragmentation.decide(goal, look.turn(), record).map(UpkeepStep::words);
+  }
+
+  @Test
+  @DisplayName("does not begin during the alarm CORRUPT, even if the engine has nothing to do")
+  void corrupt() {
+    Look look = allOf(FRAGMENTED);
+    Decision calm = look.turn().decision();
+    Turn corrupt = with(look.but("1 is corrupt").turn(), "decision", calm);
+
+    assertThat(Defragmentation.decide(goal, corrupt, record)).isEmpty();
   }
 }

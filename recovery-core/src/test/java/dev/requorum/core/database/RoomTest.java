@@ -2,6 +2,7 @@ package dev.requorum.core.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.requorum.ports.Copy;
 import dev.requorum.ports.kubernetes.VolumeMarks;
 import dev.requorum.ports.kubernetes.VolumeMarks.KeptDirectory;
 import dev.requorum.ports.kubernetes.VolumeView;
@@ -79,5 +80,27 @@ class RoomTest {
     var capacity = OptionalLong.of(megabytes * MB);
     return new VolumeView(
         "claim", member, "uid", true, false, false, capacity, VolumeMarks.none(), Optional.empty());
+  }
+
+  @Test
+  @DisplayName(
+      "counts its quota if the claim holds exactly as much, and needs a byte beside a copy")
+  void borders() {
+    Room room = room(1000, claim("demo-0", 2384));
+
+    assertThat(room.nearerClaim()).isEmpty();
+    assertThat(room.holdsCopy(1000 * MB)).isFalse();
+    assertThat(room.holdsCopy(1000 * MB - 1)).isTrue();
+  }
+
+  @Test
+  @DisplayName("does not count the directory in use as former data")
+  void directoryInUse() {
+    var inUse = new VolumeMarks.KeptDirectory("incident", Optional.of("new"));
+    var marks = new VolumeMarks(Optional.of("new"), Optional.empty(), List.of(inUse));
+
+    Room room = room(1, Copy.with(claim("demo-0", 1000), "marks", marks));
+
+    assertThat(room.claim().orElseThrow().formerDirectories()).isZero();
   }
 }

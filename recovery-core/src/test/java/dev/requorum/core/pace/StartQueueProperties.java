@@ -1,13 +1,13 @@
 package dev.requorum.core.pace;
 
 import static dev.requorum.core.pace.StartQueue.PLACES;
+import static dev.requorum.core.pace.StartQueueTest.NOW;
+import static dev.requorum.core.pace.StartQueueTest.mayStart;
+import static dev.requorum.core.pace.StartQueueTest.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
-import java.time.Instant;
-import java.util.Collections;
 import java.util.List;
-import java.util.stream.IntStream;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Label;
@@ -17,8 +17,6 @@ import net.jqwik.api.constraints.IntRange;
 
 @Label("Many new clusters")
 class StartQueueProperties {
-
-  private static final Instant NOW = Instant.parse("2026-01-31T12:00:00Z");
 
   @Property(tries = 512)
   @Tag("O04")
@@ -75,16 +73,5 @@ class StartQueueProperties {
     assertThat(waits).isSorted().endsWith(Duration.ofSeconds(30));
     assertThat(waits.subList(0, PLACES)).containsOnly(Duration.ofMillis(500));
     assertThat(waits.get(PLACES)).isEqualTo(Duration.ofSeconds(1));
-  }
-
-  private static StartQueue<Integer> queue(int waiting, int starting, boolean rebuilding) {
-    return new StartQueue<>(
-        IntStream.range(0, waiting).boxed().toList(),
-        Collections.nCopies(starting, NOW),
-        rebuilding);
-  }
-
-  private static List<Integer> mayStart(StartQueue<Integer> queue, Instant now) {
-    return queue.waiting().stream().filter(one -> queue.waitOf(one, now).isEmpty()).toList();
   }
 }

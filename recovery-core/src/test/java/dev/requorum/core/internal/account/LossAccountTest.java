@@ -211,4 +211,21 @@ class LossAccountTest {
     MemberStatus now = after.seen().etcd().status("demo-0").orElseThrow();
     return LossAccount.of(look.seen(), Recorded.rebuilding(look, Step.VERIFY, plan, 1), now);
   }
+
+  @Test
+  @DisplayName("it says how many later backups were damaged or missing")
+  void laterBackups() {
+    assertThat(messageAfterUnusable(1)).contains(", because a later one was damaged or missing,");
+    assertThat(messageAfterUnusable(2)).contains(", because 2 later ones were damaged or missing,");
+  }
+
+  private static String messageAfterUnusable(int backups) {
+    Look look = Look.of("3 voters");
+    var unusable = Collections.nCopies(backups, new UnusableBackup(Recorded.backup(5), "damaged"));
+    RecoveryRecord record =
+        Recorded.but(
+            Recorded.rebuilding(look, Step.VERIFY, RESTORE, 1), "unusableBackups", unusable);
+    return LossAccount.of(look.seen(), record, look.seen().etcd().status("demo-0").orElseThrow())
+        .message();
+  }
 }

@@ -18,4 +18,12 @@ class WordsTest {
     assertThat(Words.quote("x".repeat(100))).isEqualTo("x".repeat(100));
     assertThat(Words.quote("x".repeat(101))).isEqualTo("x".repeat(99) + "…");
   }
+
+  @Test
+  @DisplayName("words that just fit into a message are not cut")
+  void justFits() {
+    String said = "x".repeat(Words.LONGEST);
+
+    assertThat(Words.around("", said, "")).isEqualTo(said);
+  }
 }

@@ -3,6 +3,7 @@ package dev.requorum.core.internal.growth;
 import static dev.requorum.core.model.Expected.assertStep;
 
 import dev.requorum.core.model.Look;
+import dev.requorum.ports.Fact;
 import dev.requorum.ports.Reason;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -90,5 +91,14 @@ class AlarmsTest {
     assertStep(
         rebuilt.growth(), "ClearAlarm memberID:265 alarm:CORRUPT", Reason.CLEARING_ALARM, null);
     assertStep(named.growth(), "wait", Reason.NO_MAJORITY, "...no other voter...");
+  }
+
+  @Test
+  @DisplayName("the message says why a voter that answers was not compared")
+  void whyNotCompared() {
+    Look look =
+        Look.of(NAMES_DEMO_0).but("0 1 has hash 1").answer(2, "hash", Fact.unknown("timed out"));
+
+    assertStep(look.growth(), "wait", Reason.COMPARING_MEMBERS, "...the data of demo-2: timed out");
   }
 }

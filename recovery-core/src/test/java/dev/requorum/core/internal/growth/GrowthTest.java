@@ -246,4 +246,12 @@ class GrowthTest {
     assertThat(StoppedVoters.run(look.but("flag not marked").seen(), Stream.of("demo-2")))
         .isEmpty();
   }
+
+  @Test
+  @DisplayName("a stranded volume that somebody bound to another claim is put aside by that claim")
+  void strandedUnderAnotherClaim() {
+    Look look = Look.of("1 volume bound again; 1 stranded").but("1 stranded 600 s ago");
+
+    step(look, "Remove 101 and demo-1 new", Reason.MEMBER_REPLACED, null);
+  }
 }

@@ -1,5 +1,6 @@
 package dev.requorum.core.internal.plan;
 
+import static dev.requorum.core.model.Expected.assertStep;
 import static dev.requorum.ports.Copy.with;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.argumentSet;
@@ -121,7 +122,11 @@ class LastBackupTest {
         Look.of(ALL_GONE + "0 a member; 0 pod runs; 0 new volume; 0 knows no leader")
             .but("0 answers as member 9; 0 answers as of cluster 9");
 
-    assertThat(look.decide(Recorded.overdue(look)).reason()).isEqualTo(Reason.SURVIVOR_NOT_HEALTHY);
+    assertStep(
+        look.decide(Recorded.overdue(look)),
+        "block",
+        Reason.SURVIVOR_NOT_HEALTHY,
+        "Not restoring the backup to demo-0: ...");
   }
 
   @Test

@@ -160,4 +160,12 @@ class PlanTest {
   private static Plan plan(Look look) {
     return Plan.of(new Situation(look.seen(), look.assess(), Recorded.overdue(look), POLICY));
   }
+
+  @Test
+  @DisplayName("a survivor that answers is not waited for because its node is silent")
+  void survivorOnASilentNode() {
+    Look look = Look.of("lost; 2 node silent");
+
+    assertThat(look.decide(Recorded.overdue(look)).message()).doesNotContain("may be alive");
+  }
 }

@@ -91,9 +91,16 @@ public final class Rebuilds {
   }
 
   static Decision next(Look look, RecoveryRecord before) {
+    return Rebuild.next(situation(look, before), SurvivorHealth.leadsItself());
+  }
+
+  static RebuildContext context(Look look, RecoveryRecord before) {
+    return new RebuildContext(situation(look, before), SurvivorHealth.leadsItself());
+  }
+
+  private static Situation situation(Look look, RecoveryRecord before) {
     Observation seen = look.seen();
     Assessment assessment = QuorumAssessor.assess(seen, before.lastKnown());
-    Situation now = new Situation(seen, assessment, before, RecoveryPolicy.defaults());
-    return Rebuild.next(now, SurvivorHealth.leadsItself());
+    return new Situation(seen, assessment, before, RecoveryPolicy.defaults());
   }
 }

@@ -19,6 +19,7 @@ import dev.requorum.ports.kubernetes.RestoreView.State;
 import dev.requorum.ports.kubernetes.VolumeMarks;
 import dev.requorum.ports.record.Backup;
 import dev.requorum.ports.record.Incident;
+import dev.requorum.ports.record.Phase;
 import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.Step;
@@ -114,7 +115,9 @@ class RestoreTroubleTest {
     thenFails(Cause.OTHER, "access denied");
     assertThat(nextOrder()).isEqualTo("demo/1");
 
-    assertThat(incident(thenFails(Cause.BACKUP_MISSING, "none")).unusableBackups()).isEmpty();
+    Decision third = thenFails(Cause.BACKUP_MISSING, "none");
+    assertStep(third, "DiscardRestore", Reason.RESTORING, null);
+    assertThat(incident(third).unusableBackups()).isEmpty();
     assertThat(nextOrder()).isEqualTo("copy:demo/1");
     assertStep(
         thenFails(Cause.OTHER, "access denied"),
@@ -282,5 +285,55 @@ class RestoreTroubleTest {
 
   private static Incident incident(Decision decision) {
     return decision.next().incident().orElseThrow();
+  }
+
+  @Test
+  @DisplayName("the claim that the member was last seen with stays")
+  void ownClaim() {
+    look.but("0 own volume");
+    RebuildContext context =
+        Rebuilds.context(look, Recorded.rebuilding(look, Step.RESTORE, PLAN, 1));
+    RestoreView pod =
+        pod(1, State.UNDER_WAY, Cause.EMPTY_VOLUME_MISPLACED, "")
+            .value()
+            .orElseThrow()
+            .orElseThrow();
+
+    Optional<Decision> decision =
+        new UnscheduledRestore(context, pod, context.incident.restore().orElseThrow()).next();
+
+    assertStep(decision.orElseThrow(), "wait", Reason.RESTORE_UNSCHEDULABLE, null);
+  }
+
+  @Test
+  @DisplayName("the next incident remembers a damaged backup while an earlier one is left")
+  void remembered() {
+    fails(1, Cause.BACKUP_DAMAGED, "its hash differs");
+
+    assertThat(observedAnew().unusableBackups())
+        .map(UnusableBackup::backup)
+        .containsExactly(NEWEST);
+  }
+
+  @Test
+  @DisplayName("the last backup is not given up. When its pod is deleted, all are tried again")
+  void lastBackup() {
+    look.remains = Fact.known(new Remains(Optional.of(NEWEST), Map.of(), Set.of()));
+
+    assertStep(
+        fails(1, Cause.BACKUP_DAMAGED, "its hash differs"),
+        "block",
+        Reason.BACKUP_UNUSABLE,
+        "...no other one is left...");
+    assertThat(incident(then(Fact.known(Optional.empty()))).abandoned()).isTrue();
+    assertThat(observedAnew().unusableBackups()).isEmpty();
+  }
+
+  /** The incident that follows an abandoned one, once the StatefulSet runs all voters again. */
+  private Incident observedAnew() {
+    look.but("called off; pods 0 to 2");
+    Incident next = incident(then(Fact.known(Optional.empty())));
+    assertThat(next.phase()).isEqualTo(Phase.DETECTING);
+    return next;
   }
 }

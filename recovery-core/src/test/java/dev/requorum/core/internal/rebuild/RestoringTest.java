@@ -13,6 +13,7 @@ import dev.requorum.ports.kubernetes.RestoreOrder;
 import dev.requorum.ports.kubernetes.VolumeMark;
 import dev.requorum.ports.kubernetes.VolumeMarks;
 import dev.requorum.ports.kubernetes.VolumeMarks.KeptDirectory;
+import dev.requorum.ports.record.KnownMember;
 import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.Step;
 import dev.requorum.ports.record.Strategy;
@@ -139,5 +140,27 @@ class RestoringTest {
 
   private static Look ofBytes(long capacity, String given) {
     return stopped(given).volume(2, "capacity", OptionalLong.of(capacity));
+  }
+
+  @Test
+  @DisplayName("the pod that made the directory is deleted once the survivor is to start")
+  void podIsDeleted() {
+    Look look = Rebuilds.look("started; 2 no pod; restored", Strategy.RESTORE);
+
+    Decision decision = Rebuilds.next(look, Rebuilds.at(Step.ADOPT, Strategy.RESTORE));
+
+    assertStep(decision, "DiscardRestore", Reason.ADOPTING, "...it succeeded");
+  }
+
+  @Test
+  @DisplayName("the survivor is recorded with its claim when it serves")
+  void claimIsRecorded() {
+    Look look = Rebuilds.look("serves", Strategy.RESTORE);
+
+    RecoveryRecord next = Rebuilds.next(look, Rebuilds.at(Step.VERIFY, Strategy.RESTORE)).next();
+
+    assertThat(next.lastKnown().members())
+        .map(KnownMember::volumeUid)
+        .containsExactly(Optional.of("claim-2"));
   }
 }
