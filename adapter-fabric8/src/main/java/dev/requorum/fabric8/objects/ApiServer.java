@@ -36,8 +36,8 @@ public final class ApiServer {
   /** How long one request may take; the client allows itself as much again to notice. */
   public static final Duration REQUEST_LIMIT = Duration.ofSeconds(5);
 
-  /** A node has about 15 KB, so that no page takes long or much memory. */
-  private static final long NODES_PER_PAGE = 500;
+  /** A node has about 15 KB, and the client holds several copies of a page while it reads it. */
+  private static final long NODES_PER_PAGE = 100;
 
   private static final int TRIES = 5;
   private static final String PATH = "/api/v1/namespaces/%s/%s/%s";

@@ -86,6 +86,7 @@ class ApiServerTest {
     List.of("a", "b", "c", "d").forEach(new ControlPlaneWorld()::addNode);
 
     assertThat(new ApiServer(ControlPlane.shared().admin()).readNodes(2))
+        .allMatch(node -> node.getMetadata().getManagedFields().isEmpty())
         .extracting(node -> node.getMetadata().getName())
         .containsExactly("a", "b", "c", "d", "spare");
   }
