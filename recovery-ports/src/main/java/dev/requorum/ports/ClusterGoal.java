@@ -1,6 +1,7 @@
 package dev.requorum.ports;
 
 import java.net.URI;
+import java.time.Instant;
 import java.util.Optional;
 
 /**
@@ -12,6 +13,7 @@ import java.util.Optional;
  * @param recovery what may be done when the quorum is lost
  * @param domain the DNS domain in the members' names
  * @param vocabulary how messages refer to the cluster's resource
+ * @param compareAfter the voters' hashes are compared, unless that was done since this time
  */
 public record ClusterGoal(
     ClusterRef cluster,
@@ -20,10 +22,31 @@ public record ClusterGoal(
     Optional<String> acknowledgedIncident,
     RecoveryWish recovery,
     String domain,
-    Vocabulary vocabulary) {
+    Vocabulary vocabulary,
+    Optional<Instant> compareAfter) {
 
   /** The annotation of an EtcdCluster by which a human acknowledges an incident's data loss. */
   public static final String ACKNOWLEDGED_BY = "operator.etcd.io/acknowledge-data-loss";
+
+  /** Creates a goal that asks for no comparison. */
+  public ClusterGoal(
+      ClusterRef cluster,
+      int size,
+      Scheme scheme,
+      Optional<String> acknowledgedIncident,
+      RecoveryWish recovery,
+      String domain,
+      Vocabulary vocabulary) {
+    this(
+        cluster,
+        size,
+        scheme,
+        acknowledgedIncident,
+        recovery,
+        domain,
+        vocabulary,
+        Optional.empty());
+  }
 
   /** Creates a goal whose messages refer to an EtcdCluster. */
   public ClusterGoal(
@@ -71,11 +94,17 @@ public record ClusterGoal(
 
   public ClusterGoal with(Scheme other) {
     return new ClusterGoal(
-        cluster, size, other, acknowledgedIncident, recovery, domain, vocabulary);
+        cluster, size, other, acknowledgedIncident, recovery, domain, vocabulary, compareAfter);
   }
 
   public ClusterGoal withVocabulary(Vocabulary words) {
-    return new ClusterGoal(cluster, size, scheme, acknowledgedIncident, recovery, domain, words);
+    return new ClusterGoal(
+        cluster, size, scheme, acknowledgedIncident, recovery, domain, words, compareAfter);
+  }
+
+  public ClusterGoal comparingAfter(Optional<Instant> time) {
+    return new ClusterGoal(
+        cluster, size, scheme, acknowledgedIncident, recovery, domain, vocabulary, time);
   }
 
   /** Returns the advertised peer URL of a member, which uses its name in the headless Service. */

@@ -18,6 +18,10 @@ public enum Reason implements Worded {
   NO_MAJORITY,
   /** A member may be corrupt, and not all voters could be compared yet. */
   COMPARING_MEMBERS,
+  /** The volume of a member is damaged or empty, and the member is not replaced yet. */
+  MEMBER_DAMAGED,
+  /** The disks of the voters are being read. */
+  READING_DISKS,
   /** It is unknown whether there is a quorum. */
   QUORUM_UNDETERMINED,
   /** The only member does not run, or lost its data, and no other member has a copy. */
@@ -138,7 +142,7 @@ public enum Reason implements Worded {
   MEMBER_UNHEALTHY,
   /** A member is being removed. */
   REMOVING_MEMBER,
-  /** A member that lost its disk was removed and is added anew. */
+  /** A member that lost its disk, or has bad data, is removed and added anew. */
   MEMBER_REPLACED,
   /** A claim of a former member is in the way of a new one and is being deleted. */
   DISCARDING_VOLUME,
@@ -198,6 +202,12 @@ public enum Reason implements Worded {
   DATABASE_HAS_ROOM,
   /** The database is near its quota, or grows so fast that it soon will be. */
   DATABASE_FILLING,
+  /** A member does not run, and its volume is full. */
+  VOLUME_FULL,
+  /** No member reports that its disk is slow. */
+  DISKS_FAST,
+  /** A member waits long for its disk. */
+  DISK_SLOW,
   /** The free space in the database of a member is being given back. */
   DEFRAGMENTING
 }

@@ -10,11 +10,26 @@ import java.util.Optional;
  * @param strategy empty to use the best strategy for the cluster's etcd version
  * @param approvedPlan the hash of the plan that a human approves; empty if none
  * @param maxBackupAge a backup that is older than this at the time of the loss needs an approval
+ * @param survivor the ordinal of the member that a human wants the cluster rebuilt from, without a
+ *     grace period
  */
 public record RecoveryWish(
-    Mode mode, Optional<Strategy> strategy, Optional<String> approvedPlan, Duration maxBackupAge) {
+    Mode mode,
+    Optional<Strategy> strategy,
+    Optional<String> approvedPlan,
+    Duration maxBackupAge,
+    Optional<Integer> survivor) {
 
   private static final Duration DEFAULT_AGE = Duration.ofHours(2);
+
+  /** Creates settings without a survivor. */
+  public RecoveryWish(
+      Mode mode,
+      Optional<Strategy> strategy,
+      Optional<String> approvedPlan,
+      Duration maxBackupAge) {
+    this(mode, strategy, approvedPlan, maxBackupAge, Optional.empty());
+  }
 
   /** Creates settings with a maximum backup age of two hours. */
   public RecoveryWish(Mode mode, Optional<Strategy> strategy, Optional<String> approvedPlan) {
@@ -23,6 +38,9 @@ public record RecoveryWish(
 
   /** The annotation of an EtcdCluster by which a human approves a plan. */
   public static final String APPROVED_BY = "operator.etcd.io/approve-recovery";
+
+  /** The annotation of an EtcdCluster by which a human chooses the survivor. */
+  public static final String CHOSEN_BY = "operator.etcd.io/recover-cluster-from";
 
   /** Who decides that a cluster is rebuilt ({@code spec.recovery.mode}). */
   public enum Mode implements Worded {

@@ -1,6 +1,8 @@
 package dev.requorum.ports.etcd;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /** Queries all etcd members in parallel and changes nothing. */
 public interface MemberProbe {
@@ -28,5 +30,16 @@ public interface MemberProbe {
    */
   default EtcdView probeAgain(EtcdView healthy, ProbeLimits limits) {
     return probe(healthy.answers().values().stream().map(MemberAnswer::endpoint).toList(), limits);
+  }
+
+  /**
+   * Gets the hashes of these members at one revision. That takes a while, so the first call only
+   * begins it, and a later call with the same members returns the result, once. A member that gave
+   * no hash is left out.
+   *
+   * @return empty while it is under way. The default implementation never has a result
+   */
+  default Optional<Map<MemberId, DataHash>> hashes(List<MemberEndpoint> members) {
+    return Optional.empty();
   }
 }

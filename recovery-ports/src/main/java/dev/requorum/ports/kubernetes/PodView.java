@@ -83,4 +83,9 @@ public record PodView(
         ? Optional.empty()
         : LASTING.matcher(detail).results().map(MatchResult::group).findFirst();
   }
+
+  /** Whether this is the same pod, and its etcd has neither started nor ended since. */
+  public boolean isStill(PodView now) {
+    return uid.equals(now.uid) && restarts == now.restarts && running == now.running;
+  }
 }

@@ -12,6 +12,8 @@ import java.util.Optional;
  * @param directory the name of the directory to create, which was never written to
  * @param newCluster what the member's database is restored as; empty if its data is copied as it is
  * @param backup the name of the backup to restore; empty to use the member's data
+ * @param drains whether the entries that only the member's log has are kept, too. {@link
+ *     RestoreView#drains} says whether that is done
  */
 public record RestoreOrder(
     String survivor,
@@ -19,7 +21,18 @@ public record RestoreOrder(
     Optional<String> from,
     String directory,
     Optional<NewCluster> newCluster,
-    Optional<String> backup) {
+    Optional<String> backup,
+    boolean drains) {
+  /** Creates an order that does not drain. */
+  public RestoreOrder(
+      String survivor,
+      String volumeUid,
+      Optional<String> from,
+      String directory,
+      Optional<NewCluster> newCluster,
+      Optional<String> backup) {
+    this(survivor, volumeUid, from, directory, newCluster, backup, false);
+  }
 
   /** Creates an order for the member's own data. */
   public RestoreOrder(

@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param cause what kind of trouble that is
  * @param stuckSince when it was created, if none of its containers has started and Kubernetes
  *     reports an obstacle, such as a volume that cannot be mounted
+ * @param drains whether it keeps the entries that only the member's log has
  */
 public record RestoreView(
     String pod,
@@ -23,7 +24,21 @@ public record RestoreView(
     boolean terminating,
     String detail,
     Cause cause,
-    Optional<Instant> stuckSince) {
+    Optional<Instant> stuckSince,
+    boolean drains) {
+  /** Creates a view of a pod that does not drain. */
+  public RestoreView(
+      String pod,
+      String uid,
+      String directory,
+      State state,
+      Optional<String> node,
+      boolean terminating,
+      String detail,
+      Cause cause,
+      Optional<Instant> stuckSince) {
+    this(pod, uid, directory, state, node, terminating, detail, cause, stuckSince, false);
+  }
 
   /** Creates a view of a pod that is not known to be stuck. */
   public RestoreView(
@@ -70,7 +85,9 @@ public record RestoreView(
     /** It failed because the backup is not what was stored. */
     BACKUP_DAMAGED,
     /** It failed because the place of the backup answered that it has no such backup. */
-    BACKUP_MISSING
+    BACKUP_MISSING,
+    /** It failed because the log could not be applied. A try that does not drain may succeed. */
+    DRAIN_FAILED
   }
 
   public enum State {

@@ -95,4 +95,17 @@ public interface Workload {
    * healthy member down. Succeeds if the claim with {@code uid} no longer exists.
    */
   Outcome replaceVolume(ClusterRef cluster, String member, String uid);
+
+  /**
+   * Takes a volume with bad data away from its member. Sets the reclaim policy of the
+   * PersistentVolume to {@code Retain}, then deletes the claim and the pod. It asks no disruption
+   * budget.
+   *
+   * <p>Refused if the pod was replaced, or its etcd has started or ended since it was seen, unless
+   * the claim is marked for deletion already. Succeeds if the claim with {@code uid} no longer
+   * exists.
+   */
+  default Outcome setAside(ClusterRef cluster, PodView seen, String uid) {
+    return Outcome.refused("this adapter cannot set the volume of %s aside".formatted(seen.name()));
+  }
 }

@@ -16,6 +16,8 @@ import java.util.OptionalLong;
  *     survivor's own
  * @param hash 16 hexadecimal digits that cover the plan and its evidence. An approval names the
  *     hash, so it applies to no other plan
+ * @param drains whether the survivor's log has entries that its database lacks
+ * @param unusableVolumes the uids of the voters' claims whose database was found damaged or missing
  */
 public record RecoveryPlan(
     Strategy strategy,
@@ -25,7 +27,31 @@ public record RecoveryPlan(
     List<PassedOver> passedOver,
     OptionalLong databaseBytes,
     Optional<Backup> backup,
-    String hash) {
+    String hash,
+    boolean drains,
+    List<String> unusableVolumes) {
+  /** Creates a plan for which no disk was read. */
+  public RecoveryPlan(
+      Strategy strategy,
+      String why,
+      Survivor survivor,
+      long revisionBump,
+      List<PassedOver> passedOver,
+      OptionalLong databaseBytes,
+      Optional<Backup> backup,
+      String hash) {
+    this(
+        strategy,
+        why,
+        survivor,
+        revisionBump,
+        passedOver,
+        databaseBytes,
+        backup,
+        hash,
+        false,
+        List.of());
+  }
 
   /** Creates a plan that uses the survivor's own data. */
   public RecoveryPlan(
@@ -52,6 +78,7 @@ public record RecoveryPlan(
 
   public RecoveryPlan {
     passedOver = List.copyOf(passedOver);
+    unusableVolumes = List.copyOf(unusableVolumes);
     if (revisionBump < 0) {
       throw new IllegalArgumentException("revisionBump must be 0 or more, not " + revisionBump);
     }

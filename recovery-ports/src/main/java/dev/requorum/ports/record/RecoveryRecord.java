@@ -1,5 +1,6 @@
 package dev.requorum.ports.record;
 
+import dev.requorum.ports.etcd.MemberId;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -12,18 +13,35 @@ import java.util.stream.Stream;
  * @param attempts how many destructive rebuilds began in the cluster's whole life; never decreases
  * @param incident the current incident, or the last one
  * @param history earlier incidents, oldest first, at most {@value #HISTORY_LIMIT}
+ * @param replacements the members that were given up for their data, oldest first, at most as many
+ * @param hashCheck empty if the voters were never compared
+ * @param spentChoice the value of {@link dev.requorum.ports.RecoveryWish#survivor} that was seen
+ *     while the cluster had a quorum. It does not apply to a later loss
  */
 public record RecoveryRecord(
-    int attempts, Optional<Incident> incident, List<Incident> history, LastKnown lastKnown) {
+    int attempts,
+    Optional<Incident> incident,
+    List<Incident> history,
+    LastKnown lastKnown,
+    List<Replacement> replacements,
+    Optional<HashCheck> hashCheck,
+    Optional<Integer> spentChoice) {
 
   /** How many earlier incidents are kept. */
   public static final int HISTORY_LIMIT = 10;
+
+  /** Creates a record without replacements, comparisons or a choice. */
+  public RecoveryRecord(
+      int attempts, Optional<Incident> incident, List<Incident> history, LastKnown lastKnown) {
+    this(attempts, incident, history, lastKnown, List.of(), Optional.empty(), Optional.empty());
+  }
 
   public RecoveryRecord {
     if (attempts < 0) {
       throw new IllegalArgumentException("attempts must be 0 or more, not " + attempts);
     }
     history = List.copyOf(history);
+    replacements = List.copyOf(replacements);
   }
 
   /** Returns the record of a cluster without history. */
@@ -71,18 +89,46 @@ public record RecoveryRecord(
   }
 
   public RecoveryRecord withIncident(Optional<Incident> next) {
-    return new RecoveryRecord(attempts, next, history, lastKnown);
+    return new RecoveryRecord(
+        attempts, next, history, lastKnown, replacements, hashCheck, spentChoice);
   }
 
   public RecoveryRecord withLastKnown(LastKnown next) {
-    return new RecoveryRecord(attempts, incident, history, next);
+    return new RecoveryRecord(
+        attempts, incident, history, next, replacements, hashCheck, spentChoice);
   }
 
   public RecoveryRecord withOneMoreAttempt() {
-    return new RecoveryRecord(attempts + 1, incident, history, lastKnown);
+    return new RecoveryRecord(
+        attempts + 1, incident, history, lastKnown, replacements, hashCheck, spentChoice);
   }
 
   public RecoveryRecord withHistory(List<Incident> next) {
-    return new RecoveryRecord(attempts, incident, next, lastKnown);
+    return new RecoveryRecord(
+        attempts, incident, next, lastKnown, replacements, hashCheck, spentChoice);
+  }
+
+  /** Adds a replacement, and drops the oldest one if there are too many. */
+  public RecoveryRecord with(Replacement added) {
+    List<Replacement> next =
+        Stream.concat(replacements.stream(), Stream.of(added))
+            .skip(Math.max(0, replacements.size() + 1 - HISTORY_LIMIT))
+            .toList();
+    return new RecoveryRecord(attempts, incident, history, lastKnown, next, hashCheck, spentChoice);
+  }
+
+  public RecoveryRecord with(HashCheck next) {
+    return new RecoveryRecord(
+        attempts, incident, history, lastKnown, replacements, Optional.of(next), spentChoice);
+  }
+
+  public RecoveryRecord withSpentChoice(Optional<Integer> next) {
+    return new RecoveryRecord(
+        attempts, incident, history, lastKnown, replacements, hashCheck, next);
+  }
+
+  /** The voters whose data was not that of a majority when they were last compared. */
+  public List<MemberId> differing() {
+    return hashCheck.map(HashCheck::differing).orElse(List.of());
   }
 }

@@ -1,6 +1,7 @@
 package dev.requorum.ports.record;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
@@ -13,9 +14,24 @@ import java.util.OptionalLong;
  *     survivor ran since and may have new data
  * @param unusableFiles of a backup and its copy, the names of those that were damaged or missing
  *     when they were last tried
+ * @param drains whether the try is to keep the entries that only the survivor's log has
+ * @param whyNotDrained why such entries are not kept
+ * @param kept what the directory is certain to have; empty if nothing is, and before the point of
+ *     no return
  */
 public record RestoreTry(
-    int number, OptionalLong capacity, boolean unusable, List<String> unusableFiles) {
+    int number,
+    OptionalLong capacity,
+    boolean unusable,
+    List<String> unusableFiles,
+    boolean drains,
+    Optional<String> whyNotDrained,
+    Optional<Kept> kept) {
+  /** Creates a try that does not drain. */
+  public RestoreTry(
+      int number, OptionalLong capacity, boolean unusable, List<String> unusableFiles) {
+    this(number, capacity, unusable, unusableFiles, false, Optional.empty(), Optional.empty());
+  }
 
   /** Creates a try before which no file was found damaged or missing. */
   public RestoreTry(int number, OptionalLong capacity, boolean unusable) {
@@ -30,10 +46,29 @@ public record RestoreTry(
   }
 
   public RestoreTry asUnusable() {
-    return new RestoreTry(number, capacity, true, unusableFiles);
+    return new RestoreTry(number, capacity, true, unusableFiles, drains, whyNotDrained, kept);
   }
 
   public RestoreTry withUnusableFiles(List<String> names) {
-    return new RestoreTry(number, capacity, unusable, names);
+    return new RestoreTry(number, capacity, unusable, names, drains, whyNotDrained, kept);
+  }
+
+  /** The try after this one, on a volume of this capacity. */
+  public RestoreTry next(OptionalLong now) {
+    return new RestoreTry(
+        number + 1, now, false, unusableFiles, drains, whyNotDrained, Optional.empty());
+  }
+
+  public RestoreTry draining() {
+    return new RestoreTry(number, capacity, unusable, unusableFiles, true, Optional.empty(), kept);
+  }
+
+  public RestoreTry notDraining(String why) {
+    return new RestoreTry(number, capacity, unusable, unusableFiles, false, Optional.of(why), kept);
+  }
+
+  public RestoreTry keeping(Optional<Kept> certain) {
+    return new RestoreTry(
+        number, capacity, unusable, unusableFiles, drains, whyNotDrained, certain);
   }
 }

@@ -7,7 +7,8 @@ import dev.requorum.ports.etcd.MemberId;
  * The voter that the cluster is rebuilt from, as it was when it was chosen.
  *
  * @param raftTerm 0 if it is not known
- * @param raftIndex the committed one; 0 if it is not known
+ * @param raftIndex the committed one, or the last one on its disk if it did not answer; 0 if it is
+ *     not known
  * @param revision its newest revision; a lower bound with {@link Basis#LAST_SEEN}
  * @param basis the source of these values
  */
@@ -25,8 +26,9 @@ public record Survivor(
     /** The values are exact: they come from the member or its backup. */
     ANSWERED,
     /**
-     * The member did not answer because it restarted without a quorum. The revision is the last one
-     * seen before the loss, and a lower bound. Term and index are unknown.
+     * The member did not answer, and its revision is a lower bound. The values are those on its
+     * disk. If that was not read, term and index are unknown, and the revision is the last one seen
+     * before the loss.
      */
     LAST_SEEN
   }
@@ -45,5 +47,10 @@ public record Survivor(
   /** Whether it answered when it was chosen. */
   public boolean answered() {
     return basis == Basis.ANSWERED;
+  }
+
+  /** Whether it did not answer, and was chosen by what its disk holds. */
+  public boolean wasRead() {
+    return !answered() && raftIndex > 0;
   }
 }

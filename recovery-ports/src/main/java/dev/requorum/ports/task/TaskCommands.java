@@ -27,6 +27,23 @@ public final class TaskCommands {
   /** Takes a mount, a directory, and the namespace and name of a cluster. */
   public static final String CHECK_DATA = "check-data";
 
+  /**
+   * Takes a data directory, and {@code thorough} or {@code quick}. Its termination message is a
+   * {@link dev.requorum.ports.disk.DiskContent}.
+   */
+  public static final String READ_DISK = "read-disk";
+
+  /** Takes a data directory, and the one to make: a copy on which etcd applies its whole log. */
+  public static final String PREPARE_DRAIN = "prepare-drain";
+
+  /** Takes that copy, and the file to make: its database, once etcd has applied the whole log. */
+  public static final String FINISH_DRAIN = "finish-drain";
+
+  /**
+   * Takes the same as {@value #COPY_DIRECTORY}, and marks the whole log of the copy as committed.
+   */
+  public static final String COPY_AND_COMMIT = "copy-and-commit";
+
   /** The exit code of {@value #CHECK_DATA} if the data is a copy of another cluster's. */
   public static final int COPIED = 3;
 
@@ -51,6 +68,9 @@ public final class TaskCommands {
    * The exit code of {@value #FETCH_BACKUP} if the snapshot is larger than its {@link ClaimRoom}.
    */
   public static final int TOO_LARGE = 68;
+
+  /** The exit code of the commands that drain, if the log cannot be applied. */
+  public static final int NOT_DRAINED = 69;
 
   private TaskCommands() {}
 }

@@ -3,6 +3,10 @@ package dev.requorum.ports.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -150,5 +154,26 @@ public abstract class MemberProbeContract extends EtcdFixture {
 
   private static MemberStatus status(EtcdView view, String name) {
     return view.status(name).orElseThrow(() -> new AssertionError(view.answers().get(name)));
+  }
+
+  @Test
+  @DisplayName("Members with the same data give the same hash, once. One that is down gives none")
+  void hashes() {
+    givenVoters(3);
+    cluster.put("key", "value");
+    MemberProbe probe = cluster.probe();
+    Supplier<Map<MemberId, DataHash>> compare =
+        () ->
+            Eventually.eventually(
+                    "hashes", WAIT_MAX, () -> probe.hashes(asked), Optional::isPresent)
+                .orElseThrow();
+
+    Map<MemberId, DataHash> all = compare.get();
+    assertThat(all).containsOnlyKeys(confirmedMembers().stream().map(Member::id).toList());
+    assertThat(Set.copyOf(all.values())).hasSize(1);
+
+    MemberId down = statusOf("m0").id();
+    cluster.kill("m0");
+    assertThat(compare.get()).hasSize(2).doesNotContainKey(down);
   }
 }

@@ -31,7 +31,8 @@ public final class SampleRecords {
         scalingOut(),
         completed(),
         fromBackup(),
-        fromEarlierBackup());
+        fromEarlierBackup(),
+        fromDisks());
   }
 
   /** A cluster that comes back from a backup, since all of its volumes are lost. */
@@ -48,6 +49,40 @@ public final class SampleRecords {
     var unusable = List.of(new UnusableBackup(newest, "it was damaged after it was stored"));
     Incident incident = fromBackup().incident().orElseThrow();
     return rebuilding().withIncident(Optional.of(Copy.with(incident, "unusableBackups", unusable)));
+  }
+
+  /**
+   * A rebuild that has read disks and drained a log, of a cluster whose members had bad data
+   * before.
+   */
+  public static RecoveryRecord fromDisks() {
+    Incident incident = rebuilding().incident().orElseThrow();
+    RecoveryPlan plan =
+        Copy.with(
+            Copy.with(incident.plan().orElseThrow(), "drains", true),
+            "unusableVolumes",
+            List.of("claim-1"));
+    RestoreTry tried =
+        new RestoreTry(
+            2,
+            OptionalLong.empty(),
+            false,
+            List.of(),
+            true,
+            Optional.of("it is damaged"),
+            Optional.of(Kept.ALL_ACKNOWLEDGED));
+    Commitment commitment =
+        Copy.with(incident.commitment().orElseThrow(), "restore", Optional.of(tried));
+    return rebuilding()
+        .withIncident(
+            Optional.of(
+                Copy.with(
+                    Copy.with(incident, "plan", Optional.of(plan)),
+                    "commitment",
+                    Optional.of(commitment))))
+        .with(new Replacement(LOST, "demo-1", "claim-0", T0, "The disk of demo-1 is empty"))
+        .with(new HashCheck(T0, true, List.of(LOST, SURVIVOR), List.of(LOST, SURVIVOR), 2))
+        .withSpentChoice(Optional.of(0));
   }
 
   /** A cluster to which nothing happened, and whose membership is known. */
