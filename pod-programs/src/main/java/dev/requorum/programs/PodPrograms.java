@@ -3,6 +3,7 @@ package dev.requorum.programs;
 import dev.requorum.ports.task.TaskCommands;
 import dev.requorum.programs.backup.BackupCommands;
 import dev.requorum.programs.backup.PodFiles;
+import dev.requorum.programs.disk.DiskCommands;
 import dev.requorum.programs.volumes.VolumeCommands;
 import java.io.PrintStream;
 import java.util.List;
@@ -17,7 +18,10 @@ public record PodPrograms(PrintStream out, PrintStream err) {
    */
   public OptionalInt run(List<String> words) {
     return switch (words.get(0)) {
+      case TaskCommands.READ_DISK, TaskCommands.PREPARE_DRAIN, TaskCommands.FINISH_DRAIN ->
+          OptionalInt.of(new DiskCommands(PodFiles.POD.message(), out, err).run(words));
       case TaskCommands.COPY_DIRECTORY,
+          TaskCommands.COPY_AND_COMMIT,
           TaskCommands.REMOVE_DIRECTORY,
           TaskCommands.REMOVE_EARLIER_TRIES,
           TaskCommands.CHECK_DATA ->

@@ -2,6 +2,7 @@ package dev.requorum.programs.bolt;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.collect.Streams;
 import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
@@ -9,11 +10,14 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -21,8 +25,8 @@ import java.util.stream.Stream;
  * Reads etcd's database without etcd. It is a file of <a
  * href="https://github.com/etcd-io/bbolt">bbolt</a>: buckets of keys, each a tree of pages.
  *
- * <p>Methods throw {@link EOFException} if the file is cut off, and another {@link IOException} if
- * it is damaged or no such database.
+ * <p>Methods throw {@link EOFException} if the file is cut off, and {@link DamagedFile} if it is
+ * damaged or no such database.
  */
 public final class BoltFile implements Closeable {
 
@@ -31,6 +35,9 @@ public final class BoltFile implements Closeable {
   private static final int BRANCH = 1;
   private static final int LEAF = 2;
   private static final int META_BYTES = 64;
+  private static final int SMALLEST_PAGE = 1 << 12;
+  private static final int LARGEST_PAGE = 1 << 16;
+  private static final int DEEPEST = 64;
   private static final int MAGIC = 0xED0CDAED;
 
   /** Receives the entries of a bucket. */
@@ -50,19 +57,34 @@ public final class BoltFile implements Closeable {
   private BoltFile(FileChannel file) throws IOException {
     this.file = file;
     ByteBuffer first = read(HEADER, META_BYTES);
-    pageSize = first.getInt(8);
-    if (first.getInt(0) != MAGIC || pageSize < HEADER + META_BYTES) {
-      throw new IOException("it is not a database of etcd");
+    pageSize = isValid(first) ? first.getInt(8) : offsetOfSecondMeta();
+    if (pageSize < HEADER + META_BYTES) {
+      throw new DamagedFile("it is not a database of etcd");
     }
     // The last transaction. A write that was cut off is not among them.
     ByteBuffer meta =
         Stream.of(first, read((long) pageSize + HEADER, META_BYTES))
             .filter(BoltFile::isValid)
             .max(Comparator.comparing(one -> one.getLong(48)))
-            .orElseThrow(() -> new IOException("both of its first pages are invalid"));
+            .orElseThrow(() -> new DamagedFile("both of its first pages are invalid"));
     pages = meta.getLong(40);
+    if (pages < 1 || pages > Integer.MAX_VALUE) {
+      throw new DamagedFile("it claims to have %d pages".formatted(pages));
+    }
     read(pages * pageSize - 1, 1);
     walk(meta.getLong(16), leaf -> entries(page(leaf), (key, one) -> buckets.put(text(key), one)));
+  }
+
+  /** etcd can do without the first page. 0 if the second one is invalid, too. */
+  private int offsetOfSecondMeta() throws IOException {
+    for (int size = SMALLEST_PAGE;
+        size <= LARGEST_PAGE && size + HEADER + META_BYTES <= file.size();
+        size *= 2) {
+      if (isValid(read((long) size + HEADER, META_BYTES))) {
+        return size;
+      }
+    }
+    return 0;
   }
 
   /** Opens a file that nobody writes to. */
@@ -106,6 +128,27 @@ public final class BoltFile implements Closeable {
     }
   }
 
+  /**
+   * The greatest key of a bucket; empty if it has none. It reads only the pages that lead there.
+   */
+  public Optional<ByteBuffer> lastKey(String name) throws IOException {
+    ByteBuffer bucket = buckets.get(name);
+    if (bucket == null) {
+      return Optional.empty();
+    }
+    ByteBuffer page =
+        root(bucket) == 0 ? part(bucket, HEADER, bucket.limit() - HEADER) : page(root(bucket));
+    for (int depth = 0; count(page) > 0 && page.getShort(8) == BRANCH; depth++) {
+      if (depth == DEEPEST) {
+        throw new DamagedFile("its pages form a circle");
+      }
+      page = page(part(page, HEADER + (count(page) - 1) * ELEMENT, ELEMENT).getLong(8));
+    }
+    List<ByteBuffer> keys = new ArrayList<>();
+    entries(page, (key, value) -> keys.add(key));
+    return Streams.findLast(keys.stream());
+  }
+
   /** Checks the header of each page in use. It cannot notice a changed key or value. */
   public void checkPages() throws IOException {
     for (ByteBuffer bucket : buckets.values()) {
@@ -135,7 +178,7 @@ public final class BoltFile implements Closeable {
   private void walk(long number, BitSet seen, Leaves leaves) throws IOException {
     ByteBuffer header = header(number);
     if (seen.get((int) number)) {
-      throw new IOException("page %d is used twice".formatted(number));
+      throw new DamagedFile("page %d is used twice".formatted(number));
     }
     seen.set((int) number);
     if (header.getShort(8) == LEAF) {
@@ -157,7 +200,7 @@ public final class BoltFile implements Closeable {
         return header;
       }
     }
-    throw new IOException("page %d is invalid".formatted(number));
+    throw new DamagedFile("page %d is invalid".formatted(number));
   }
 
   /** With the pages into which it overflows. */
@@ -185,7 +228,7 @@ public final class BoltFile implements Closeable {
 
   private static ByteBuffer part(ByteBuffer bytes, int start, int length) throws IOException {
     if (start < 0 || length < 0 || length > bytes.limit() - start) {
-      throw new IOException("an entry lies outside of its page");
+      throw new DamagedFile("an entry lies outside of its page");
     }
     return bytes.slice(start, length).order(ByteOrder.LITTLE_ENDIAN);
   }

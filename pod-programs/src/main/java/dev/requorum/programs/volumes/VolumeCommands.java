@@ -16,6 +16,7 @@ import dev.requorum.core.bootstrap.BootstrapTry;
 import dev.requorum.core.volumes.CopiedData;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.task.TaskCommands;
+import dev.requorum.programs.disk.Drain;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.channels.FileChannel;
@@ -49,6 +50,11 @@ public record VolumeCommands(PrintStream out, PrintStream err) {
           usage: copy-directory MOUNT FROM INTO
           Copies the data directory FROM of etcd to INTO. Both are names of directories in
           MOUNT. FROM may be . for MOUNT itself.
+          """,
+          TaskCommands.COPY_AND_COMMIT,
+          """
+          usage: copy-and-commit MOUNT FROM INTO
+          Copies as copy-directory does, and marks the whole log of the copy as committed.
           """,
           REMOVE_DIRECTORY,
           """
@@ -87,13 +93,14 @@ public record VolumeCommands(PrintStream out, PrintStream err) {
     try {
       return switch (name) {
         case COPY_DIRECTORY -> copy(mount, words.get(2), words.get(3));
+        case TaskCommands.COPY_AND_COMMIT -> copyAndCommit(mount, words.get(2), words.get(3));
         case REMOVE_DIRECTORY -> remove(mount, words.get(2), words.get(3));
         case REMOVE_EARLIER_TRIES ->
             removeTries(mount, BootstrapTry.of(words.get(2)).orElseThrow());
         default -> check(mount.resolve(words.get(2)), new ClusterRef(words.get(3), words.get(4)));
       };
     } catch (VerifyException refusal) {
-      String undone = name.equals(COPY_DIRECTORY) ? "copied" : "removed";
+      String undone = name.startsWith("copy") ? "copied" : "removed";
       err.printf("%s: %s. Nothing was %s%n", name, refusal.getMessage(), undone);
       return REFUSED;
     }
@@ -119,6 +126,21 @@ public record VolumeCommands(PrintStream out, PrintStream err) {
     } catch (IOException e) {
       err.printf("%s: %s could not be copied into %s: %s%n", COPY_DIRECTORY, from, into, e);
       return FAILED;
+    }
+  }
+
+  private int copyAndCommit(Path mount, String original, String copy) {
+    verify(isDirectory(original) && isLeaf(copy), "FROM and INTO %s", NAMES);
+    try {
+      Drain.mustBeCommittable(mount.resolve(original));
+      int copied = copy(mount, original, copy);
+      if (copied == DONE) {
+        Drain.commit(mount.resolve(copy));
+      }
+      return copied;
+    } catch (IOException e) {
+      err.println(e.getMessage());
+      return TaskCommands.NOT_DRAINED;
     }
   }
 

@@ -1,0 +1,178 @@
+package dev.requorum.programs.disk;
+
+import dev.requorum.ports.disk.DiskContent;
+import dev.requorum.ports.disk.LogPosition;
+import dev.requorum.ports.etcd.ClusterId;
+import dev.requorum.ports.etcd.MemberId;
+import dev.requorum.programs.bolt.DamagedFile;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** What a member's WAL says as a whole. It keeps no entries. */
+final class Wal {
+  static final long CHANGE_OF_MEMBERSHIP = 1;
+
+  private static final long LAST_ENTRY_TYPE = 2;
+  private static final Pattern NAME = Pattern.compile("[0-9a-f]{16}-([0-7][0-9a-f]{15})\\.wal");
+  private static final LogPosition START = new LogPosition(0, 0);
+
+  private final Path snapshots;
+  private Optional<DiskContent.Owner> owner = Optional.empty();
+  private Optional<WalRecords.End> end = Optional.empty();
+  private Optional<String> damage = Optional.empty();
+  private LogPosition last = START;
+  private Optional<LogPosition> uncommittedSnapshot = Optional.empty();
+  private long term;
+  private long vote;
+  private long commit;
+  private long lastChangeOfMembership;
+  private long reachesBackTo;
+  private long lastSnapshot;
+  private long lastSnapshotWithFile;
+
+  private Wal(Path snapshots) {
+    this.snapshots = snapshots;
+  }
+
+  /** The files in this member's directory, in their order. */
+  static List<Path> files(Path member) throws IOException {
+    try (Stream<Path> all = Files.list(member.resolve("wal"))) {
+      return all.filter(file -> NAME.matcher(file.getFileName().toString()).matches())
+          .sorted()
+          .toList();
+    } catch (NoSuchFileException none) {
+      return List.of();
+    }
+  }
+
+  /**
+   * Reads the WAL in this member's directory; empty if it has none.
+   *
+   * @throws IOException if it cannot be read, or is not understood. Damage is a result
+   */
+  static Optional<Wal> read(Path member) throws IOException {
+    List<Path> files = files(member);
+    if (files.isEmpty()) {
+      return Optional.empty();
+    }
+    Wal wal = new Wal(member.resolve("snap"));
+    wal.reachesBackTo =
+        Long.parseLong(NAME.matcher(files.get(0).getFileName().toString()).replaceFirst("$1"), 16);
+    try {
+      wal.end = Optional.of(WalRecords.read(files, wal::accept));
+      wal.damage = wal.contradiction();
+    } catch (DamagedFile e) {
+      wal.damage = Optional.of(String.valueOf(e.getMessage()));
+    }
+    return Optional.of(wal);
+  }
+
+  private Optional<String> contradiction() {
+    if (owner.isEmpty()) {
+      return Optional.of("it has no records");
+    }
+    return commit > last.index()
+        ? Optional.of("it ends at index %d, but %d was committed".formatted(last.index(), commit))
+        : Optional.empty();
+  }
+
+  private void accept(long type, ByteBuffer data) throws IOException {
+    Message message =
+        Message.parse(data)
+            .filter(any -> type >= WalRecords.IDS && type <= WalRecords.SNAPSHOT)
+            .orElseThrow(() -> new NotUnderstood("the WAL has an unknown record of type " + type));
+    if (type == WalRecords.IDS) {
+      owner =
+          Optional.of(
+              new DiskContent.Owner(
+                  new ClusterId(message.number(2)), new MemberId(message.number(1))));
+    } else if (type == WalRecords.ENTRY) {
+      entry(message.number(1), new LogPosition(message.number(2), message.number(3)));
+    } else if (type == WalRecords.HARD_STATE) {
+      term = message.number(1);
+      vote = message.number(2);
+      commit = message.number(3);
+    } else {
+      uncommittedSnapshot = Optional.of(new LogPosition(message.number(2), message.number(1)));
+    }
+    uncommittedSnapshot.filter(snapshot -> snapshot.index() <= commit).ifPresent(this::committed);
+  }
+
+  /** The last one that was written counts: a new leader overwrites the end of a log. */
+  private void entry(long type, LogPosition position) throws NotUnderstood {
+    if (type < 0 || type > LAST_ENTRY_TYPE) {
+      throw new NotUnderstood("the WAL has an unknown entry of type " + type);
+    }
+    if (position.index() > last.index() + 1) {
+      reachesBackTo = Math.max(reachesBackTo, position.index() - 1);
+    }
+    if (type >= CHANGE_OF_MEMBERSHIP) {
+      lastChangeOfMembership = position.index();
+    }
+    last = position;
+  }
+
+  /** A snapshot from the leader takes the place of all entries before it. */
+  private void committed(LogPosition snapshot) {
+    uncommittedSnapshot = Optional.empty();
+    lastSnapshot = snapshot.index();
+    if (Files.exists(
+        snapshots.resolve("%016x-%016x.snap".formatted(snapshot.term(), snapshot.index())))) {
+      lastSnapshotWithFile = snapshot.index();
+    }
+    if (snapshot.index() > last.index() || snapshot.term() > last.term()) {
+      last = snapshot;
+      reachesBackTo = Math.max(reachesBackTo, snapshot.index());
+    }
+  }
+
+  Optional<DiskContent.Owner> owner() {
+    return owner;
+  }
+
+  /** Empty if its records are right. */
+  Optional<String> damage() {
+    return damage;
+  }
+
+  LogPosition last() {
+    return last;
+  }
+
+  boolean changesMembershipAfter(long index) {
+    return lastChangeOfMembership > index;
+  }
+
+  /**
+   * The index after which etcd reads the log. Before 3.7 it takes only snapshots that have a file.
+   */
+  long start(boolean needsSnapshotFile) {
+    return needsSnapshotFile ? lastSnapshotWithFile : lastSnapshot;
+  }
+
+  /** Whether it has every entry after this index. */
+  boolean reachesBackTo(long index) {
+    return reachesBackTo <= index;
+  }
+
+  /** Adds entries of this type to a whole WAL, and marks all entries as committed. */
+  void commitAll(long type, List<byte[]> entries) throws IOException {
+    WalRecords.End at = end.orElseThrow();
+    long latestTerm = Math.max(term, last.term());
+    long index = last.index();
+    for (byte[] entry : entries) {
+      at =
+          WalRecords.append(
+              at, WalRecords.ENTRY, Message.encode(List.of(type, latestTerm, ++index), entry));
+    }
+    WalRecords.append(
+        at, WalRecords.HARD_STATE, Message.encode(List.of(latestTerm, vote, index), new byte[0]));
+  }
+}
