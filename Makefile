@@ -37,7 +37,7 @@ fleet = REQUORUM_BIN="$$(cat $(BIN_FILE))" scripts/bench fleet scripts/fleet $(F
 help:
 	@echo 'make demo           a real cluster loses its quorum and comes back'
 	@echo '                    SURVIVOR=0 chooses the member that is left, ETCD_VERSION=3.5.36 the version. TLS=1 serves over TLS,'
-	@echo '                    and CLUSTER=1 runs it on a real Kubernetes'
+	@echo '                    POWER_CUT=1 damages disks instead of deleting them, and CLUSTER=1 runs the usual one on a real Kubernetes'
 	@echo 'make picture        runs the demo and draws it: docs/demo.svg. Needs python3 with venv'
 	@echo 'make test           all tests, on a real Kubernetes if there is one. The last line counts them'
 	@echo '                    KUBERNETES=required fails if there is none'

@@ -1429,7 +1429,8 @@ spec:
                     description: 'Who decides that the cluster is rebuilt. Automatic:
                       the operator, when the loss is certain. Approve: a human, by
                       annotating the EtcdCluster with operator.etcd.io/approve-recovery=<status.recovery.plan.hash>.
-                      Never: nobody. A loss is only reported.'
+                      Never: nobody. A loss is only reported. The same goes for replacing
+                      a member whose data is damaged.'
                     pattern: ^(Automatic|Approve|Never)$
                     type: string
                   revisionBump:
@@ -1488,8 +1489,8 @@ spec:
                     anyOf:
                     - type: integer
                     - type: string
-                    description: The limit in each claim. Kubernetes does not enforce
-                      it.
+                    description: The limit in each claim. The operator grows a claim
+                      that is full up to this size, if the storage class allows that.
                     x-kubernetes-int-or-string: true
                   volumeSizeRequest:
                     anyOf:
@@ -1994,6 +1995,10 @@ spec:
                 description: The members.
                 items:
                   properties:
+                    disk:
+                      description: What is known of its disk, while the member does
+                        not answer.
+                      type: string
                     id:
                       description: The member id, in hexadecimal.
                       type: string
@@ -2149,6 +2154,32 @@ spec:
                         description: The highest committed raft index of any voter
                           during this loss.
                         type: integer
+                    type: object
+                  hashCheck:
+                    description: The last comparison of the voters' hashes by the
+                      operator.
+                    properties:
+                      at:
+                        description: When it ended.
+                        type: string
+                      complete:
+                        description: Whether all voters could be compared. If not,
+                          the other fields are those of the comparison before.
+                        type: boolean
+                      differing:
+                        description: The ids of those whose data is not that of a
+                          majority; all if there is no majority.
+                        items:
+                          type: string
+                        type: array
+                      times:
+                        description: How many comparisons in a row had this result.
+                        type: integer
+                      voters:
+                        description: The ids of the voters that were compared.
+                        items:
+                          type: string
+                        type: array
                     type: object
                   history:
                     description: Earlier incidents, oldest first.
@@ -2318,6 +2349,10 @@ spec:
                                 has, by its own account; a restore takes as many again,
                                 and more for a write-ahead log.
                               type: integer
+                            drains:
+                              description: Whether the survivor's log has entries
+                                that its database lacks.
+                              type: boolean
                             hash:
                               description: Names this plan and the evidence it rests
                                 upon. In mode Approve, annotate the EtcdCluster with
@@ -2359,8 +2394,8 @@ spec:
                                   description: 'Where these figures are from. Answered:
                                     the member answered when it was chosen, as also
                                     where this is not written. LastSeen: it served
-                                    no clients, and was last seen at that revision
-                                    before the loss; it may have later ones.'
+                                    no clients, and its disk had that revision, or
+                                    it was last seen at it; it may have later ones.'
                                   type: string
                                 memberId:
                                   description: The member's id, in hexadecimal as
@@ -2373,7 +2408,8 @@ spec:
                                   description: The pod's ordinal in the StatefulSet.
                                   type: integer
                                 raftIndex:
-                                  description: The committed raft index that it had;
+                                  description: The committed raft index that it had,
+                                    or the last one on its disk if it did not answer;
                                     0 where it is not known.
                                   type: integer
                                 raftTerm:
@@ -2385,6 +2421,12 @@ spec:
                                     least that, where basis is LastSeen.
                                   type: integer
                               type: object
+                            unusableVolumes:
+                              description: The uids of the voters' claims whose database
+                                was found damaged or missing.
+                              items:
+                                type: string
+                              type: array
                             why:
                               description: Why it is another strategy than the one
                                 asked for.
@@ -2423,6 +2465,15 @@ spec:
                               description: The directory on the survivor's volume
                                 that this try makes.
                               type: string
+                            drains:
+                              description: Whether this try keeps the entries that
+                                only the survivor's log has.
+                              type: boolean
+                            kept:
+                              description: 'What the directory is certain to have.
+                                AllOfItsDisk: everything that the survivor''s disk
+                                held. AllAcknowledged: every acknowledged write.'
+                              type: string
                             number:
                               description: The number of the try, the first being
                                 1.
@@ -2440,6 +2491,9 @@ spec:
                               items:
                                 type: string
                               type: array
+                            whyNotDrained:
+                              description: Why such entries are not kept.
+                              type: string
                           type: object
                         startedAt:
                           description: When the rebuild was committed to.
@@ -2461,8 +2515,8 @@ spec:
                               description: 'Where these figures are from. Answered:
                                 the member answered when it was chosen, as also where
                                 this is not written. LastSeen: it served no clients,
-                                and was last seen at that revision before the loss;
-                                it may have later ones.'
+                                and its disk had that revision, or it was last seen
+                                at it; it may have later ones.'
                               type: string
                             memberId:
                               description: The member's id, in hexadecimal as etcd
@@ -2475,8 +2529,9 @@ spec:
                               description: The pod's ordinal in the StatefulSet.
                               type: integer
                             raftIndex:
-                              description: The committed raft index that it had; 0
-                                where it is not known.
+                              description: The committed raft index that it had, or
+                                the last one on its disk if it did not answer; 0 where
+                                it is not known.
                               type: integer
                             raftTerm:
                               description: The raft term that it was in; 0 where it
@@ -2606,6 +2661,10 @@ spec:
                           its own account; a restore takes as many again, and more
                           for a write-ahead log.
                         type: integer
+                      drains:
+                        description: Whether the survivor's log has entries that its
+                          database lacks.
+                        type: boolean
                       hash:
                         description: Names this plan and the evidence it rests upon.
                           In mode Approve, annotate the EtcdCluster with operator.etcd.io/approve-recovery
@@ -2645,8 +2704,8 @@ spec:
                             description: 'Where these figures are from. Answered:
                               the member answered when it was chosen, as also where
                               this is not written. LastSeen: it served no clients,
-                              and was last seen at that revision before the loss;
-                              it may have later ones.'
+                              and its disk had that revision, or it was last seen
+                              at it; it may have later ones.'
                             type: string
                           memberId:
                             description: The member's id, in hexadecimal as etcd writes
@@ -2659,7 +2718,8 @@ spec:
                             description: The pod's ordinal in the StatefulSet.
                             type: integer
                           raftIndex:
-                            description: The committed raft index that it had; 0 where
+                            description: The committed raft index that it had, or
+                              the last one on its disk if it did not answer; 0 where
                               it is not known.
                             type: integer
                           raftTerm:
@@ -2671,6 +2731,12 @@ spec:
                               that, where basis is LastSeen.
                             type: integer
                         type: object
+                      unusableVolumes:
+                        description: The uids of the voters' claims whose database
+                          was found damaged or missing.
+                        items:
+                          type: string
+                        type: array
                       why:
                         description: Why it is another strategy than the one asked
                           for.
@@ -2697,6 +2763,29 @@ spec:
                     description: Why the phase is what it is, or what it waits for,
                       in one word.
                     type: string
+                  replacements:
+                    description: The last members that were replaced for their data,
+                      oldest first.
+                    items:
+                      properties:
+                        at:
+                          description: When it was given up.
+                          type: string
+                        memberId:
+                          description: The member's id, in hexadecimal as etcd writes
+                            it.
+                          type: string
+                        message:
+                          description: Why, and which PersistentVolume is kept.
+                          type: string
+                        name:
+                          description: The member's name, which is its pod's.
+                          type: string
+                        volumeUid:
+                          description: The uid of the claim that held its data.
+                          type: string
+                      type: object
+                    type: array
                   restore:
                     description: The new directory that is made of the survivor's
                       data, as it stands.
@@ -2708,6 +2797,15 @@ spec:
                       directory:
                         description: The directory on the survivor's volume that this
                           try makes.
+                        type: string
+                      drains:
+                        description: Whether this try keeps the entries that only
+                          the survivor's log has.
+                        type: boolean
+                      kept:
+                        description: 'What the directory is certain to have. AllOfItsDisk:
+                          everything that the survivor''s disk held. AllAcknowledged:
+                          every acknowledged write.'
                         type: string
                       number:
                         description: The number of the try, the first being 1.
@@ -2725,7 +2823,15 @@ spec:
                         items:
                           type: string
                         type: array
+                      whyNotDrained:
+                        description: Why such entries are not kept.
+                        type: string
                     type: object
+                  spentChoice:
+                    description: The value that operator.etcd.io/recover-cluster-from
+                      had while the cluster had a quorum. It has no effect on a later
+                      loss.
+                    type: integer
                   startedAt:
                     description: When the rebuild was committed to.
                     type: string
@@ -2744,9 +2850,9 @@ spec:
                       basis:
                         description: 'Where these figures are from. Answered: the
                           member answered when it was chosen, as also where this is
-                          not written. LastSeen: it served no clients, and was last
-                          seen at that revision before the loss; it may have later
-                          ones.'
+                          not written. LastSeen: it served no clients, and its disk
+                          had that revision, or it was last seen at it; it may have
+                          later ones.'
                         type: string
                       memberId:
                         description: The member's id, in hexadecimal as etcd writes
@@ -2759,8 +2865,9 @@ spec:
                         description: The pod's ordinal in the StatefulSet.
                         type: integer
                       raftIndex:
-                        description: The committed raft index that it had; 0 where
-                          it is not known.
+                        description: The committed raft index that it had, or the
+                          last one on its disk if it did not answer; 0 where it is
+                          not known.
                         type: integer
                       raftTerm:
                         description: The raft term that it was in; 0 where it is not
@@ -3284,6 +3391,8 @@ spec:
     - port: 2379
       protocol: TCP
     - port: 2380
+      protocol: TCP
+    - port: 2381
       protocol: TCP
     to:
     - namespaceSelector: {}

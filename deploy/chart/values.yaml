@@ -31,5 +31,7 @@ flowSchema:
 monitoring:
   # Adds a ServiceMonitor, a PrometheusRule and the ConfigMap of a Grafana dashboard. Needs Prometheus Operator.
   enabled: false
-  # Labels by which your Prometheus and Grafana select these three, such as {release: kube-prometheus-stack}.
+  # Adds a ServiceMonitor for etcd's own metrics, of the members of all clusters. Needs Prometheus Operator.
+  etcd: false
+  # Labels by which your Prometheus and Grafana select all these, such as {release: kube-prometheus-stack}.
   labels: {}

@@ -65,6 +65,13 @@ spec:
           annotations:
             summary: The database of etcd cluster {{ $labels.namespace }}/{{ $labels.name }} is nearly full, or will be full within a week.
             runbook_url: https://github.com/requorum/requorum/blob/main/docs/quorum-lost.md#a-database-fills-up
+        - alert: RequorumDiskSlow
+          expr: max by (namespace, name) (requorum_disk_slow) == 1
+          for: 10m
+          labels: {severity: warning}
+          annotations:
+            summary: A member of etcd cluster {{ $labels.namespace }}/{{ $labels.name }} has a slow disk, which delays writes and can cause elections.
+            runbook_url: https://github.com/requorum/requorum/blob/main/docs/quorum-lost.md#a-disk-is-slow
         - alert: RequorumDatabaseFull
           expr: max by (namespace, name) (requorum_database_size_bytes) / max by (namespace, name) (requorum_database_quota_bytes) > 0.95
           for: 2m

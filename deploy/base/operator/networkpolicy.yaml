@@ -38,3 +38,5 @@ spec:
           port: 2379
         - protocol: TCP
           port: 2380
+        - protocol: TCP
+          port: 2381

@@ -14,3 +14,9 @@
     {{- include "requorum.print" . }}
   {{- end }}
 {{- end }}
+{{- if .Values.monitoring.etcd }}
+  {{- $members := .Files.Get "monitoring/etcd.yaml" | fromYaml }}
+  {{- $_ := set $members.metadata "namespace" .Release.Namespace }}
+  {{- $_ = mergeOverwrite $members.metadata.labels (.Values.monitoring.labels | default dict) }}
+  {{- include "requorum.print" $members }}
+{{- end }}

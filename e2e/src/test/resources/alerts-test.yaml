@@ -53,6 +53,12 @@ tests:
       - {expr: *DatabaseNearlyFull, eval_time: 36m, exp_samples: [{labels: '{namespace="etcd", name="demo"}', value: 1}]}
   - interval: 1m
     input_series:
+      - {series: 'requorum_disk_slow{namespace="etcd", name="demo", pod="a"}', values: 0+0x20 1+0x20}
+    promql_expr_test:
+      - {expr: &DiskSlow 'count by (namespace, name) (ALERTS{alertname="RequorumDiskSlow", alertstate="firing"})', eval_time: 25m}
+      - {expr: *DiskSlow, eval_time: 31m, exp_samples: [{labels: '{namespace="etcd", name="demo"}', value: 1}]}
+  - interval: 1m
+    input_series:
       - {series: 'requorum_database_size_bytes{namespace="etcd", name="demo", pod="a"}', values: 90+0x20 99+0x20}
       - {series: 'requorum_database_quota_bytes{namespace="etcd", name="demo", pod="a"}', values: 100+0x20 100+0x20}
     promql_expr_test:

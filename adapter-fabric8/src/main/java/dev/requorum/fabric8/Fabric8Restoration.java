@@ -14,6 +14,7 @@ import dev.requorum.fabric8.task.RestorePod;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Fact;
 import dev.requorum.ports.Outcome;
+import dev.requorum.ports.PortRefusal;
 import dev.requorum.ports.kubernetes.Remains;
 import dev.requorum.ports.kubernetes.Restoration;
 import dev.requorum.ports.kubernetes.RestoreOrder;
@@ -36,9 +37,9 @@ import java.util.function.Function;
 
 /**
  * Restores and copies with a pod {@code <name>-restore} that runs once on the survivor's claim:
- * {@code etcdutl} of the cluster's own image, or {@code copy-directory} of the operator's. It has
- * none of the labels by which a StatefulSet or a Service finds members, and is deleted with the
- * StatefulSet.
+ * {@code etcdutl} of the cluster's own image, or {@code copy-directory} of the operator's.
+ * Containers before them may drain the log. It has none of the labels by which a StatefulSet or a
+ * Service finds members, and is deleted with the StatefulSet.
  *
  * <p>A pod of that name without the label {@value #LABEL} is never deleted. While it exists,
  * nothing is restored, and whether there is a restore is unknown.
@@ -185,6 +186,30 @@ public final class Fabric8Restoration implements Restoration {
           "PersistentVolumeClaim %s is not the one of uid %s any more, or is being deleted"
               .formatted(ClusterReader.claimName(order.survivor()), order.volumeUid()));
     }
+    return create(cluster, set, order);
+  }
+
+  /** The rehearsal has not shown that Kubernetes accepts the containers that drain. */
+  private Outcome create(ClusterRef cluster, StatefulSet set, RestoreOrder order) {
+    try {
+      return createPod(cluster, set, order);
+    } catch (PortRefusal refusal) {
+      if (!order.drains()) {
+        throw refusal;
+      }
+      return createPod(
+          cluster,
+          set,
+          new RestoreOrder(
+              order.survivor(),
+              order.volumeUid(),
+              order.from(),
+              order.directory(),
+              order.newCluster()));
+    }
+  }
+
+  private Outcome createPod(ClusterRef cluster, StatefulSet set, RestoreOrder order) {
     Pod pod = new RestorePod(cluster, set, order).build(operatorImage);
     order.backup().ifPresent(name -> pod.setSpec(backups.fetching(cluster, name, pod.getSpec())));
     metadata.apply(cluster).addTo(pod.getMetadata(), pod.getSpec());

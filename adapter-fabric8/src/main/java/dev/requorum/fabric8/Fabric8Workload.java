@@ -8,12 +8,14 @@ import dev.requorum.fabric8.objects.ClaimAnnotations;
 import dev.requorum.fabric8.objects.ClusterReader;
 import dev.requorum.fabric8.objects.JsonPatch;
 import dev.requorum.fabric8.objects.Nodes;
+import dev.requorum.fabric8.objects.Pods;
 import dev.requorum.fabric8.objects.StatefulSets;
 import dev.requorum.fabric8.objects.Volumes;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Outcome;
 import dev.requorum.ports.kubernetes.InitialCluster;
 import dev.requorum.ports.kubernetes.OrdinalWindow;
+import dev.requorum.ports.kubernetes.PodView;
 import dev.requorum.ports.kubernetes.StatefulSetView;
 import dev.requorum.ports.kubernetes.Workload;
 import dev.requorum.ports.kubernetes.WorkloadView;
@@ -25,6 +27,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 
 /**
  * The workload of an etcd cluster on Kubernetes: StatefulSet {@code <name>}, its pods and claims
@@ -170,9 +173,35 @@ public final class Fabric8Workload implements Workload {
         return budget;
       }
     }
+    return takeAway(claim, volume, pod, nodes);
+  }
+
+  @Override
+  public Outcome setAside(ClusterRef cluster, PodView seen, String uid) {
+    ClusterReader objects = new ClusterReader(api, cluster);
+    PersistentVolumeClaim claim = objects.claimOf(seen.name()).orElse(null);
+    if (claim == null || !claim.getMetadata().getUid().equals(uid)) {
+      return Outcome.done();
+    }
+    Optional<Pod> pod = objects.pod(seen.name()).filter(live -> !objects.isStranger(live));
+    if (!claim.isMarkedForDeletion()
+        && pod.filter(live -> seen.isStill(Pods.view(live, Set.of()))).isEmpty()) {
+      return Outcome.refused(
+          "the etcd of %s has started or ended meanwhile".formatted(seen.name()));
+    }
+    return takeAway(
+        claim, Volumes.boundTo(claim).flatMap(objects::persistentVolume), pod, api.nodes());
+  }
+
+  private Outcome takeAway(
+      PersistentVolumeClaim claim,
+      Optional<PersistentVolume> volume,
+      Optional<Pod> pod,
+      List<Node> nodes) {
     if (volume.isPresent() && !retain(volume.get())) {
       return Outcome.refused(
-          "PersistentVolume " + bound + " was changed meanwhile, and is not kept yet");
+          "PersistentVolume %s was changed meanwhile, and is not kept yet"
+              .formatted(volume.get().getMetadata().getName()));
     }
     api.delete(claim, false);
     // A claim stays while a pod uses it.

@@ -4,6 +4,7 @@ import dev.requorum.fabric8.controlplane.ControlPlane;
 import dev.requorum.fabric8.controlplane.ControlPlaneRestorationWorld;
 import dev.requorum.fabric8.controlplane.ControlPlaneWorld;
 import dev.requorum.ports.kubernetes.ArmingContract;
+import dev.requorum.ports.kubernetes.DiskReaderContract;
 import dev.requorum.ports.kubernetes.EvictionWorld;
 import dev.requorum.ports.kubernetes.PodEvictionContract;
 import dev.requorum.ports.kubernetes.RestorationContract;
@@ -54,6 +55,14 @@ class Fabric8ContractsTest {
   class Restorations extends RestorationContract {
     @Override
     protected RestorationWorld world() {
+      return new ControlPlaneRestorationWorld();
+    }
+  }
+
+  @Nested
+  class Readings extends DiskReaderContract {
+    @Override
+    protected Disks disks() {
       return new ControlPlaneRestorationWorld();
     }
   }

@@ -5,13 +5,17 @@ import static java.util.concurrent.CompletableFuture.anyOf;
 
 import com.google.common.collect.Maps;
 import dev.requorum.ports.Fact;
+import dev.requorum.ports.etcd.DataHash;
 import dev.requorum.ports.etcd.EtcdView;
 import dev.requorum.ports.etcd.Member;
 import dev.requorum.ports.etcd.MemberAnswer;
 import dev.requorum.ports.etcd.MemberEndpoint;
+import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.ports.etcd.MemberProbe;
 import dev.requorum.ports.etcd.ProbeLimits;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -28,11 +32,13 @@ public final class JetcdMemberProbe implements MemberProbe {
 
   private final EtcdChannels channels;
   private final AlarmHashes hashes;
+  private final VoterHashes compared;
 
   /** Uses the channels, and leaves them open. */
   public JetcdMemberProbe(EtcdChannels channels) {
     this.channels = channels;
     this.hashes = new AlarmHashes(channels);
+    this.compared = new VoterHashes(channels);
   }
 
   @Override
@@ -55,6 +61,11 @@ public final class JetcdMemberProbe implements MemberProbe {
         healthy.answers().values().stream()
             .map(one -> new MemberLook(one.endpoint(), limit, limit).askAgain(channels, one));
     return view(looks.toList(), limit, limit);
+  }
+
+  @Override
+  public Optional<Map<MemberId, DataHash>> hashes(List<MemberEndpoint> members) {
+    return compared.of(members);
   }
 
   private EtcdView view(List<MemberLook> looks, TimeLimit perMember, TimeLimit list) {

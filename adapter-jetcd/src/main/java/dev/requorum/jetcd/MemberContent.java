@@ -4,6 +4,7 @@ import dev.requorum.ports.Fact;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.etcd.DataHash;
 import dev.requorum.ports.etcd.MemberEndpoint;
+import dev.requorum.ports.etcd.MemberId;
 import io.etcd.jetcd.api.HashKVRequest;
 import io.etcd.jetcd.api.HashKVResponse;
 import io.etcd.jetcd.api.MaintenanceGrpc;
@@ -31,6 +32,7 @@ public record MemberContent(EtcdChannels channels) {
 
   private static final Duration SNAPSHOT_BOUND = Duration.ofMinutes(30);
   private static final Duration STATUS_BOUND = Duration.ofSeconds(3);
+  private static final long NEWEST = 0;
 
   /** The last revision that the member has. */
   public long revision(MemberEndpoint member) {
@@ -48,14 +50,8 @@ public record MemberContent(EtcdChannels channels) {
    * newest revision, so this asks that way while it can.
    */
   public DataHash hash(MemberEndpoint member, long revision) {
-    if (revision(member) == revision) {
-      DataHash newest = EtcdErrors.orFail("ask " + member.name(), startHash(member).join());
-      if (newest.revision() == revision) {
-        return newest;
-      }
-    }
-    HashKVRequest request = HashKVRequest.newBuilder().setRevision(revision).build();
-    return read(ask(member, MaintenanceGrpc.getHashKVMethod(), request, BOUND), revision);
+    revision(member); // fails within seconds if the member does not answer
+    return EtcdErrors.orFail("ask " + member.name(), startHash(member, revision).join()).hash();
   }
 
   /**
@@ -85,21 +81,54 @@ public record MemberContent(EtcdChannels channels) {
     }
   }
 
+  /** A hash, and who gave it. */
+  record Hashed(MemberId member, DataHash hash) {}
+
   /** Asks for the hash of all that the member has now, and returns at once. */
   CompletableFuture<Fact<DataHash>> startHash(MemberEndpoint member) {
-    MemberChannel channel = channels.open(member);
-    return channel
-        .ask(
-            MaintenanceGrpc.getHashKVMethod(),
-            HashKVRequest.getDefaultInstance(),
-            TimeLimit.of(BOUND))
-        .thenApply(answer -> answer.map(one -> read(one, one.getHeader().getRevision())))
-        .whenComplete((hash, failure) -> channel.close());
+    return askHash(member, NEWEST).thenApply(answer -> answer.map(Hashed::hash));
   }
 
-  private static DataHash read(HashKVResponse answer, long revision) {
-    return new DataHash(
-        answer.getCompactRevision(), revision, Integer.toUnsignedLong(answer.getHash()));
+  /** Asks as {@link #hash} does, and returns at once. */
+  CompletableFuture<Fact<Hashed>> startHash(MemberEndpoint member, long revision) {
+    return startRevision(member)
+        .thenCompose(own -> askHash(member, own.equals(Fact.known(revision)) ? NEWEST : revision))
+        .thenCompose(
+            answer ->
+                answer.value().filter(one -> one.hash().revision() != revision).isPresent()
+                    ? askHash(member, revision)
+                    : CompletableFuture.completedFuture(answer));
+  }
+
+  CompletableFuture<Fact<Long>> startRevision(MemberEndpoint member) {
+    return start(
+            member,
+            MaintenanceGrpc.getStatusMethod(),
+            StatusRequest.getDefaultInstance(),
+            STATUS_BOUND)
+        .thenApply(answer -> answer.map(status -> status.getHeader().getRevision()));
+  }
+
+  private CompletableFuture<Fact<Hashed>> askHash(MemberEndpoint member, long revision) {
+    HashKVRequest request = HashKVRequest.newBuilder().setRevision(revision).build();
+    return start(member, MaintenanceGrpc.getHashKVMethod(), request, BOUND)
+        .thenApply(answer -> answer.map(one -> read(one, revision)));
+  }
+
+  private static Hashed read(HashKVResponse answer, long asked) {
+    long revision = asked == NEWEST ? answer.getHeader().getRevision() : asked;
+    return new Hashed(
+        new MemberId(answer.getHeader().getMemberId()),
+        new DataHash(
+            answer.getCompactRevision(), revision, Integer.toUnsignedLong(answer.getHash())));
+  }
+
+  private <Q, R> CompletableFuture<Fact<R>> start(
+      MemberEndpoint member, MethodDescriptor<Q, R> method, Q request, Duration bound) {
+    MemberChannel channel = channels.open(member);
+    return channel
+        .ask(method, request, TimeLimit.of(bound))
+        .whenComplete((answer, failure) -> channel.close());
   }
 
   private StatusResponse status(MemberEndpoint member) {

@@ -49,7 +49,7 @@ class DependencyRulesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "core, backup database trust upkeep engine recovery rebuild plan incident growth bootstrap quorum volumes release account",
+    "core, backup database trust upkeep engine recovery rebuild plan incident growth disk bootstrap quorum volumes release account",
     "operator, round lease telemetry config backup volumes database certificates objects status spec api"
   })
   @DisplayName("Each package knows only those after it")
@@ -66,7 +66,7 @@ class DependencyRulesTest {
     "lease, LeaderElection",
     "backup, ClusterBackups|BootstrapFetch|ListingPodCommand",
     "volumes, VolumeUpkeep",
-    "database, Databases|UpkeepAsked",
+    "database, Databases|DiskHealth|UpkeepAsked",
     "certificates, ClusterCertificates|CertificateState",
     "objects, ClusterObjects|OperatorImage|Ensured|MemberDomains|Ownership"
   })

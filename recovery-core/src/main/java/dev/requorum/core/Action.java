@@ -5,6 +5,7 @@ import dev.requorum.ports.etcd.MemberEndpoint;
 import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.ports.kubernetes.InitialCluster;
 import dev.requorum.ports.kubernetes.OrdinalWindow;
+import dev.requorum.ports.kubernetes.PodView;
 import dev.requorum.ports.kubernetes.RestoreOrder;
 import dev.requorum.ports.kubernetes.StatefulSetView;
 import dev.requorum.ports.kubernetes.VolumeMark;
@@ -48,6 +49,9 @@ public sealed interface Action {
 
   /** See {@link dev.requorum.ports.kubernetes.Workload#replaceVolume}. */
   record ReplaceVolume(String member, String uid) implements Action {}
+
+  /** See {@link dev.requorum.ports.kubernetes.Workload#setAside}. */
+  record SetAside(PodView seen, String uid) implements Action {}
 
   /** See {@link dev.requorum.ports.etcd.Membership#addLearner}. */
   record AddLearner(URI peerUrl) implements Action {}

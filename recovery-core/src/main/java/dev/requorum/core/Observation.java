@@ -2,12 +2,17 @@ package dev.requorum.core;
 
 import dev.requorum.ports.ClusterGoal;
 import dev.requorum.ports.Fact;
+import dev.requorum.ports.disk.DiskReading;
+import dev.requorum.ports.etcd.DataHash;
 import dev.requorum.ports.etcd.EtcdView;
+import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.ports.kubernetes.InitialCluster;
 import dev.requorum.ports.kubernetes.Remains;
 import dev.requorum.ports.kubernetes.RestoreView;
 import dev.requorum.ports.kubernetes.WorkloadView;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -18,6 +23,8 @@ import java.util.Optional;
  * @param refusal why Kubernetes refuses what a rebuild creates; a known empty if it does not, or no
  *     rebuild is about to begin
  * @param remains what the cluster can be rebuilt from if no member has its data; otherwise nothing
+ * @param disks the readings of the members' disks, including those that are out of date
+ * @param hashes the voters' hashes at one revision, if a comparison has ended with this observation
  */
 public record Observation(
     Instant at,
@@ -26,7 +33,29 @@ public record Observation(
     EtcdView etcd,
     Fact<Optional<RestoreView>> restore,
     Fact<Optional<String>> refusal,
-    Fact<Remains> remains) {
+    Fact<Remains> remains,
+    Fact<List<DiskReading>> disks,
+    Optional<Map<MemberId, DataHash>> hashes) {
+  /** Creates an observation without readings and hashes. */
+  public Observation(
+      Instant at,
+      ClusterGoal goal,
+      WorkloadView workload,
+      EtcdView etcd,
+      Fact<Optional<RestoreView>> restore,
+      Fact<Optional<String>> refusal,
+      Fact<Remains> remains) {
+    this(
+        at,
+        goal,
+        workload,
+        etcd,
+        restore,
+        refusal,
+        remains,
+        Fact.known(List.of()),
+        Optional.empty());
+  }
 
   /** Creates an observation without remains. */
   public Observation(
@@ -71,19 +100,29 @@ public record Observation(
 
   /** Returns a copy with a later view of etcd. */
   public Observation with(Instant now, EtcdView next) {
-    return new Observation(now, goal, workload, next, restore, refusal, remains);
+    return new Observation(
+        now, goal, workload, next, restore, refusal, remains, disks, Optional.empty());
   }
 
   /** Returns a copy with the result of a rebuild's dry run. */
   public Observation rehearsed(Fact<Optional<String>> answer) {
-    return new Observation(at, goal, workload, etcd, restore, answer, remains);
+    return new Observation(at, goal, workload, etcd, restore, answer, remains, disks, hashes);
   }
 
   public Observation with(Fact<Remains> found) {
-    return new Observation(at, goal, workload, etcd, restore, refusal, found);
+    return new Observation(at, goal, workload, etcd, restore, refusal, found, disks, hashes);
+  }
+
+  public Observation withDisks(Fact<List<DiskReading>> found) {
+    return new Observation(at, goal, workload, etcd, restore, refusal, remains, found, hashes);
+  }
+
+  public Observation withHashes(Optional<Map<MemberId, DataHash>> found) {
+    return new Observation(at, goal, workload, etcd, restore, refusal, remains, disks, found);
   }
 
   private Observation with(WorkloadView next) {
-    return new Observation(at, goal, next, etcd, restore, refusal, remains);
+    return new Observation(
+        at, goal, next, etcd, restore, refusal, remains, disks, Optional.empty());
   }
 }

@@ -11,6 +11,7 @@ import dev.requorum.fabric8.task.RestorePod;
 import dev.requorum.fabric8.task.TaskResult;
 import dev.requorum.ports.kubernetes.RestoreView;
 import dev.requorum.ports.kubernetes.RestoreView.Cause;
+import dev.requorum.ports.task.TaskCommands;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Node;
@@ -64,7 +65,8 @@ public record RestoreLook(ClusterReader objects, BackupSource backups, Pod pod) 
         trouble.cause(),
         obstacle
             .filter(any -> TaskResult.started(pod).isEmpty())
-            .map(any -> Instant.parse(pod.getMetadata().getCreationTimestamp())));
+            .map(any -> Instant.parse(pod.getMetadata().getCreationTimestamp())),
+        RestorePod.drains(pod));
   }
 
   /** A pod is also Pending while it fetches a backup. Its Events are of no use then. */
@@ -75,7 +77,10 @@ public record RestoreLook(ClusterReader objects, BackupSource backups, Pod pod) 
         : Optional.empty();
   }
 
-  /** Only the last container writes to the member's volume. Those before it fetch a backup. */
+  /**
+   * Only the last container writes to the member's volume. Those before it fetch a backup, or
+   * drain.
+   */
   private Trouble failed(TaskResult run) {
     int exitCode = run.exitCode().orElse(0);
     String detail = exitCode > LAST_EXIT_CODE ? run.detail() : run.failure();
@@ -88,7 +93,22 @@ public record RestoreLook(ClusterReader objects, BackupSource backups, Pod pod) 
             .toList();
     boolean full =
         ended.stream().anyMatch(end -> FULL.matcher(String.valueOf(end.getMessage())).find());
-    return new Trouble(full ? Cause.VOLUME_FULL : backups.causeOf(exitCode), detail);
+    if (full) {
+      return new Trouble(Cause.VOLUME_FULL, detail);
+    }
+    return new Trouble(
+        RestorePod.drains(pod) ? causeInDrain(exitCode) : backups.causeOf(exitCode), detail);
+  }
+
+  /** A signal may have come from anybody, and the pod has a reason if its node has ended it. */
+  private Cause causeInDrain(int exitCode) {
+    boolean beforeLast = !TaskResult.started(pod).contains(RestorePod.CONTAINER);
+    boolean byItself = exitCode > 0 && exitCode <= LAST_EXIT_CODE;
+    return exitCode == TaskCommands.NOT_DRAINED
+            || (beforeLast && byItself)
+            || "DeadlineExceeded".equals(pod.getStatus().getReason())
+        ? Cause.DRAIN_FAILED
+        : Cause.OTHER;
   }
 
   private Optional<Trouble> unscheduled() {

@@ -109,6 +109,16 @@ public class IncidentStatus {
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public List<String> unusableFiles = new ArrayList<>();
 
+    @JsonPropertyDescription("Whether this try keeps the entries that only the survivor's log has.")
+    public Boolean drains;
+
+    @JsonPropertyDescription("Why such entries are not kept.")
+    public String whyNotDrained;
+
+    @JsonPropertyDescription(
+        "What the directory is certain to have. AllOfItsDisk: everything that the survivor's disk held. AllAcknowledged: every acknowledged write.")
+    public String kept;
+
     @JsonPropertyDescription("When the rebuild began. For older releases.")
     public String since;
   }
@@ -191,7 +201,8 @@ public class IncidentStatus {
     @JsonPropertyDescription("The raft term that it was in; 0 where it is not known.")
     public Long raftTerm;
 
-    @JsonPropertyDescription("The committed raft index that it had; 0 where it is not known.")
+    @JsonPropertyDescription(
+        "The committed raft index that it had, or the last one on its disk if it did not answer; 0 where it is not known.")
     public Long raftIndex;
 
     @JsonPropertyDescription(
@@ -200,8 +211,8 @@ public class IncidentStatus {
 
     @JsonPropertyDescription(
         "Where these figures are from. Answered: the member answered when it was chosen, as also"
-            + " where this is not written. LastSeen: it served no clients, and was last seen at"
-            + " that revision before the loss; it may have later ones.")
+            + " where this is not written. LastSeen: it served no clients, and its disk had"
+            + " that revision, or it was last seen at it; it may have later ones.")
     public String basis;
   }
 }

@@ -4,10 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.Worded;
+import dev.requorum.ports.record.Kept;
 import dev.requorum.ports.record.Phase;
 import dev.requorum.ports.record.Step;
 import dev.requorum.ports.record.Strategy;
 import dev.requorum.ports.record.Survivor;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -31,6 +33,16 @@ final class OtherReleases {
     }
     if (status.restore != null) {
       status.restore.since = status.startedAt;
+    }
+  }
+
+  /** Leaves out what is false, so that the definition of an earlier release keeps such a record. */
+  static void dropDefaults(IncidentStatus status) {
+    if (status.plan != null && !status.plan.drains) {
+      status.plan.drains = null;
+    }
+    if (status.restore != null && !status.restore.drains) {
+      status.restore.drains = null;
     }
   }
 
@@ -60,6 +72,11 @@ final class OtherReleases {
     if (incident.get("restore") instanceof ObjectNode restore && !restore.has("unusable")) {
       restore.put("unusable", !incident.has("noReturnAt"));
     }
+    for (String part : List.of("plan", "restore")) {
+      if (incident.get(part) instanceof ObjectNode fields && !fields.has("drains")) {
+        fields.put("drains", false);
+      }
+    }
     replaceUnknownLabels(incident);
   }
 
@@ -73,6 +90,10 @@ final class OtherReleases {
 
   private static void replaceUnknownLabels(ObjectNode incident) {
     incident.put("message", incident.path("message").asText());
+    if (incident.get("restore") instanceof ObjectNode restore
+        && known(Kept.values(), restore.path("kept")).isEmpty()) {
+      restore.remove("kept");
+    }
     if (incident.has("step") && known(Step.values(), incident.get("step")).isEmpty()) {
       incident.put("step", Step.FENCE.word());
     }

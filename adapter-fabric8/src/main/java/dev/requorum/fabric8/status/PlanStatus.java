@@ -40,6 +40,14 @@ public class PlanStatus {
           + " vain.")
   public List<PassedOver> passedOver = new ArrayList<>();
 
+  @JsonPropertyDescription("Whether the survivor's log has entries that its database lacks.")
+  public Boolean drains;
+
+  @JsonPropertyDescription(
+      "The uids of the voters' claims whose database was found damaged or missing.")
+  @JsonInclude(JsonInclude.Include.NON_EMPTY)
+  public List<String> unusableVolumes = new ArrayList<>();
+
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public static class BackupSource {
 

@@ -22,6 +22,7 @@ import dev.requorum.ports.Reason;
 import dev.requorum.ports.Worded;
 import dev.requorum.ports.etcd.ClusterId;
 import dev.requorum.ports.etcd.MemberId;
+import dev.requorum.ports.record.Kept;
 import dev.requorum.ports.record.Missing;
 import dev.requorum.ports.record.Phase;
 import dev.requorum.ports.record.Step;
@@ -65,6 +66,7 @@ final class RecordBinding {
     addWords(types, Step.class);
     addWords(types, Reason.class);
     addWords(types, Missing.class);
+    addWords(types, Kept.class);
     addWords(types, Strategy.class);
     addWords(types, Survivor.Basis.class);
     return types;

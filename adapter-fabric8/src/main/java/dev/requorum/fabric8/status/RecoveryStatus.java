@@ -2,6 +2,7 @@ package dev.requorum.fabric8.status;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import dev.requorum.ports.etcd.Member;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -22,6 +23,50 @@ public class RecoveryStatus extends IncidentStatus {
 
   @JsonPropertyDescription("What was last known good: the membership that a quorum confirmed.")
   public LastKnown lastKnown;
+
+  @JsonPropertyDescription("The last members that were replaced for their data, oldest first.")
+  @JsonInclude(JsonInclude.Include.NON_EMPTY)
+  public List<Replacement> replacements = new ArrayList<>();
+
+  @JsonPropertyDescription("The last comparison of the voters' hashes by the operator.")
+  public HashCheck hashCheck;
+
+  @JsonPropertyDescription(
+      "The value that operator.etcd.io/recover-cluster-from had while the cluster had a quorum. It has no effect on a later loss.")
+  public Integer spentChoice;
+
+  /** A member that was replaced because its data was damaged, or differed from the majority. */
+  public static class Replacement extends Member {
+    @JsonPropertyDescription("The uid of the claim that held its data.")
+    public String volumeUid;
+
+    @JsonPropertyDescription("When it was given up.")
+    public String at;
+
+    @JsonPropertyDescription("Why, and which PersistentVolume is kept.")
+    public String message;
+  }
+
+  /** A comparison of the voters. */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public static class HashCheck {
+    @JsonPropertyDescription("When it ended.")
+    public String at;
+
+    @JsonPropertyDescription(
+        "Whether all voters could be compared. If not, the other fields are those of the comparison before.")
+    public Boolean complete;
+
+    @JsonPropertyDescription("The ids of the voters that were compared.")
+    public List<String> voters = new ArrayList<>();
+
+    @JsonPropertyDescription(
+        "The ids of those whose data is not that of a majority; all if there is no majority.")
+    public List<String> differing = new ArrayList<>();
+
+    @JsonPropertyDescription("How many comparisons in a row had this result.")
+    public Integer times;
+  }
 
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public static class LastKnown {

@@ -18,6 +18,9 @@ public final class RecoveryStatusMapper {
   /** Components whose fields are stored in their parent object, the outermost first. */
   static final List<String> INLINED = List.of("incident", "progress", "commitment");
 
+  private static final List<String> OUTLIVE_INCIDENTS =
+      List.of("attempts", "history", "lastKnown", "replacements", "hashCheck", "spentChoice");
+
   private RecoveryStatusMapper() {}
 
   /** Returns the record in the form in which it is stored. */
@@ -41,6 +44,7 @@ public final class RecoveryStatusMapper {
     incident.completedAt().ifPresent(at -> status.completedAt = at.toString());
     incident.newDirectory().ifPresent(name -> status.restore.directory = name);
     OtherReleases.addFormerFields(status);
+    OtherReleases.dropDefaults(status);
   }
 
   /**
@@ -55,7 +59,7 @@ public final class RecoveryStatusMapper {
   private static RecoveryRecord read(RecoveryStatus status) {
     ObjectNode incident = JSON.valueToTree(status);
     ObjectNode tree = JSON.createObjectNode();
-    for (String name : List.of("attempts", "history", "lastKnown")) {
+    for (String name : OUTLIVE_INCIDENTS) {
       tree.set(name, incident.remove(name));
     }
     if (OtherReleases.isIncident(incident)) {

@@ -1,24 +1,18 @@
 package dev.requorum.fabric8.task;
 
-import dev.requorum.fabric8.objects.ClusterReader;
-import dev.requorum.fabric8.objects.EtcdContainer;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.kubernetes.RestoreOrder;
 import dev.requorum.ports.task.DirectoryNames;
 import dev.requorum.ports.task.TaskCommands;
 import dev.requorum.ports.task.TaskPaths;
-import io.fabric8.kubernetes.api.model.Affinity;
-import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
-import io.fabric8.kubernetes.api.model.EnvVar;
-import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.PodBuilder;
-import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The pod of a restore or a copy, without the part that fetches a backup. It has the settings of
@@ -33,10 +27,22 @@ public record RestorePod(ClusterRef cluster, StatefulSet set, RestoreOrder order
   public static final String LABEL = "operator.etcd.io/restore";
 
   private static final String INTO = "operator.etcd.io/restore-directory";
-  private static final String POD_NAME = "POD_NAME";
+  private static final String DRAINS = "operator.etcd.io/restore-drains";
+  private static final String SCRATCH = "/drain";
+  private static final String COPY = SCRATCH + "/data";
+  private static final String DRAINED = SCRATCH + "/db";
+  private static final String NO_PROXY_THERE = "http://127.0.0.1:1";
+
+  /** After this, the next try does without the log. */
+  private static final Duration DRAIN_LIMIT = Duration.ofMinutes(10);
 
   public static String name(ClusterRef cluster) {
     return cluster.name() + "-restore";
+  }
+
+  /** Whether a pod keeps the entries that only the member's log has. */
+  public static boolean drains(Pod pod) {
+    return pod.getMetadata().getAnnotations().containsKey(DRAINS);
   }
 
   /** The directory that a pod restores into; empty text if its annotation was removed. */
@@ -50,54 +56,77 @@ public record RestorePod(ClusterRef cluster, StatefulSet set, RestoreOrder order
    * @throws PortFailure if etcd does not mount the volume with its data in the template
    */
   public Pod build(String operatorImage) {
-    var of = set.getMetadata();
-    var owner = new OwnerReference("apps/v1", null, null, "StatefulSet", of.getName(), of.getUid());
-    return new PodBuilder()
-        .withNewMetadata()
-        .withName(name(cluster))
-        .withNamespace(cluster.namespace())
+    MemberVolumePod pod = new MemberVolumePod(set, order.survivor());
+    ContainerBuilder work =
+        order.newCluster().isPresent()
+            ? restoring(pod, operatorImage)
+            : copying(pod, operatorImage);
+    return pod.pod(name(cluster), pod.withData(work, false).withName(CONTAINER).build())
+        .editMetadata()
         .addToLabels("app.kubernetes.io/name", "etcd-restore")
         .addToLabels(LABEL, cluster.name())
         .addToAnnotations(INTO, order.directory())
-        .withOwnerReferences(owner)
+        .addToAnnotations(order.drains() ? Map.of(DRAINS, "true") : Map.of())
         .endMetadata()
-        .withSpec(spec(set.getSpec().getTemplate().getSpec(), operatorImage))
         .build();
   }
 
-  private PodSpec spec(PodSpec members, String operatorImage) {
-    Container etcd = EtcdContainer.of(members.getContainers()).container();
-    VolumeMount data = dataMount(etcd);
-    String path = data.getMountPath();
-    TaskPod pod = TaskPod.copyOf(members);
-    pod.spec().withInitContainers(List.of()).withVolumes(List.of());
-    pod.claim(data.getName(), ClusterReader.claimName(order.survivor()), path);
-    String from = order.from().orElse(DirectoryNames.TOP);
-    List<String> copy = List.of(TaskCommands.COPY_DIRECTORY, path, from, order.directory());
-    ContainerBuilder work =
-        order.newCluster().isPresent()
-            ? pod.etcd(CONTAINER, "etcdutl").withArgs(restore(path, order.newCluster().get()))
-            : pod.operator(operatorImage, copy).withResources(etcd.getResources());
-    // The volume is mounted by the survivor's name, which is not the name of this pod.
-    work.withEnv(new EnvVar(POD_NAME, order.survivor(), null));
-    etcd.getEnv().stream().filter(one -> !POD_NAME.equals(one.getName())).forEach(work::addToEnv);
-    // An affinity to other pods could keep it from the survivor's node.
-    var toNodes = members.getAffinity() == null ? null : members.getAffinity().getNodeAffinity();
-    return pod.spec()
-        .withContainers(work.withName(CONTAINER).withVolumeMounts(data).build())
-        .withAffinity(toNodes == null ? null : new Affinity(toNodes, null, null))
-        .withNodeName(null)
-        .withHostname(null)
-        .withSubdomain(null)
-        .build();
+  private ContainerBuilder copying(MemberVolumePod pod, String operatorImage) {
+    String command = order.drains() ? TaskCommands.COPY_AND_COMMIT : TaskCommands.COPY_DIRECTORY;
+    List<String> copy =
+        List.of(command, pod.mount(), order.from().orElse(DirectoryNames.TOP), order.directory());
+    return pod.task.operator(operatorImage, copy).withResources(pod.etcd.getResources());
   }
 
-  private List<String> restore(String mount, RestoreOrder.NewCluster next) {
-    String from = order.from().map(leaf -> mount + "/" + leaf).orElse(mount);
+  private ContainerBuilder restoring(MemberVolumePod pod, String operatorImage) {
+    String from = order.drains() ? DRAINED : pod.path(order.from()) + "/member/snap/db";
+    ContainerBuilder restore =
+        pod.task
+            .etcd(CONTAINER, "etcdutl")
+            .withArgs(restore(from, pod.mount(), order.newCluster().orElseThrow()));
+    return order.drains() ? restore.addToVolumeMounts(drain(pod, operatorImage)) : restore;
+  }
+
+  /**
+   * Adds the containers that drain a copy in scratch space, and returns the mount of that space.
+   * Their etcd has the identity of the member, so it must reach no peer: it gets no certificates,
+   * and a proxy that does not exist. It is a sidecar, because an etcd that ends by itself exits
+   * with 0 or 1 at random.
+   */
+  private VolumeMount drain(MemberVolumePod pod, String operatorImage) {
+    TaskPod task = pod.task;
+    VolumeMount scratch = task.scratch(SCRATCH);
+    List<ContainerBuilder> steps =
+        List.of(
+            pod.withData(
+                task.operator(
+                    operatorImage,
+                    List.of(TaskCommands.PREPARE_DRAIN, pod.path(order.from()), COPY)),
+                true),
+            task.etcd("drain", "etcd")
+                .withRestartPolicy("Always")
+                .withEnv(
+                    TaskPod.variable("HTTP_PROXY", NO_PROXY_THERE),
+                    TaskPod.variable("HTTPS_PROXY", NO_PROXY_THERE),
+                    TaskPod.variable("NO_PROXY", ""))
+                .withArgs(
+                    "--data-dir=" + COPY,
+                    "--listen-client-urls=http://127.0.0.1:2379",
+                    "--advertise-client-urls=http://127.0.0.1:2379",
+                    "--listen-peer-urls=http://127.0.0.1:2380",
+                    "--quota-backend-bytes=-1",
+                    "--unsafe-no-fsync"),
+            task.operator(operatorImage, List.of(TaskCommands.FINISH_DRAIN, COPY, DRAINED)));
+    task.spec().withActiveDeadlineSeconds(DRAIN_LIMIT.toSeconds());
+    steps.forEach(step -> task.spec().addToInitContainers(step.addToVolumeMounts(scratch).build()));
+    return scratch;
+  }
+
+  private List<String> restore(String from, String mount, RestoreOrder.NewCluster next) {
     return List.of(
         "snapshot",
         "restore",
-        order.backup().isPresent() ? TaskPaths.SNAPSHOT : from + "/member/snap/db",
+        order.backup().isPresent() ? TaskPaths.SNAPSHOT : from,
         // a database that was never a snapshot has no hash
         "--skip-hash-check=" + order.backup().isEmpty(),
         "--data-dir=" + mount + "/" + order.directory(),
@@ -107,14 +136,5 @@ public record RestorePod(ClusterRef cluster, StatefulSet set, RestoreOrder order
         "--initial-cluster-token=" + next.token(),
         "--bump-revision=" + next.revisionBump(),
         "--mark-compacted");
-  }
-
-  private static VolumeMount dataMount(Container etcd) {
-    String volume = ClusterReader.CLAIM_TEMPLATE;
-    String missing = "container %s does not mount volume %s".formatted(etcd.getName(), volume);
-    return etcd.getVolumeMounts().stream()
-        .filter(mount -> volume.equals(mount.getName()))
-        .findFirst()
-        .orElseThrow(() -> new PortFailure("restore", missing));
   }
 }

@@ -2,6 +2,7 @@ package dev.requorum.fabric8.task;
 
 import static com.google.common.base.Strings.nullToEmpty;
 
+import com.google.common.collect.Lists;
 import dev.requorum.fabric8.objects.Pods;
 import dev.requorum.ports.kubernetes.RestoreView.State;
 import io.fabric8.kubernetes.api.model.ContainerState;
@@ -49,7 +50,8 @@ public record TaskResult(
   public static TaskResult of(Pod pod) {
     PodStatus status = Pods.status(pod);
     List<ContainerStatus> all = new ArrayList<>(status.getContainerStatuses());
-    all.addAll(status.getInitContainerStatuses());
+    // The latest first: a sidecar is killed when a container after it fails.
+    all.addAll(Lists.reverse(status.getInitContainerStatuses()));
     var waiting = states(all, ContainerState::getWaiting).toList();
     var ended = states(status.getContainerStatuses(), ContainerState::getTerminated).toList();
     State state = State.UNDER_WAY;

@@ -3,8 +3,18 @@ package dev.requorum.fabric8.controlplane;
 import static dev.requorum.fabric8.controlplane.Kubectl.patch;
 
 import dev.requorum.fabric8.BackupSource;
+import dev.requorum.fabric8.Fabric8DiskReader;
 import dev.requorum.fabric8.Fabric8Restoration;
+import dev.requorum.fabric8.task.ReadingPod;
+import dev.requorum.fabric8.task.TaskJson;
 import dev.requorum.ports.ClusterRef;
+import dev.requorum.ports.disk.DiskContent;
+import dev.requorum.ports.disk.DiskReader;
+import dev.requorum.ports.disk.LogPosition;
+import dev.requorum.ports.disk.ReadOrder;
+import dev.requorum.ports.etcd.ClusterId;
+import dev.requorum.ports.etcd.MemberId;
+import dev.requorum.ports.kubernetes.DiskReaderContract;
 import dev.requorum.ports.kubernetes.Restoration;
 import dev.requorum.ports.kubernetes.RestorationWorld;
 import dev.requorum.ports.kubernetes.WorkloadPart;
@@ -14,10 +24,12 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.ResourceQuota;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import java.util.List;
 import java.util.Optional;
 
 /** The world of the restoration's contract on a real control plane. */
-public final class ControlPlaneRestorationWorld implements RestorationWorld, BackupSource {
+public final class ControlPlaneRestorationWorld
+    implements RestorationWorld, BackupSource, DiskReaderContract.Disks {
 
   /** The operator's image. */
   public static final String OPERATOR = "requorum/operator:test";
@@ -109,6 +121,28 @@ public final class ControlPlaneRestorationWorld implements RestorationWorld, Bac
   public void doomVolume(ClusterRef cluster, String member) {
     plane.pauseControllers();
     new Kubectl(cluster).claim(member).delete();
+  }
+
+  @Override
+  public DiskReader reader() {
+    return new Fabric8DiskReader(plane.operator(), OPERATOR);
+  }
+
+  @Override
+  public DiskContent finish(ClusterRef cluster, ReadOrder order) {
+    MemberId member = new MemberId(-2);
+    DiskContent found =
+        new DiskContent(
+            Optional.of(new DiskContent.Owner(new ClusterId(-1), member)),
+            Optional.of(new DiskContent.Log(new LogPosition(3, 50), false)),
+            Optional.of(new DiskContent.Database(new LogPosition(3, 48), 40, List.of(member))),
+            "",
+            new DiskContent.Space(1L << 33, 1L << 32));
+    String state =
+        "terminated: {exitCode: 0, message: " + Serialization.asJson(TaskJson.write(found)) + "}";
+    new Kubelets(new Kubectl(cluster))
+        .report(ReadingPod.name(order.member(), order.stamp()), "Succeeded", state);
+    return found;
   }
 
   private static void report(ClusterRef cluster, String phase, String state) {

@@ -25,7 +25,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * {@code make bench}: recoveries of clusters that lost all disks; then backups of a large cluster
- * by hand and by the operator in turn, while a client writes; then its defragmentation.
+ * by hand and by the operator in turn, while a client writes; then its rebuild from a survivor, and
+ * its defragmentation.
  */
 public final class BackupBench {
   private static final int RUNS = Program.count("RUNS", 3);
@@ -77,10 +78,11 @@ public final class BackupBench {
     bench.applications.start(cluster, Bench.SPEC, "storageSpec: {volumeSizeRequest: 8Gi}");
     measureBackups();
     if (MEBIBYTES >= WORTH_DEFRAGMENTING) {
+      measureRebuild();
       measureDefragmentation();
     } else {
       System.out.println(
-          "left out: defragmentation, which needs BACKUP_MIB=" + WORTH_DEFRAGMENTING);
+          "left out: rebuild and defragmentation, which need BACKUP_MIB=" + WORTH_DEFRAGMENTING);
     }
     bench.applications.assertAsExpected();
   }
@@ -149,6 +151,14 @@ public final class BackupBench {
     List<Long> after = databases();
     List.of(0, 1, 2).forEach(i -> growth.add(100.0 * after.get(i) / before.get(i) - 100));
     cluster.change("backup: null");
+  }
+
+  private void measureRebuild() {
+    Figure writesBack = new Figure("s");
+    RecoveryTimer timer = RecoveryTimer.loseAllBut(cluster.member(1));
+    writesBack.add(timer.writesBack());
+    writesBack.print("rebuild of %d MiB: writes accepted again".formatted(MEBIBYTES), "", 15);
+    cluster.awaitCompleted();
   }
 
   /** Deletes three quarters of the data, and lets the operator defragment while clients write. */

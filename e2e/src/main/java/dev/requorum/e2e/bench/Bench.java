@@ -2,18 +2,20 @@ package dev.requorum.e2e.bench;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import dev.requorum.e2e.application.Applications;
+import dev.requorum.e2e.fixture.Damage;
 import dev.requorum.e2e.fixture.LocalSite;
 import dev.requorum.e2e.fixture.OperatorHandle;
 import dev.requorum.e2e.fixture.Program;
 import dev.requorum.e2e.fixture.Site;
 import dev.requorum.e2e.fixture.TestCluster;
+import dev.requorum.e2e.fixture.TestMember;
 import dev.requorum.e2e.world.World;
 import java.time.Duration;
 import java.time.Instant;
 
 /**
  * A namespace with an operator, in which benchmarks run. Its own part of {@code make bench} is
- * recoveries by hand and by the operator in turn, and growth.
+ * recoveries by hand and by the operator in turn, a damaged member, and growth.
  */
 public final class Bench {
   static final String VERSION = Site.setting("ETCD_VERSION").orElse(TestCluster.VERSION);
@@ -43,16 +45,30 @@ public final class Bench {
   private void compare(int runs) {
     RecoveryFigures byHand = new RecoveryFigures(applications);
     RecoveryFigures ours = new RecoveryFigures(applications);
+    Figure replaced = new Figure("s");
     for (int i = 1; i <= runs; i++) {
       try (RecoveryByHand recovery = new RecoveryByHand()) {
         recovery.measure(byHand);
       }
       ours.loseMajority(cluster("run-" + i), () -> {});
+      measureDamage(cluster("damage-" + i), replaced);
       measureGrowth(cluster("growth-" + i));
     }
     ours.writesBack.printRatio("writes accepted again", "etcd alone", byHand.writesBack, 1.8);
     ours.allVoters.printRatio("three voters again", "etcd alone", byHand.allVoters, 1.5);
+    replaced.print("a damaged member is replaced", "", 60);
     printGrowth();
+  }
+
+  private void measureDamage(TestCluster cluster, Figure replaced) {
+    applications.start(cluster, SPEC);
+    TestMember damaged = cluster.member(2);
+    String formerId = damaged.status().memberId();
+    Instant start = Instant.now();
+    Damage.ZEROED_PAGES.strike(damaged);
+    damaged.awaitReplaced(formerId);
+    replaced.addSecondsSince(start);
+    applications.delete(cluster);
   }
 
   /** Use each name once: a cluster would take over the volumes of an earlier one. */

@@ -64,12 +64,15 @@ public record ClusterBench(Bench bench) {
     bench.operator.replace();
   }
 
-  /** One cluster recovers while twelve grow. Then the twelve lose their majority at once. */
+  /**
+   * One cluster recovers while twelve grow. Then the twelve lose their majority at once. They have
+   * no applications: two cores cannot carry those beside 39 members.
+   */
   private void measureMany(String name, RecoveryFigures amongMany, Figure allWhole) {
     var many = IntStream.range(0, 12).mapToObj(i -> bench.cluster(name + "-" + i)).toList();
     many.forEach(one -> one.create(Bench.SPEC, Application.compacting(), "size: 1"));
     many.forEach(TestCluster::awaitHealthy);
-    many.forEach(bench.applications::liveIn);
+
     amongMany.loseMajority(
         bench.cluster(name + "-other"), () -> many.forEach(one -> one.change("size: 3")));
     many.forEach(TestCluster::awaitHealthy);
@@ -83,6 +86,6 @@ public record ClusterBench(Bench bench) {
     bench.site.release(bench.namespace, lost);
     many.forEach(one -> one.awaitPhase("Completed"));
     allWhole.addSecondsSince(start);
-    many.forEach(bench.applications::delete);
+    many.forEach(TestCluster::delete);
   }
 }

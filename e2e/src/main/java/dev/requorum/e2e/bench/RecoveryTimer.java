@@ -32,7 +32,7 @@ public final class RecoveryTimer {
   }
 
   /** Returns when the operator has noticed the loss. */
-  RecoveryTimer(TestMember survivor) {
+  public RecoveryTimer(TestMember survivor) {
     cluster = survivor.cluster();
     cluster.awaitPhase("Detecting", "Rebuilding");
     writesBack =

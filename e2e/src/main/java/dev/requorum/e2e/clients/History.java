@@ -100,7 +100,10 @@ final class History {
   /** The era of a write that nobody acknowledged, and that was read in this one. */
   private int eraOf(long revision, int read) {
     int era = read;
-    while (era > 0 && era <= losses.size() && revision <= floor(era)) {
+    while (era > 0
+        && era <= losses.size()
+        && revision <= floor(era)
+        && !isLate(revision, losses.get(era - 1))) {
       era--;
     }
     return era;
@@ -156,5 +159,10 @@ final class History {
   /** Values that somebody read and that no write explains, in sentences. */
   List<String> unexplained() {
     return unexplained;
+  }
+
+  /** A drained log can have writes without an answer, which take effect only with the rebuild. */
+  private static boolean isLate(long revision, Loss loss) {
+    return loss.drained() && revision > loss.retained();
   }
 }

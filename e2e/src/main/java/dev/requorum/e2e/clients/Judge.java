@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -168,5 +169,22 @@ public final class Judge {
             operations.stream().filter(Operation::isAcknowledged).count(),
             lost,
             history.clusters().size());
+  }
+
+  /**
+   * Finds acknowledged writes that a surviving disk holds, and that are neither there nor
+   * overwritten.
+   */
+  public List<String> goneThoughHeld(Predicate<Request> onSurvivingDisk) {
+    Map<String, Entry> all = store.orElseThrow();
+    return history.writes(0).stream()
+        .filter(write -> write.by().isAcknowledged() && onSurvivingDisk.test(write.by().request()))
+        .filter(
+            write ->
+                Optional.ofNullable(all.get(write.entry().key()))
+                    .filter(now -> now.revision() >= write.revision())
+                    .isEmpty())
+        .map(write -> "%s; it is gone, though a surviving disk holds it".formatted(write.by()))
+        .toList();
   }
 }

@@ -27,6 +27,7 @@ public record Loss(
     Set<String> membersBefore,
     long retained,
     boolean exactly,
+    boolean drained,
     long bump,
     long atLeast,
     long detectedAt,
@@ -35,6 +36,7 @@ public record Loss(
   /** The account of an incident that has one. */
   public static Loss of(IncidentStatus incident, long detectedAt, long committedAt) {
     DataLossStatus loss = incident.dataLoss;
+    boolean drained = incident.restore != null && incident.restore.drains != null;
     return new Loss(
         incident.id,
         loss.clusterIdBefore,
@@ -42,7 +44,8 @@ public record Loss(
         loss.memberId,
         loss.lastSeen.stream().map(seen -> seen.memberId).collect(Collectors.toSet()),
         loss.retainedRevision,
-        !Survivor.Basis.LAST_SEEN.word().equals(incident.plan.survivor.basis),
+        !Survivor.Basis.LAST_SEEN.word().equals(incident.plan.survivor.basis) && !drained,
+        drained,
         loss.revisionBump,
         loss.lostRevisionsAtLeast,
         detectedAt,

@@ -1,15 +1,18 @@
 package dev.requorum.e2e.demo;
 
 import com.google.common.base.Throwables;
+import com.google.common.collect.Maps;
 import dev.requorum.e2e.bench.RecoveryTimer;
 import dev.requorum.e2e.fixture.Baseline;
 import dev.requorum.e2e.fixture.Check;
+import dev.requorum.e2e.fixture.Damage;
 import dev.requorum.e2e.fixture.FailureBundle;
 import dev.requorum.e2e.fixture.OperatorHandle;
 import dev.requorum.e2e.fixture.Program;
 import dev.requorum.e2e.fixture.Repeater;
 import dev.requorum.e2e.fixture.Site;
 import dev.requorum.e2e.fixture.TestCluster;
+import dev.requorum.e2e.fixture.TestMember;
 import dev.requorum.e2e.world.World;
 import dev.requorum.fabric8.status.DataLossStatus;
 import io.fabric8.kubernetes.client.Watch;
@@ -29,6 +32,8 @@ public final class Demo {
 
   private final Console console = new Console();
   private final int survivor = Program.number("SURVIVOR", 0, SIZE - 1).orElse(1L).intValue();
+
+  private final boolean powerCut = Site.setting("POWER_CUT").orElse("0").equals("1");
 
   private Demo() {}
 
@@ -79,10 +84,7 @@ public final class Demo {
     console.step("Wrote 6 keys");
 
     var lost = cluster.members().stream().filter(member -> member.ordinal() != survivor).toList();
-    console.step(
-        "Deleting %s and %s with their volumes, again and again".formatted(lost.toArray()));
-    console.waitFor("the operator to notice the loss, and the grace period to end");
-    RecoveryTimer timer = RecoveryTimer.loseAllBut(cluster.member(survivor));
+    RecoveryTimer timer = powerCut ? cutPower(cluster, lost) : loseVolumes(cluster, lost);
     console.waitFor("the recovery to complete");
     cluster.awaitCompleted();
 
@@ -93,6 +95,22 @@ public final class Demo {
       throw new AssertionError("%d of %d checks".formatted(failed.size(), results.size()));
     }
     summarize(timer, results.size(), cluster.recovery().dataLoss);
+  }
+
+  private RecoveryTimer loseVolumes(TestCluster cluster, List<TestMember> lost) {
+    console.step(
+        "Deleting %s and %s with their volumes, again and again".formatted(lost.toArray()));
+    console.waitFor("the operator to notice the loss, and the grace period to end");
+    return RecoveryTimer.loseAllBut(cluster.member(survivor));
+  }
+
+  private RecoveryTimer cutPower(TestCluster cluster, List<TestMember> damaged) {
+    console.step(
+        "Power cut: all members are killed, and %s and %s come back with damaged databases"
+            .formatted(damaged.toArray()));
+    Damage.powerCut(cluster.members(), Maps.toMap(damaged, any -> Damage.ZEROED_PAGES));
+    console.waitFor("the operator to read the disks, and the grace period to end");
+    return new RecoveryTimer(cluster.member(survivor));
   }
 
   private void create(TestCluster cluster) {
@@ -112,13 +130,16 @@ public final class Demo {
     System.out.printf(
         """
         (counted from the end of the grace period of %d s)
-        %d of %d checks hold. Everything up to revision %s is kept.
+        %d of %d checks hold. Everything up to revision %s is kept.%s
         The original data: %s
         """,
         RecoveryTimer.GRACE_PERIOD.toSeconds(),
         checks,
         checks,
         loss.retainedRevision,
+        loss.message.endsWith("No acknowledged write is lost")
+            ? " No acknowledged write is lost."
+            : "",
         loss.original);
   }
 }

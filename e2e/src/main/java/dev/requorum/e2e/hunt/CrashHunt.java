@@ -22,7 +22,8 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 public record CrashHunt(Hunt hunt, String kind, AtomicInteger recoveries) {
   private static final int ATTEMPTS = 4;
-  private static final List<String> KINDS = List.of("Restore", "ForceNewCluster", "Backup");
+  private static final List<String> KINDS =
+      List.of("Restore", "ForceNewCluster", "Backup", "PowerCut");
 
   public static void main(String[] args) {
     int each = Program.count("CRASH_EACH", 8);
@@ -77,7 +78,11 @@ public record CrashHunt(Hunt hunt, String kind, AtomicInteger recoveries) {
   }
 
   private CrashRecovery recovery(List<CrashPoint> points, Map<String, String> expected) {
-    return new CrashRecovery(kind.equals("Backup"), points, expected);
+    return new CrashRecovery(
+        kind.equals("Backup"),
+        kind.equals("PowerCut") ? List.of(2) : List.of(2, 0, 1),
+        points,
+        expected);
   }
 
   private boolean play(CrashRecovery recovery) {
@@ -86,8 +91,11 @@ public record CrashHunt(Hunt hunt, String kind, AtomicInteger recoveries) {
     Step loss =
         recovery.fromBackup
             ? Step.lasting(Fault.DISK_LOST, List.of(0, 1, 2), Step.Moment.AT_ONCE)
-            : Step.lasting(Fault.HOLD_DOWN, List.of(0, 1), Step.Moment.AT_ONCE);
-    String strategy = recovery.fromBackup ? "Restore" : kind;
+            : Step.lasting(
+                kind.equals("PowerCut") ? Fault.POWER_CUT : Fault.HOLD_DOWN,
+                List.of(0, 1),
+                Step.Moment.AT_ONCE);
+    String strategy = kind.equals("ForceNewCluster") ? kind : "Restore";
     return hunt.play(new Plan(name, 1, 3, TestCluster.VERSION, strategy, List.of(loss)), recovery);
   }
 }

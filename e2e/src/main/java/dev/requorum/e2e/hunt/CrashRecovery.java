@@ -26,9 +26,17 @@ final class CrashRecovery implements Round.Inspection {
   private Supplier<List<Check>> checks = List::of;
   private long revisionBefore;
 
+  /** The members whose data stays whole, the survivor first. */
+  private final List<Integer> whole;
+
   /** It is expected to end in this {@link FinalState}. */
-  CrashRecovery(boolean fromBackup, List<CrashPoint> points, Map<String, String> expected) {
+  CrashRecovery(
+      boolean fromBackup,
+      List<Integer> whole,
+      List<CrashPoint> points,
+      Map<String, String> expected) {
     this.fromBackup = fromBackup;
+    this.whole = whole;
     this.points = points;
     this.expected = expected;
   }
@@ -59,7 +67,7 @@ final class CrashRecovery implements Round.Inspection {
       Map<String, String> keys = Maps.transformValues(arena.store(), entry -> entry.value());
       // etcd writes its log at once, and its database some time later, or for this.
       cluster.members().forEach(member -> member.etcdctl("defrag"));
-      checks = new Baseline(cluster.members(List.of(2, 0, 1)), keys)::all;
+      checks = new Baseline(cluster.members(whole), keys)::all;
       revisionBefore = cluster.member(2).status().revision();
     }
     calls = arena.files::calls;

@@ -75,8 +75,11 @@ final class Ending {
         && cluster.blocked().equals("RestoreFailed")) {
       cluster.restorePod().delete();
     }
-    if (cluster.condition("Available").getStatus().equals("True") && hasNoIncident()) {
-      // Kubernetes does not know that a volume was emptied, so a human replaces it.
+    if (cluster
+        .condition("Progressing")
+        .getMessage()
+        .contains("when all other members are healthy")) {
+      // Two volumes were emptied, and neither member is replaced while the other one is down.
       for (KnownMember known : arena.lastKnown()) {
         if (arena.emptied.contains(known.memberId) && member(known).isStuck("CrashLoopBackOff")) {
           new Strike(arena, List.of(member(known).ordinal())).begin(Fault.DISK_LOST);

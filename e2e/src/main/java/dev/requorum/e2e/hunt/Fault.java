@@ -26,7 +26,9 @@ enum Fault {
   CLOCK_BEHIND(1, Aim.NOBODY),
   API_ERRORS(2, Aim.NOBODY),
   API_CONFLICTS(2, Aim.NOBODY),
-  WATCHES_STALLED(2, Aim.NOBODY);
+  WATCHES_STALLED(2, Aim.NOBODY),
+  /** All members are killed, and these come back with a damaged database. */
+  POWER_CUT(0, Aim.MAJORITY_OF_DISKS);
 
   /** Which members a fault strikes. Those that take disks spare the member that a plan spares. */
   enum Aim {

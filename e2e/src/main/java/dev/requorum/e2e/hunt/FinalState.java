@@ -44,7 +44,13 @@ final class FinalState {
     facts.put("directory", recovery.lastKnown.directory);
     facts.put("revisions lost", revisionBefore - recovery.dataLoss.retainedRevision);
     facts.put("bump", recovery.dataLoss.revisionBump);
-    facts.put("conditions", sorted(cluster.status().conditions, c -> c.getType() + c.getStatus()));
+    facts.put(
+        "conditions",
+        sorted(
+            cluster.status().conditions.stream()
+                .filter(c -> !c.getType().equals("DisksFast"))
+                .toList(),
+            c -> c.getType() + c.getStatus()));
     facts.put("revisions", cluster.each(member -> member.status().revision() - revisionBefore));
     facts.put("voters", cluster.each(member -> new TreeSet<>(member.voters())));
     facts.put("statefulset", describe(set));

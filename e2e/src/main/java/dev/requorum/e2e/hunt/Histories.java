@@ -1,12 +1,16 @@
 package dev.requorum.e2e.hunt;
 
+import com.google.common.collect.Iterables;
+import dev.requorum.e2e.clients.Judge;
 import dev.requorum.e2e.clients.Linearizability;
 import dev.requorum.e2e.fixture.Program;
 import dev.requorum.e2e.world.World;
 import dev.requorum.fabric8.controlplane.Binaries;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * {@code make histories}: clients write and read through the loss of all members but one, and what
@@ -25,7 +29,14 @@ public final class Histories {
         LongStream.range(first, first + number).mapToObj(Plan::history).toList(),
         plan -> {
           Path file = plan.bundle().resolve("history.json");
-          boolean holds = hunt.play(plan, (arena, judge) -> checker.violations(judge, file));
+          boolean holds =
+              hunt.play(
+                  plan,
+                  (arena, judge) ->
+                      Stream.concat(
+                              checker.violations(judge, file).stream(),
+                              goneThoughHeld(plan, arena, judge).stream())
+                          .toList());
           if (holds && !keep) {
             file.toFile().delete();
             plan.bundle().toFile().delete();
@@ -33,5 +44,17 @@ public final class Histories {
           return holds;
         });
     hunt.exit();
+  }
+
+  /** If the account says that no acknowledged write is lost, all count as held. */
+  private static List<String> goneThoughHeld(Plan plan, Arena arena, Judge judge) {
+    List<Integer> lost = Iterables.getLast(plan.steps()).members();
+    SurvivingLogs logs =
+        SurvivingLogs.of(
+            arena.cluster.members().stream()
+                .filter(member -> !lost.contains(member.ordinal()))
+                .toList());
+    boolean all = "AllAcknowledged".equals(arena.cluster.recovery().restore.kept);
+    return judge.goneThoughHeld(put -> all || logs.hold(put));
   }
 }

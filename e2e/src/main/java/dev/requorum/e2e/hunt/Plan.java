@@ -52,7 +52,7 @@ record Plan(String name, long seed, int size, String version, String strategy, L
 
   /**
    * All members but one are lost, which may be behind the others. In one of five plans there are
-   * two members, of which neither can go on alone.
+   * two members, of which neither can go on alone. Every third one is a power cut.
    */
   static Plan history(long seed) {
     Draw draw = new Draw(seed);
@@ -65,7 +65,8 @@ record Plan(String name, long seed, int size, String version, String strategy, L
       steps.add(Step.lasting(Fault.CUT, List.of(survivor), Moment.AT_ONCE));
       moment = draw.oneIn(2) ? Moment.SEEN : Moment.WRITTEN;
     }
-    steps.add(Step.lasting(draw.oneIn(2) ? Fault.MAJORITY_LOST : Fault.HOLD_DOWN, lost, moment));
+    Fault loss = draw.oneIn(2) ? Fault.MAJORITY_LOST : Fault.HOLD_DOWN;
+    steps.add(Step.lasting(seed % 3 == 1 ? Fault.POWER_CUT : loss, lost, moment));
     return new Plan("history-" + seed, seed, size, draw.version(4), draw.strategy(3), steps);
   }
 

@@ -1,5 +1,7 @@
 package dev.requorum.e2e.hunt;
 
+import com.google.common.collect.Maps;
+import dev.requorum.e2e.fixture.Damage;
 import dev.requorum.e2e.fixture.DiskLoss;
 import dev.requorum.e2e.fixture.LocalOperator;
 import dev.requorum.e2e.fixture.TestCluster;
@@ -46,6 +48,8 @@ final class Strike {
       case DISK_LOST -> loseDisks();
       case DISK_EMPTIED -> emptyDisks();
       case MAJORITY_LOST -> loseDisksAgainAndAgain();
+      case POWER_CUT ->
+          Damage.powerCut(cluster.members(), Maps.toMap(members, any -> Damage.ZEROED_PAGES));
       case CUT -> others().forEach(this::cutFrom);
       case OPERATOR_CUT_OFF -> cutFrom(LocalOperator.party(cluster.namespace()));
       case OPERATOR_KILLED -> lasts(arena.operator::kill, arena.operator::start);
@@ -120,6 +124,7 @@ final class Strike {
   }
 
   private void emptyDisks() {
+    eachPod(WorldPod::restartLate);
     arena.lastKnown().stream()
         .filter(known -> members.stream().map(TestMember::name).anyMatch(known.name::equals))
         .forEach(known -> arena.emptied.add(known.memberId));

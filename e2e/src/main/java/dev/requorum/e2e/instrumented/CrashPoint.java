@@ -19,6 +19,8 @@ public record CrashPoint(When when, String place, String call, int number) {
           "workload.observe",
           "probe.probe",
           "restoration.find",
+          "disks.find",
+          "probe.hashes",
           "restoration.remains",
           "restoration.rehearse",
           "membership.denial");

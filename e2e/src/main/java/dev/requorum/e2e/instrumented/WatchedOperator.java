@@ -12,6 +12,7 @@ import dev.requorum.operator.OperatorMain;
 import dev.requorum.ports.Announcement;
 import dev.requorum.ports.Announcer;
 import dev.requorum.ports.Outcome;
+import dev.requorum.ports.disk.DiskReader;
 import dev.requorum.ports.etcd.MemberProbe;
 import dev.requorum.ports.etcd.Membership;
 import dev.requorum.ports.kubernetes.Restoration;
@@ -57,7 +58,8 @@ public final class WatchedOperator {
         port(Restoration.class, "restoration", real.restoration()),
         port(RecoveryRecords.class, "records", real.records()),
         port(Announcer.class, "announcer", real.announcer()),
-        files::now);
+        files::now,
+        real.disks().map(disks -> port(DiskReader.class, "disks", disks)));
   }
 
   private <T> T port(Class<T> type, String name, T real) {

@@ -3,6 +3,7 @@ package dev.requorum.e2e.world;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.nio.file.Path;
@@ -14,25 +15,31 @@ import java.util.Set;
 /**
  * The persistent volumes of a world, which the controller manager provisions as directories. All
  * nodes reach those of the StorageClass {@code standard}. Those of {@code local} belong to the node
- * of their first pod, and have only the room that their claim asked for.
+ * of their first pod, and have only the room that their claim asked for. Those of {@code growing}
+ * have such a limit, too, and can be expanded.
  */
 final class Disks {
+  private static final String STANDARD = "standard";
   private static final String LOCAL = "local";
+  private static final String GROWING = "growing";
 
   private final WorldApi api;
   private final Set<Path> limited = new HashSet<>();
 
   Disks(WorldApi api) {
     this.api = api;
-    for (String name : List.of("standard", LOCAL)) {
+    for (String name : List.of(STANDARD, LOCAL, GROWING)) {
       String manifest =
           """
           apiVersion: storage.k8s.io/v1
           kind: StorageClass
           metadata: {name: %s, annotations: {storageclass.kubernetes.io/is-default-class: "%s"}}
           provisioner: kubernetes.io/host-path
+          allowVolumeExpansion: %s
           """;
-      api.client.resource(manifest.formatted(name, !name.equals(LOCAL))).create();
+      api.client
+          .resource(manifest.formatted(name, name.equals(STANDARD), name.equals(GROWING)))
+          .create();
     }
   }
 
@@ -61,11 +68,36 @@ final class Disks {
       return Optional.empty();
     }
     Path directory = Layout.DISKS.resolve(source.getPath().substring("/tmp/".length()));
-    if (LOCAL.equals(volume.getSpec().getStorageClassName()) && limited.add(directory)) {
+    if (Set.of(LOCAL, GROWING).contains(String.valueOf(volume.getSpec().getStorageClassName()))
+        && limited.add(directory)) {
       long bytes = volume.getSpec().getCapacity().get("storage").getNumericalAmount().longValue();
       Command.run("mount", "-t", "tmpfs", "-o", "size=" + bytes, "tmpfs", directory.toString());
     }
     return Optional.of(directory);
+  }
+
+  /** Gives a claim of the class {@code growing} the size that it asks for, as a node would. */
+  void expand(PersistentVolumeClaim claim) {
+    Quantity asked = claim.getSpec().getResources().getRequests().get("storage");
+    Quantity has = claim.getStatus().getCapacity().get("storage");
+    if (GROWING.equals(claim.getSpec().getStorageClassName())
+        && has != null
+        && has.compareTo(asked) < 0) {
+      volume(claim)
+          .flatMap(this::mount)
+          .ifPresent(
+              directory ->
+                  Command.run(
+                      "mount",
+                      "-o",
+                      "remount,size=" + asked.getNumericalAmount().longValue(),
+                      directory.toString()));
+      String patch = "{\"status\": {\"capacity\": {\"storage\": \"%s\"}}}".formatted(asked);
+      api.client
+          .resource(claim)
+          .subresource("status")
+          .patch(PatchContext.of(PatchType.JSON_MERGE), patch);
+    }
   }
 
   /** Understands only an affinity with one {@code In}. */

@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** The runs of one container, and its status. Only the thread of its pod changes it. */
 final class PodContainer {
@@ -24,7 +25,7 @@ final class PodContainer {
   final String restartPolicy;
   private final Container spec;
   private final PodSandbox sandbox;
-  private final BackOff backOff;
+  private final Supplier<BackOff> backOffs;
   private final Runnable changed;
   private volatile Optional<WorldProcess> process = Optional.empty();
   private BooleanSupplier ready = () -> false;
@@ -37,11 +38,15 @@ final class PodContainer {
   private boolean terminating;
 
   PodContainer(
-      Container spec, String restartPolicy, PodSandbox sandbox, BackOff backOff, Runnable changed) {
+      Container spec,
+      String restartPolicy,
+      PodSandbox sandbox,
+      Supplier<BackOff> backOffs,
+      Runnable changed) {
     this.spec = spec;
     this.restartPolicy = restartPolicy;
     this.sandbox = sandbox;
-    this.backOff = backOff;
+    this.backOffs = backOffs;
     this.changed = changed;
   }
 
@@ -57,6 +62,10 @@ final class PodContainer {
     } else if (state.getTerminated() != null) {
       state = waiting("CrashLoopBackOff", "back-off restarting container " + spec.getName());
     }
+  }
+
+  void cannotStart(String reason, String message) {
+    state = waiting(reason, message);
   }
 
   private void start() {
@@ -92,6 +101,7 @@ final class PodContainer {
       message = process.orElseThrow().logTail(2048);
     }
     ended(exitCode, exitCode == 0 ? "Completed" : "Error", message);
+    BackOff backOff = backOffs.get();
     boolean ranLong = startedAt.plus(backOff.longest().multipliedBy(2)).isBefore(Instant.now());
     Duration wait = ranLong ? Duration.ZERO : nextWait;
     notBefore = Instant.now().plus(wait);

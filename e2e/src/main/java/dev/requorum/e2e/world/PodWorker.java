@@ -64,7 +64,9 @@ final class PodWorker {
   }
 
   private PodContainer add(Container spec, String restartPolicy) {
-    var container = new PodContainer(spec, restartPolicy, sandbox, node.world.backOff, loop::wake);
+    var container =
+        new PodContainer(
+            spec, restartPolicy, sandbox, () -> node.world.backOffOf(party), loop::wake);
     containers.add(container);
     return container;
   }
@@ -136,6 +138,10 @@ final class PodWorker {
   }
 
   private void startContainers() {
+    if (!hasStarted() && node.world.readsHeldDisk(pod)) {
+      main.cannotStart("CreateContainerConfigError", "the world holds this member down");
+      return;
+    }
     for (PodContainer container : containers) {
       container.startIfDue(node.world.held.contains(party));
       if (!(isSidecar(container) ? container.hasStarted() : container.hasSucceeded())) {

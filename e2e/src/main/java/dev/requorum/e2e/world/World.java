@@ -4,6 +4,7 @@ import com.google.common.base.Suppliers;
 import com.google.common.collect.Lists;
 import dev.requorum.e2e.world.PodContainer.BackOff;
 import dev.requorum.fabric8.controlplane.Await;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.authentication.TokenRequest;
 import io.fabric8.kubernetes.api.model.authentication.TokenRequestBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -24,13 +25,16 @@ import java.util.stream.Stream;
  * JVM can have one, if {@code e2e/world/bin/java} has started it. The world ends with the JVM.
  */
 public final class World {
+  private static final BackOff OF_KUBELET =
+      new BackOff(Duration.ofSeconds(10), Duration.ofMinutes(5));
   private static final Supplier<World> SHARED =
       Suppliers.memoize(() -> start(new BackOff(Duration.ofSeconds(1), Duration.ofSeconds(4))));
 
   final Network network = new Network();
   final Set<Party> held = ConcurrentHashMap.newKeySet();
+  final Set<Party> slowToRestart = ConcurrentHashMap.newKeySet();
   final OwnClasses classes = new OwnClasses();
-  final BackOff backOff;
+  private final BackOff backOff;
   final WorldApi api;
   final Disks disks;
   private final List<WorldNode> nodes;
@@ -42,6 +46,12 @@ public final class World {
     disks = new Disks(api);
     nodes = Stream.of("node-1", "node-2", "node-3").map(name -> new WorldNode(this, name)).toList();
     new ClusterNames().follow(api.client);
+    var claims = api.client.persistentVolumeClaims().inAnyNamespace().inform();
+    new Loop()
+        .start(
+            "resizer",
+            Duration.ofSeconds(1),
+            () -> claims.getStore().list().forEach(disks::expand));
     Loop scheduling = new Loop().wakeOnChanges(api.pods);
     scheduling.start("scheduler", Duration.ofMillis(200), new Scheduler(api, disks)::placeAll);
     Await.until(
@@ -60,7 +70,7 @@ public final class World {
 
   /** Starts a world that restarts containers as late as a kubelet does. */
   public static World start() {
-    return start(new BackOff(Duration.ofSeconds(10), Duration.ofMinutes(5)));
+    return start(OF_KUBELET);
   }
 
   private static World start(BackOff backOff) {
@@ -98,6 +108,17 @@ public final class World {
 
   public WorldPod pod(String namespace, String name) {
     return new WorldPod(this, Party.pod(namespace, name));
+  }
+
+  BackOff backOffOf(Party pod) {
+    return slowToRestart.contains(pod) ? OF_KUBELET : backOff;
+  }
+
+  /** Whether this pod would read the disk of a member that is held down. */
+  boolean readsHeldDisk(Pod pod) {
+    String member = pod.getMetadata().getName().replaceFirst("-disk-[0-9a-f]+$", "");
+    return !member.equals(pod.getMetadata().getName())
+        && held.contains(Party.pod(pod.getMetadata().getNamespace(), member));
   }
 
   /** There can be several, if a node has not heard that its pod was deleted. */

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -43,6 +44,14 @@ public record WorldPod(World world, Party party) {
     process().ifPresent(process -> Command.shell("kill -STOP " + process.pid()));
   }
 
+  /** Stops these pods with one signal. */
+  public static void pauseTogether(List<WorldPod> pods) {
+    Command.shell(
+        pods.stream()
+            .map(pod -> " " + pod.pid())
+            .collect(Collectors.joining("", "kill -STOP", "")));
+  }
+
   public void resume() {
     process().ifPresent(process -> Command.shell("kill -CONT " + process.pid()));
   }
@@ -64,7 +73,10 @@ public record WorldPod(World world, Party party) {
     return new WorldProcess(List.of(command.split(" ")), Map.of(), log)::stop;
   }
 
-  /** Kills its processes, and lets no pod of this name start one until {@link #release}. */
+  /**
+   * Kills its processes, and lets no pod of this name start one until {@link #release}. Nor can its
+   * disk be read.
+   */
   public void hold() {
     world.held.add(party);
     world.workersOf(party).forEach(PodWorker::killProcesses);
@@ -72,6 +84,11 @@ public record WorldPod(World world, Party party) {
 
   public void release() {
     world.held.remove(party);
+  }
+
+  /** From now on it waits as long after a crash as on a real node, so that its disk can be read. */
+  public void restartLate() {
+    world.slowToRestart.add(party);
   }
 
   public String address() {

@@ -39,6 +39,19 @@ class JudgeTest {
   }
 
   @Test
+  @DisplayName(
+      "wants each acknowledged write that a surviving disk holds, whatever the account says")
+  void heldByADisk() {
+    Judge judge = begin().lost().end(KEPT, ONCE);
+
+    assertThat(judge.goneThoughHeld(request -> true))
+        .singleElement()
+        .asString()
+        .contains("put k = d", "a surviving disk holds it");
+    assertThat(judge.goneThoughHeld(request -> !request.equals(put("k", "d")))).isEmpty();
+  }
+
+  @Test
   @DisplayName("allows more to be kept than reported only if the survivor could not be asked")
   void retainedRevision() {
     refuses(begin().lost().end(LOST, ONCE), "it is there, though it is lost");

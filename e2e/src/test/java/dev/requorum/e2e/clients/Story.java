@@ -69,7 +69,19 @@ final class Story {
   Story lost() {
     long bump = clusterAfter.equals(OLD) ? 0 : 1000;
     losses.add(
-        new Loss("i1", OLD, clusterAfter, SURVIVOR, BOTH, 4, exactly, bump, atLeast, now, now + 1));
+        new Loss(
+            "i1",
+            OLD,
+            clusterAfter,
+            SURVIVOR,
+            BOTH,
+            4,
+            exactly,
+            false,
+            bump,
+            atLeast,
+            now,
+            now + 1));
     now += MINUTE;
     return this;
   }

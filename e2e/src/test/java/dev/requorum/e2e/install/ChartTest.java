@@ -40,6 +40,7 @@ class ChartTest {
   @CsvSource({
     "'', cat deploy/install.yaml",
     "--set monitoring.enabled=true, cat deploy/install.yaml; echo ---; kubectl kustomize deploy/monitoring",
+    "--set monitoring.etcd=true, cat deploy/install.yaml; echo ---; cat deploy/monitoring/etcd.yaml",
     "--set watchNamespaces={etcd}, kubectl kustomize ."
   })
   void sameObjects(String values, String manifests) throws Exception {

@@ -4,6 +4,7 @@ import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Outcome;
 import dev.requorum.ports.kubernetes.InitialCluster;
 import dev.requorum.ports.kubernetes.OrdinalWindow;
+import dev.requorum.ports.kubernetes.PodView;
 import dev.requorum.ports.kubernetes.StatefulSetView;
 import dev.requorum.ports.kubernetes.Workload;
 import dev.requorum.ports.kubernetes.WorkloadView;
@@ -67,5 +68,10 @@ abstract class ForwardingWorkload implements Workload {
   @Override
   public Outcome replaceVolume(ClusterRef cluster, String member, String uid) {
     return real.replaceVolume(cluster, member, uid);
+  }
+
+  @Override
+  public Outcome setAside(ClusterRef cluster, PodView seen, String uid) {
+    return real.setAside(cluster, seen, uid);
   }
 }

@@ -10,12 +10,13 @@ import dev.requorum.ports.etcd.MemberProbe;
 import dev.requorum.ports.etcd.MemberStatus;
 import dev.requorum.ports.etcd.ProbeLimits;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.ToLongFunction;
 
 /** All members seem as far behind as the last one, so the lowest ordinal becomes the survivor. */
 record Unranked(MemberProbe real) implements MemberProbe {
   static Ports around(Ports real) {
-    return with(real, "probe", new Unranked(real.probe()));
+    return with(with(real, "disks", Optional.empty()), "probe", new Unranked(real.probe()));
   }
 
   @Override

@@ -65,5 +65,8 @@ public class EtcdClusterStatus implements SparseJson {
 
     @JsonPropertyDescription("Whether the member is the leader.")
     public Boolean isLeader;
+
+    @JsonPropertyDescription("What is known of its disk, while the member does not answer.")
+    public String disk;
   }
 }

@@ -42,7 +42,7 @@ public class RecoverySpec implements SparseJson {
       "Who decides that the cluster is rebuilt. Automatic: the operator, when the loss is"
           + " certain. Approve: a human, by annotating the EtcdCluster with"
           + " operator.etcd.io/approve-recovery=<status.recovery.plan.hash>. Never: nobody. A loss"
-          + " is only reported.")
+          + " is only reported. The same goes for replacing a member whose data is damaged.")
   @Pattern("^(Automatic|Approve|Never)$")
   @Default("Automatic")
   public String mode;

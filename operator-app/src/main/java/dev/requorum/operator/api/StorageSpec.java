@@ -55,7 +55,8 @@ public class StorageSpec implements SparseJson {
   @Required
   public Quantity volumeSizeRequest;
 
-  @JsonPropertyDescription("The limit in each claim. Kubernetes does not enforce it.")
+  @JsonPropertyDescription(
+      "The limit in each claim. The operator grows a claim that is full up to this size, if the storage class allows that.")
   public Quantity volumeSizeLimit;
 
   @JsonPropertyDescription(

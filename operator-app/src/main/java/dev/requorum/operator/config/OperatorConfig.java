@@ -19,6 +19,7 @@ public record OperatorConfig(
     String domain,
     RecoveryPolicy policy,
     Duration caOverlap,
+    Duration diskInterval,
     Optional<String> image,
     Optional<String> podNamespace,
     Optional<String> podName) {
@@ -77,6 +78,7 @@ public record OperatorConfig(
             .orElse(ClusterRef.DEFAULT_DOMAIN),
         readPolicy(env),
         env.duration("CA_OVERLAP").orElse(Duration.ofHours(1)),
+        env.duration("DISK_INTERVAL").orElse(Duration.ofMinutes(2)),
         env.text("OPERATOR_IMAGE"),
         env.text("POD_NAMESPACE"),
         env.text("POD_NAME"));

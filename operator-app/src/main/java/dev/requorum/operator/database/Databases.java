@@ -3,6 +3,7 @@ package dev.requorum.operator.database;
 import com.google.common.cache.CacheBuilder;
 import com.google.common.cache.CacheLoader;
 import com.google.common.cache.LoadingCache;
+import dev.requorum.core.database.ComparisonSchedule;
 import dev.requorum.core.database.DatabaseUpkeep;
 import dev.requorum.core.database.Limits;
 import dev.requorum.core.database.UpkeepGoal;
@@ -15,6 +16,7 @@ import dev.requorum.ports.etcd.Defragmenter;
 import dev.requorum.ports.etcd.MemberProbe;
 import dev.requorum.ports.etcd.Membership;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -72,5 +74,11 @@ public final class Databases {
       LOG.atInfo().addKeyValue("cluster", cluster.ref().toString()).log("act: {}", work.get());
     }
     database.space().report(report, turn.observation().at());
+  }
+
+  /** Since when the voters of this cluster are to have been compared; empty if that is not due. */
+  public static Optional<Instant> compareAfter(EtcdCluster cluster, Instant now) {
+    Instant created = Instant.parse(cluster.getMetadata().getCreationTimestamp());
+    return ComparisonSchedule.due(created, cluster.backupRecord(), now);
   }
 }

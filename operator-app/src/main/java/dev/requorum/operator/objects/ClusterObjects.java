@@ -2,6 +2,7 @@ package dev.requorum.operator.objects;
 
 import dev.requorum.core.bootstrap.Bootstrap;
 import dev.requorum.core.bootstrap.BootstrapStep;
+import dev.requorum.core.disk.FullVolume;
 import dev.requorum.core.engine.Turn;
 import dev.requorum.core.growth.FirstMembers;
 import dev.requorum.fabric8.InitialClusterData;
@@ -12,6 +13,7 @@ import dev.requorum.fabric8.objects.StatefulSets;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.objects.Ensured.Refusal;
 import dev.requorum.operator.spec.ClusterRequest;
+import dev.requorum.operator.status.Finding;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.bootstrap.FirstData;
@@ -144,6 +146,14 @@ public final class ClusterObjects {
   public Optional<Refusal> growClaims(EtcdCluster cluster, Turn turn) {
     MemberClaims claims = new MemberClaims(api(cluster), turn);
     return claims.correctNewOnes(clock.instant()).or(claims::expand);
+  }
+
+  /** Grows the volumes that are full if it may, and says what they need; empty if none is full. */
+  public Optional<Finding> growFullVolumes(EtcdCluster cluster, Turn turn, boolean mayGrow) {
+    FullVolumes volumes = new FullVolumes(api(cluster), mayGrow);
+    return FullVolume.among(turn.disks()).stream()
+        .map(volumes::grow)
+        .reduce((first, other) -> first);
   }
 
   /** Whether the cluster has lived, and no other controller has its StatefulSet or its state. */

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.requorum.fabric8.InitialClusterData;
 import dev.requorum.fabric8.objects.EtcdContainer;
+import dev.requorum.jetcd.HttpDiskMetrics;
 import dev.requorum.operator.api.EtcdClusterSpec;
 import dev.requorum.operator.api.PodTemplate;
 import dev.requorum.operator.spec.ClusterRequest;
@@ -42,7 +43,7 @@ public record EtcdPod(ClusterRequest request, boolean inOrder, Serving serving) 
   static final int PEER_PORT = 2380;
 
   /** With TLS it serves probes and metrics in plain text, because probes have no certificate. */
-  private static final int METRICS_PORT = 2381;
+  static final int METRICS_PORT = HttpDiskMetrics.PORT_BESIDE_TLS;
 
   private static final long GRACE_SECONDS = 10;
 

@@ -64,27 +64,32 @@ record MemberClaims(ClusterApi api, Turn turn) {
     long bytes = asked().getNumericalAmount().longValue();
     return volumes()
         .filter(volume -> volume.capacity().orElse(bytes) < bytes)
-        .flatMap(volume -> expand(volume.claim()).stream())
-        .findFirst();
+        .flatMap(volume -> expand(api, volume.claim(), asked()).stream())
+        .findFirst()
+        .map(
+            why ->
+                new Refusal(
+                    Reason.VOLUMES_NOT_EXPANDED,
+                    "Only new volumes get %s (volumeSizeRequest). The others cannot grow: %s"
+                        .formatted(asked(), why)));
   }
 
-  private Optional<Refusal> expand(String name) {
+  /** Asks for at least this size. Returns why Kubernetes refuses that, if it does. */
+  static Optional<String> expand(ClusterApi api, String name, Quantity size) {
     var claims = api.server().client().persistentVolumeClaims();
     var claim = claims.inNamespace(api.cluster().namespace()).withName(name);
     try {
       PersistentVolumeClaim live = claim.get();
-      if (live != null && ClaimTemplate.size(live).compareTo(asked()) < 0) {
+      if (live != null && ClaimTemplate.size(live).compareTo(size) < 0) {
         String patch = "{\"spec\": {\"resources\": {\"requests\": {\"storage\": \"%s\"}}}}";
-        claim.patch(PatchContext.of(PatchType.JSON_MERGE), patch.formatted(asked()));
+        claim.patch(PatchContext.of(PatchType.JSON_MERGE), patch.formatted(size));
       }
       return Optional.empty();
     } catch (KubernetesClientException e) {
       if (e.getCode() != 403 && e.getCode() != 422) {
         throw new PortFailure("expand claim " + name, e);
       }
-      String why = "Only new volumes get %s (volumeSizeRequest). The others cannot grow: %s";
-      return Optional.of(
-          new Refusal(Reason.VOLUMES_NOT_EXPANDED, why.formatted(asked(), ApiFailure.inWords(e))));
+      return Optional.of(ApiFailure.inWords(e));
     }
   }
 

@@ -12,6 +12,7 @@ import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
+import io.fabric8.kubernetes.api.model.ServicePort;
 import io.fabric8.kubernetes.api.model.ServicePortBuilder;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetBuilder;
@@ -20,6 +21,8 @@ import java.util.Map;
 
 /** Describes the Service, the ConfigMap and the PodDisruptionBudgets of a cluster. */
 record SupportingObjects(EtcdCluster cluster) {
+  /** By this label a ServiceMonitor finds the Services of all clusters. */
+  private static final String METRICS = "operator.etcd.io/metrics";
 
   /**
    * The headless Service, which gives each member a DNS name. It publishes addresses that are not
@@ -27,14 +30,27 @@ record SupportingObjects(EtcdCluster cluster) {
    */
   Service service() {
     return new ServiceBuilder()
-        .withMetadata(Ownership.metadata(cluster, cluster.name()))
+        .withNewMetadataLike(Ownership.metadata(cluster, cluster.name()))
+        .addToLabels(METRICS, "true")
+        .endMetadata()
         .withNewSpec()
         .withClusterIP("None")
         .withPublishNotReadyAddresses(true)
         .withSelector(Ownership.selector(cluster))
         .addToPorts(new ServicePortBuilder().withName("client").withPort(CLIENT_PORT).build())
         .addToPorts(new ServicePortBuilder().withName("peer").withPort(PEER_PORT).build())
+        .addToPorts(metrics())
         .endSpec()
+        .build();
+  }
+
+  /** Members without TLS serve their metrics at the port for clients. */
+  private ServicePort metrics() {
+    int target = cluster.getSpec().tls == null ? CLIENT_PORT : EtcdPod.METRICS_PORT;
+    return new ServicePortBuilder()
+        .withName("metrics")
+        .withPort(EtcdPod.METRICS_PORT)
+        .withNewTargetPort(target)
         .build();
   }
 

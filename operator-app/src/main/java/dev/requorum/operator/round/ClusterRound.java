@@ -10,10 +10,12 @@ import dev.requorum.core.bootstrap.BootstrapStep;
 import dev.requorum.core.engine.Turn;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.certificates.CertificateState;
+import dev.requorum.operator.database.Databases;
 import dev.requorum.operator.objects.Ensured;
 import dev.requorum.operator.objects.Ensured.Refusal;
 import dev.requorum.operator.spec.ClusterRequest;
 import dev.requorum.operator.status.StatusReport;
+import dev.requorum.ports.ClusterGoal;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.record.RecoveryRecord;
@@ -130,7 +132,11 @@ record ClusterRound(
 
   /** Runs turns until one has to wait. Empty if another process changed the record. */
   private Optional<Turn> turns(ClusterRequest asked, Versioned stored) {
-    Optional<Turn> turn = wiring.engine.turn(asked.goal(), asked.policy(), stored);
+    ClusterGoal goal =
+        asked
+            .goal()
+            .comparingAfter(Databases.compareAfter(cluster, wiring.ports.clock().instant()));
+    Optional<Turn> turn = wiring.engine.turn(goal, asked.policy(), stored);
     for (int i = 1; i < TURNS_AT_ONCE && turn.filter(ClusterRound::goesOn).isPresent(); i++) {
       turn = wiring.engine.next(turn.get(), asked.policy());
     }

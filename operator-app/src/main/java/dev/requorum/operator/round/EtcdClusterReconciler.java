@@ -7,6 +7,7 @@ import dev.requorum.core.bootstrap.Bootstrap;
 import dev.requorum.core.engine.Turn;
 import dev.requorum.core.pace.StartQueue;
 import dev.requorum.operator.api.EtcdCluster;
+import dev.requorum.operator.database.Databases;
 import dev.requorum.operator.status.StatusReport;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.record.RecoveryRecord;
@@ -124,11 +125,18 @@ public final class EtcdClusterReconciler implements Reconciler<EtcdCluster> {
     if (!last.turn().onlyAdvances(stored.record())) {
       return Optional.empty();
     }
-    boolean due = wiring.certificates.areDue(ref) || wiring.backups.isDue(cluster);
+    Optional<Instant> compareAfter =
+        Databases.compareAfter(cluster, wiring.ports.clock().instant());
+    boolean due =
+        wiring.certificates.areDue(ref)
+            || wiring.backups.isDue(cluster)
+            || !compareAfter.equals(last.turn().observation().goal().compareAfter());
     Optional<Turn> now = Optional.empty();
     if (!due && last.versions().equals(versions)) {
       now = wiring.engine.glance(last.turn(), last.policy());
-      now = now.filter(turn -> !wiring.databases.isDue(cluster, turn));
+      now =
+          now.filter(
+              turn -> !wiring.databases.isDue(cluster, turn) && !wiring.disks.isDue(cluster, turn));
     }
     RecoveryRecord record = now.orElse(last.turn()).record();
     if (!record.equals(stored.record()) && (now.isEmpty() || isDue(stored.record(), record))) {

@@ -24,6 +24,8 @@ record Subjects(Wiring wiring, EtcdCluster cluster, Turn turn, StatusReport repo
     boolean followed = budgetsAndClaims(earlier);
     boolean backingUp = backups();
     databases(followed && !backingUp);
+    disks(!backingUp);
+    fullVolumes(earlier.filter(Refusal::leavesAlone).isEmpty());
     events();
   }
 
@@ -31,6 +33,7 @@ record Subjects(Wiring wiring, EtcdCluster cluster, Turn turn, StatusReport repo
   void whilePaused() {
     boolean backingUp = backups();
     databases(!backingUp);
+    disks(!backingUp);
     events();
   }
 
@@ -73,6 +76,24 @@ record Subjects(Wiring wiring, EtcdCluster cluster, Turn turn, StatusReport repo
   /** Says how much space is left, and defragments if that may begin. */
   private void databases(boolean mayBegin) {
     wiring.databases.reconcile(cluster, turn, mayBegin, report);
+  }
+
+  /** Says whether a disk is slow, and moves the leadership away from it if that may be done. */
+  private void disks(boolean mayMove) {
+    attempt(
+        () -> {
+          wiring.disks.reconcile(cluster, turn, mayMove, report);
+          return true;
+        });
+  }
+
+  /** Says that a volume is full, and grows it if that may be done. */
+  private void fullVolumes(boolean mayGrow) {
+    attempt(
+        () -> {
+          wiring.objects.growFullVolumes(cluster, turn, mayGrow).ifPresent(report::set);
+          return true;
+        });
   }
 
   private void events() {

@@ -6,12 +6,14 @@ import dev.requorum.core.engine.Ports;
 import dev.requorum.core.engine.RecoveryEngine;
 import dev.requorum.core.engine.TurnListener;
 import dev.requorum.fabric8.Fabric8Announcer;
+import dev.requorum.fabric8.Fabric8DiskReader;
 import dev.requorum.fabric8.Fabric8RecoveryRecords;
 import dev.requorum.fabric8.Fabric8Restoration;
 import dev.requorum.fabric8.Fabric8Workload;
 import dev.requorum.fabric8.TaskPodMetadata;
 import dev.requorum.fabric8.objects.ApiServer;
 import dev.requorum.jetcd.EtcdChannels;
+import dev.requorum.jetcd.HttpDiskMetrics;
 import dev.requorum.jetcd.JetcdDefragmenter;
 import dev.requorum.jetcd.JetcdMemberProbe;
 import dev.requorum.jetcd.JetcdMembership;
@@ -21,6 +23,7 @@ import dev.requorum.operator.backup.ClusterBackups;
 import dev.requorum.operator.certificates.ClusterCertificates;
 import dev.requorum.operator.config.OperatorConfig;
 import dev.requorum.operator.database.Databases;
+import dev.requorum.operator.database.DiskHealth;
 import dev.requorum.operator.objects.ClusterObjects;
 import dev.requorum.operator.objects.MemberDomains;
 import dev.requorum.operator.objects.OperatorImage;
@@ -52,6 +55,7 @@ public final class Wiring implements AutoCloseable {
   final ClusterObjects objects;
   final VolumeUpkeep volumes;
   final Databases databases;
+  final DiskHealth disks;
   final Ports ports;
   final RecoveryEngine engine;
   final StatusWriter status;
@@ -59,7 +63,7 @@ public final class Wiring implements AutoCloseable {
   private final EtcdChannels channels;
 
   /**
-   * @param image of the operator, for the pods that copy and remove data
+   * @param image of the operator, for the pods that read, copy and remove data
    * @param watched finds the object of the same kind and name in the watches
    * @param listeners called in their order, after the log and the metrics
    */
@@ -75,8 +79,12 @@ public final class Wiring implements AutoCloseable {
     MemberDomains domains = new MemberDomains(client, config.domain());
     specs = new SpecReader(config.policy(), config.imageRegistry(), domains);
     certificates = new ClusterCertificates(client, clock, config.caOverlap(), domains);
-    metrics = new OperatorMetrics(clock, certificates::end);
+
     channels = new EtcdChannels(certificates);
+    disks =
+        new DiskHealth(
+            new HttpDiskMetrics(), new JetcdMembership(channels), config.diskInterval(), clock);
+    metrics = new OperatorMetrics(clock, certificates::end, disks::speeds);
     backups = new ClusterBackups(client, image, certificates, clock);
     var own = new OperatorImage(image, new BootstrapFetch(new ApiServer(client), image));
     objects = new ClusterObjects(client, clock, config.caOverlap(), own, watched);
@@ -84,13 +92,14 @@ public final class Wiring implements AutoCloseable {
     ports =
         decorate.apply(
             new Ports(
-                new Fabric8Workload(client),
-                metrics.timed(new JetcdMemberProbe(channels)),
-                rebuildsFirst,
-                new Fabric8Restoration(client, image, backups.source(), this::taskPods),
-                new Fabric8RecoveryRecords(client),
-                new Fabric8Announcer(client, config.lease().identity()),
-                clock));
+                    new Fabric8Workload(client),
+                    metrics.timed(new JetcdMemberProbe(channels)),
+                    rebuildsFirst,
+                    new Fabric8Restoration(client, image, backups.source(), this::taskPods),
+                    new Fabric8RecoveryRecords(client),
+                    new Fabric8Announcer(client, config.lease().identity()),
+                    clock)
+                .reading(new Fabric8DiskReader(client, image, this::taskPods)));
     List<TurnListener> all = new ArrayList<>(List.of(new TransitionLog(), metrics, rebuildsFirst));
     all.addAll(listeners);
     engine = new RecoveryEngine(ports, new InOrder(all));

@@ -59,7 +59,19 @@ final class RecoverySpecReader {
             .flatMap(
                 age -> objections.duration("spec.recovery.maxBackupAge", age, "1m", "365d", "2h"))
             .or(() -> BackupAsked.by(cluster).map(backup -> backup.every().multipliedBy(2)))
-            .orElse(RecoveryWish.defaults().maxBackupAge()));
+            .orElse(RecoveryWish.defaults().maxBackupAge()),
+        survivor());
+  }
+
+  private Optional<Integer> survivor() {
+    Optional<String> text = cluster.annotation(RecoveryWish.CHOSEN_BY);
+    Optional<Integer> ordinal =
+        text.filter(given -> given.matches("[0-9]{1,4}")).map(Integer::valueOf);
+    objections.require(
+        text.isEmpty() || ordinal.isPresent(),
+        "the annotation %s must be the ordinal of a member, such as 0, not \"%s\""
+            .formatted(RecoveryWish.CHOSEN_BY, text.orElse("")));
+    return ordinal;
   }
 
   /** The default grows with a longer grace period. A shorter value in the manifest is refused. */

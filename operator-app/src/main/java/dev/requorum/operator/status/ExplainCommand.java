@@ -8,8 +8,10 @@ import dev.requorum.ports.Reason;
 import dev.requorum.ports.etcd.Alarm;
 import dev.requorum.ports.record.DataLoss;
 import dev.requorum.ports.record.Incident;
+import dev.requorum.ports.record.Kept;
 import dev.requorum.ports.record.LastSeen;
 import dev.requorum.ports.record.RecoveryPlan;
+import dev.requorum.ports.record.RestoreTry;
 import dev.requorum.ports.record.UnusableBackup;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.io.IOException;
@@ -18,6 +20,7 @@ import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -78,6 +81,11 @@ public final class ExplainCommand {
     line("Available", "%s since %s: %s", available.getStatus(), since, available.getMessage());
     Optional<String> degraded = ifTrue("Degraded").map(Condition::getMessage);
     degraded.ifPresent(members -> line("Members", "%s", members));
+    Stream.ofNullable(cluster.getStatus().members)
+        .flatMap(List::stream)
+        .filter(member -> member.disk != null)
+        .sorted(Comparator.comparing(member -> String.valueOf(member.name)))
+        .forEach(member -> line("Disks", "The disk of %s %s", member.name, member.disk));
     if (Reason.ALARM_RAISED.word().equals(available.getReason())) {
       alarms(degraded.orElse(""));
     }
@@ -86,6 +94,7 @@ public final class ExplainCommand {
       warning("Backup", "BackedUp", Reason.BACKED_UP);
     }
     warning("Space", "SpaceLeft", Reason.DATABASE_HAS_ROOM);
+    warning("Speed", "DisksFast", Reason.DISKS_FAST);
     cluster.condition("Bootstrapped").ifPresent(this::firstData);
     cluster
         .recordOrEmpty()
@@ -158,7 +167,7 @@ public final class ExplainCommand {
   private void operator(Condition now) {
     Optional<RecoveryPlan> plan = cluster.recordOrEmpty().ongoing().flatMap(Incident::plan);
     if (plan.isPresent() && Reason.AWAITING_APPROVAL.word().equals(now.getReason())) {
-      if (plan.get().backup().isPresent() || now.getMessage().contains(Alarm.Kind.CORRUPT.name())) {
+      if (plan.get().backup().isPresent() || now.getMessage().contains("no majority is left")) {
         line("Operator", "%s", now.getMessage());
       }
       plan(plan.get());
@@ -173,7 +182,7 @@ public final class ExplainCommand {
         "Plan",
         "Rebuild the cluster from %s, which %s revision %d (%s). Later writes are lost.",
         plan.source(),
-        plan.survivor().answered() ? "has" : "was last seen at",
+        plan.survivor().answered() || plan.survivor().wasRead() ? "has" : "was last seen at",
         plan.survivor().revision(),
         plan.strategy().word());
     String kept = "%s was seen at revision %d. Its volume stays until the loss is acknowledged.";
@@ -191,7 +200,16 @@ public final class ExplainCommand {
         incident.plan().orElseThrow().source(),
         loss.retainedRevision());
     unusableBackups("Lost", incident);
-    if (loss.lostAtLeast() == 0) {
+    Optional<Kept> kept = incident.restore().flatMap(RestoreTry::kept);
+    incident
+        .restore()
+        .flatMap(RestoreTry::whyNotDrained)
+        .ifPresent(why -> line("Lost", "The end of its log was not kept: %s", why));
+    kept.ifPresent(any -> line("Lost", "Everything that this disk held is kept."));
+    boolean complete = loss.lostAtLeast() == 0 && kept.equals(Optional.of(Kept.ALL_ACKNOWLEDGED));
+    if (complete) {
+      line("Lost", "No acknowledged write is lost: it was the best of a majority of the disks.");
+    } else if (loss.lostAtLeast() == 0) {
       line("Lost", "Later writes may be lost. No member was seen at a later revision.");
     } else if (loss.lostAtLeast() == 1) {
       line("Lost", "At least 1 later revision is lost.");
@@ -203,7 +221,8 @@ public final class ExplainCommand {
     loss.original().ifPresent(where -> line("Lost", "The original data is kept: %s", where));
     line(
         "To do",
-        "Decide what to do about the lost writes. Then acknowledge the loss. This deletes the former data:");
+        "%s the loss. This deletes the former data:",
+        complete ? "Acknowledge" : "Decide what to do about the lost writes. Then acknowledge");
     annotate(EtcdCluster.ACKNOWLEDGE_DATA_LOSS, incident.id());
   }
 

@@ -21,7 +21,8 @@ public record Finding(Type type, Truth truth, Reason reason, String message) {
     CERTIFICATES_VALID,
     BACKED_UP,
     SPACE_LEFT,
-    BOOTSTRAPPED;
+    BOOTSTRAPPED,
+    DISKS_FAST;
 
     String word() {
       return CaseFormat.UPPER_UNDERSCORE.to(CaseFormat.UPPER_CAMEL, name());

@@ -113,6 +113,7 @@ record NextStatus(EtcdCluster cluster, StatusReport report, Instant now) {
     member.isHealthy = answer.map(status -> status.errors().isEmpty()).orElse(false);
     member.isLearner = learner;
     member.isLeader = turn.assessment().leader().equals(Optional.of(id));
+    member.disk = answer.isPresent() ? null : turn.disks().describe(id).orElse(null);
     return member;
   }
 
@@ -139,6 +140,7 @@ record NextStatus(EtcdCluster cluster, StatusReport report, Instant now) {
       for (EtcdMemberStatus copy : next.members) {
         copy.isHealthy = false;
         copy.isLeader = false;
+        copy.disk = null;
       }
     }
     return next;

@@ -51,6 +51,7 @@ record TurnConditions(
           Reason.QUORUM_UNDETERMINED,
           Reason.MEMBER_UNHEALTHY,
           Reason.MEMBER_CORRUPT,
+          Reason.MEMBER_DAMAGED,
           Reason.NO_MAJORITY,
           Reason.MEMBER_LIST_UNUSABLE,
           Reason.EVIDENCE_INCOMPLETE,

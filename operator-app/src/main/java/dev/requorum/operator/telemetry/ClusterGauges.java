@@ -1,6 +1,7 @@
 package dev.requorum.operator.telemetry;
 
 import dev.requorum.core.backup.BackupCondition;
+import dev.requorum.core.database.DiskSpeed;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.backup.ClusterBackups;
 import dev.requorum.operator.database.UpkeepAsked;
@@ -9,6 +10,7 @@ import dev.requorum.ports.backup.BackupRecord;
 import dev.requorum.ports.etcd.EtcdView;
 import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.ports.etcd.MemberStatus;
+import dev.requorum.ports.record.HashCheck;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.Phase;
 import dev.requorum.ports.record.RecoveryRecord;
@@ -41,10 +43,15 @@ final class ClusterGauges implements MultiCollector {
   }
 
   /** A cluster that the operator leaves alone may have no look. */
-  void measure(EtcdCluster cluster, Optional<Look> look, Optional<Instant> certificatesEnd) {
+  void measure(
+      EtcdCluster cluster,
+      Optional<Look> look,
+      Optional<Instant> certificatesEnd,
+      Map<String, DiskSpeed> disks) {
     labels = Labels.of("namespace", cluster.namespace(), "name", cluster.name());
     look.ifPresent(last -> recovery(last.record(), last.blocked()));
     look.ifPresent(last -> members(last.etcd()));
+    disks.forEach(this::disk);
     manifest(cluster);
     corruption(cluster, look);
     conditions(cluster, look.filter(last -> last.record().lastKnown().bootstrapped()).isPresent());
@@ -92,6 +99,20 @@ final class ClusterGauges implements MultiCollector {
     add("requorum_database_in_use_bytes", inUse, status.dbSizeInUse(), member);
   }
 
+  private void disk(String name, DiskSpeed speed) {
+    String[] member = {"member", name};
+    add(
+        "requorum_disk_fsync_seconds",
+        "How long the slowest tenth of a member's writes to its WAL took at least",
+        speed.fsync(),
+        member);
+    add(
+        "requorum_disk_commit_seconds",
+        "The same for the commits of its database",
+        speed.commit(),
+        member);
+  }
+
   private void manifest(EtcdCluster cluster) {
     add("requorum_paused", "1 while the cluster is paused, else 0", cluster.paused() ? 1 : 0);
     Optional<Integer> size = Optional.ofNullable(cluster.getSpec()).map(spec -> spec.size);
@@ -118,10 +139,18 @@ final class ClusterGauges implements MultiCollector {
         look.stream()
             .flatMap(last -> answers(last.etcd()))
             .anyMatch(MemberStatus::suspectsCorruption);
+    Optional<HashCheck> check = look.flatMap(last -> last.record().hashCheck());
+    Instant backedUp =
+        cluster.backupRecord().newest().map(one -> one.backup().takenAt()).orElse(Instant.MIN);
+    boolean checkedSince =
+        check.filter(one -> one.complete() && one.at().isAfter(backedUp)).isPresent();
+    boolean differ =
+        check.filter(one -> !one.differing().isEmpty()).isPresent()
+            || (!checkedSince && ClusterBackups.foundCorruptMember(cluster));
     add(
         "requorum_corruption_found",
-        "1 if etcd has the alarm CORRUPT, or the newest backup found a corrupt member, else 0",
-        alarm || ClusterBackups.foundCorruptMember(cluster) ? 1 : 0);
+        "1 if etcd has the alarm CORRUPT, or a comparison found different data, else 0",
+        alarm || differ ? 1 : 0);
   }
 
   private void conditions(EtcdCluster cluster, boolean bootstrapped) {
@@ -132,7 +161,11 @@ final class ClusterGauges implements MultiCollector {
     add(
         "requorum_database_filling",
         "1 if the database is nearly full or soon will be, else 0",
-        has(cluster, "SpaceLeft", Reason.DATABASE_FILLING));
+        has(cluster, "SpaceLeft", Reason.DATABASE_FILLING, Reason.VOLUME_FULL));
+    add(
+        "requorum_disk_slow",
+        "1 if a member has a slow disk, else 0",
+        has(cluster, "DisksFast", Reason.DISK_SLOW));
     add(
         "requorum_manifest_refused",
         "1 if the manifest is not followed until a human corrects the cause, else 0",

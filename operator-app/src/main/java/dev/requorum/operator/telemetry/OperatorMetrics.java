@@ -4,10 +4,12 @@ import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import dev.requorum.core.Decision;
 import dev.requorum.core.Observation;
+import dev.requorum.core.database.DiskSpeed;
 import dev.requorum.core.engine.TurnListener;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.telemetry.ClusterGauges.Look;
 import dev.requorum.ports.ClusterRef;
+import dev.requorum.ports.etcd.DataHash;
 import dev.requorum.ports.etcd.EtcdView;
 import dev.requorum.ports.etcd.MemberEndpoint;
 import dev.requorum.ports.etcd.MemberId;
@@ -46,11 +48,15 @@ public final class OperatorMetrics implements TurnListener {
   private final Map<ClusterRef, Look> looks = new ConcurrentHashMap<>();
   private final AtomicBoolean turned = new AtomicBoolean();
   private final InstantSource clock;
+  private final Function<EtcdCluster, Map<String, DiskSpeed>> disks;
   private final Function<ClusterRef, Optional<Instant>> certificatesEnd;
 
   public OperatorMetrics(
-      InstantSource clock, Function<ClusterRef, Optional<Instant>> certificatesEnd) {
+      InstantSource clock,
+      Function<ClusterRef, Optional<Instant>> certificatesEnd,
+      Function<EtcdCluster, Map<String, DiskSpeed>> disks) {
     this.clock = clock;
+    this.disks = disks;
     this.certificatesEnd = certificatesEnd;
     Gauge.builder("process.resident.memory.bytes", OperatorMetrics::residentBytes)
         .description("Resident memory of the operator's process")
@@ -75,6 +81,11 @@ public final class OperatorMetrics implements TurnListener {
       @Override
       public EtcdView probeAgain(EtcdView healthy, ProbeLimits limits) {
         return timer.record(() -> probe.probeAgain(healthy, limits));
+      }
+
+      @Override
+      public Optional<Map<MemberId, DataHash>> hashes(List<MemberEndpoint> members) {
+        return probe.hashes(members);
       }
     };
   }
@@ -122,7 +133,10 @@ public final class OperatorMetrics implements TurnListener {
     clusters.forEach(
         (ref, cluster) ->
             gauges.measure(
-                cluster, Optional.ofNullable(looks.get(ref)), certificatesEnd.apply(ref)));
+                cluster,
+                Optional.ofNullable(looks.get(ref)),
+                certificatesEnd.apply(ref),
+                disks.apply(cluster)));
     registry.getPrometheusRegistry().register(gauges);
     try {
       return registry.scrape();

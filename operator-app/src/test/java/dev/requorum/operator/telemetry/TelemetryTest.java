@@ -6,6 +6,7 @@ import static org.assertj.core.api.InstanceOfAssertFactories.LIST;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import dev.requorum.core.database.DiskSpeed;
 import dev.requorum.core.engine.Turn;
 import dev.requorum.core.engine.TurnListener;
 import dev.requorum.operator.api.BackupSpec;
@@ -19,6 +20,7 @@ import dev.requorum.ports.record.SampleRecords;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.DisplayName;
@@ -32,7 +34,10 @@ class TelemetryTest {
   private final EtcdCluster cluster = SampleClusters.cluster("");
   private final Instant loss = SampleRecords.rebuilding().incident().orElseThrow().detectedAt();
   private final OperatorMetrics metrics =
-      new OperatorMetrics(() -> loss.plusSeconds(90), any -> Optional.of(Instant.ofEpochSecond(7)));
+      new OperatorMetrics(
+          () -> loss.plusSeconds(90),
+          any -> Optional.of(Instant.ofEpochSecond(7)),
+          any -> Map.of("demo-0", new DiskSpeed(0.128, 0.016)));
 
   @Test
   @DisplayName("the course of a recovery, until the cluster is deleted")

@@ -46,6 +46,8 @@ record Effects(Ports ports) {
       return ports.workload().discardVolume(cluster, discard.member(), discard.uid());
     } else if (action instanceof Action.ReplaceVolume replace) {
       return ports.workload().replaceVolume(cluster, replace.member(), replace.uid());
+    } else if (action instanceof Action.SetAside aside) {
+      return ports.workload().setAside(cluster, aside.seen(), aside.uid());
     } else if (action instanceof Action.Restore restore) {
       return ports.restoration().restore(cluster, restore.seen(), restore.order());
     } else if (action instanceof Action.DiscardRestore discard) {
@@ -79,7 +81,7 @@ record Effects(Ports ports) {
   }
 
   /** The voters that answered at this look. Another cluster's member may answer in a pod, too. */
-  private static List<MemberEndpoint> asked(Observation seen, Assessment quorum) {
+  static List<MemberEndpoint> asked(Observation seen, Assessment quorum) {
     return quorum.up().stream()
         .map(Voter::name)
         .sorted()

@@ -1,14 +1,21 @@
 package dev.requorum.core.engine;
 
 import dev.requorum.ports.Announcer;
+import dev.requorum.ports.disk.DiskReader;
 import dev.requorum.ports.etcd.MemberProbe;
 import dev.requorum.ports.etcd.Membership;
 import dev.requorum.ports.kubernetes.Restoration;
 import dev.requorum.ports.kubernetes.Workload;
 import dev.requorum.ports.record.RecoveryRecords;
 import java.time.InstantSource;
+import java.util.Optional;
 
-/** All ports that the engine uses. */
+/**
+ * All ports that the engine uses.
+ *
+ * @param disks without it, no member is found damaged, only members that run are ranked, and a
+ *     rebuild keeps only the survivor's database
+ */
 public record Ports(
     Workload workload,
     MemberProbe probe,
@@ -16,4 +23,22 @@ public record Ports(
     Restoration restoration,
     RecoveryRecords records,
     Announcer announcer,
-    InstantSource clock) {}
+    InstantSource clock,
+    Optional<DiskReader> disks) {
+  /** Creates the ports of an engine that reads no disks. */
+  public Ports(
+      Workload workload,
+      MemberProbe probe,
+      Membership membership,
+      Restoration restoration,
+      RecoveryRecords records,
+      Announcer announcer,
+      InstantSource clock) {
+    this(workload, probe, membership, restoration, records, announcer, clock, Optional.empty());
+  }
+
+  public Ports reading(DiskReader reader) {
+    return new Ports(
+        workload, probe, membership, restoration, records, announcer, clock, Optional.of(reader));
+  }
+}

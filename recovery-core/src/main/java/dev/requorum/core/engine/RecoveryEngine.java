@@ -5,9 +5,11 @@ import dev.requorum.core.Decision;
 import dev.requorum.core.Messages;
 import dev.requorum.core.Observation;
 import dev.requorum.core.RecoveryPolicy;
+import dev.requorum.core.disk.MemberDisks;
 import dev.requorum.core.internal.Endpoints;
 import dev.requorum.core.internal.NextStep;
 import dev.requorum.core.internal.account.Announcements;
+import dev.requorum.core.internal.growth.HashChecks;
 import dev.requorum.core.internal.growth.TemplateChange;
 import dev.requorum.core.internal.incident.Incidents;
 import dev.requorum.core.internal.quorum.QuorumAssessor;
@@ -47,6 +49,7 @@ public final class RecoveryEngine {
 
   private final Ports ports;
   private final Effects effects;
+  private final Readers readers;
   private final TurnListener listener;
   private final SurvivorHealth health;
 
@@ -57,6 +60,7 @@ public final class RecoveryEngine {
   public RecoveryEngine(Ports ports, TurnListener listener, SurvivorHealth health) {
     this.ports = ports;
     this.effects = new Effects(ports);
+    this.readers = new Readers(ports.disks());
     this.listener = listener;
     this.health = health;
   }
@@ -108,7 +112,7 @@ public final class RecoveryEngine {
   private Optional<Turn> turn(Observation look, Versioned stored, RecoveryPolicy policy) {
     ClusterRef cluster = look.goal().cluster();
     RecoveryRecord before = stored.record();
-    Recovery recovery = withRemains(look, before, policy);
+    Recovery recovery = withRemains(withEvidence(look, before), before, policy);
     Observation seen = recovery.seen();
     Decision decision = recovery.decide();
     if (needsNewPods(before, decision)) {
@@ -131,6 +135,16 @@ public final class RecoveryEngine {
         any.map(one -> policy.incidentInterval().dividedBy(one.refused() ? 2 : 1))
             .orElse(decision.recheckAfter());
     return Optional.of(new Turn(seen, recovery.assessment(), decision, any, recheck));
+  }
+
+  /** Has disks read and voters compared, as far as that is due. Both take longer than a turn. */
+  private Observation withEvidence(Observation look, RecoveryRecord record) {
+    Assessment assessment = QuorumAssessor.assess(look, record.lastKnown());
+    boolean compares = new HashChecks(look, assessment, record).isDue();
+    return readers
+        .update(look, record, assessment)
+        .withHashes(
+            compares ? ports.probe().hashes(Effects.asked(look, assessment)) : Optional.empty());
   }
 
   /**
@@ -217,7 +231,8 @@ public final class RecoveryEngine {
     Decision decision = recovery.decide();
     Turn now =
         new Turn(seen, recovery.assessment(), decision, Optional.empty(), decision.recheckAfter());
-    if (!now.isCalm() || !now.onlyAdvances(calm.record())) {
+    boolean compares = new HashChecks(seen, now.assessment(), now.record()).isDue();
+    if (compares || !now.isCalm() || !now.onlyAdvances(calm.record())) {
       return Optional.empty();
     }
     listener.decided(seen, calm.record(), decision);
@@ -234,13 +249,14 @@ public final class RecoveryEngine {
         Incidents.rebuilding(record).isPresent()
             ? ports.restoration().find(goal.cluster())
             : Fact.unknown("not looked for");
-    return new Observation(ports.clock().instant(), goal, workload, etcd, restore);
+    return readers.find(
+        new Observation(ports.clock().instant(), goal, workload, etcd, restore), record);
   }
 
   /** Looks for what is left of the cluster only if no member has its data. */
   private Recovery withRemains(Observation look, RecoveryRecord record, RecoveryPolicy policy) {
     Recovery recovery = new Recovery(look, record, policy, health);
-    if (!recovery.assessment().isAllGone()) {
+    if (!new MemberDisks(look, record).noneHasData(recovery.assessment())) {
       return recovery;
     }
     Observation seen = look.with(ports.restoration().remains(look.goal().cluster()));

@@ -2,6 +2,7 @@ package dev.requorum.core.engine;
 
 import dev.requorum.core.Decision;
 import dev.requorum.core.Observation;
+import dev.requorum.core.disk.MemberDisks;
 import dev.requorum.core.internal.incident.LastKnownUpdate;
 import dev.requorum.core.internal.quorum.DisruptionBudget;
 import dev.requorum.core.quorum.Assessment;
@@ -57,5 +58,10 @@ public record Turn(
   /** Whether its record differs from a stored one at most in the members' revisions and times. */
   public boolean onlyAdvances(RecoveryRecord stored) {
     return LastKnownUpdate.isProgress(stored, record());
+  }
+
+  /** What is known of the members' disks. */
+  public MemberDisks disks() {
+    return new MemberDisks(observation, record());
   }
 }

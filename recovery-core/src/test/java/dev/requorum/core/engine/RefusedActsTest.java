@@ -51,6 +51,7 @@ class RefusedActsTest {
           world.askForSize(3);
         });
     refuseEachOnceAfter(world -> world.loseVolume(1));
+    refuseEachOnceAfter(world -> world.readingDisks().damageDatabase(1));
     refuseEachOnceAfter(world -> world.raise(new Alarm(new MemberId(9), Alarm.Kind.CORRUPT)));
     refuseEachOnceAfter(world -> List.of(0, 1).forEach(world::deleteNode));
     refuseEachOnceAfter(world -> world.editTemplate(2));
@@ -97,9 +98,9 @@ class RefusedActsTest {
 
   /** Before each turn that is carried out, there is one that every port refuses. */
   private void refuseEachOnceAfter(Consumer<Sandbox> change) {
-    Operator operator = Operator.ofSteady(3);
-    Sandbox world = operator.world();
+    Sandbox world = Operator.ofSteady(3).world();
     change.accept(world);
+    Operator operator = new Operator(world);
     int turns = 0;
     do {
       told(refusedTurn(operator, Interceptor.Call::isAct));

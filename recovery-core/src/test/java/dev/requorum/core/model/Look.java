@@ -8,6 +8,7 @@ import dev.requorum.core.RecoveryPolicy;
 import dev.requorum.core.engine.Turn;
 import dev.requorum.core.internal.NextStep;
 import dev.requorum.core.internal.growth.Growth;
+import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.internal.quorum.QuorumAssessor;
 import dev.requorum.core.internal.recovery.Recovery;
 import dev.requorum.core.quorum.Assessment;
@@ -17,6 +18,7 @@ import dev.requorum.ports.ClusterGoal;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Fact;
 import dev.requorum.ports.Reason;
+import dev.requorum.ports.disk.DiskReading;
 import dev.requorum.ports.etcd.ClusterId;
 import dev.requorum.ports.etcd.EtcdView;
 import dev.requorum.ports.etcd.Member;
@@ -39,7 +41,6 @@ import dev.requorum.ports.record.KnownMember;
 import dev.requorum.ports.record.LastKnown;
 import dev.requorum.ports.record.RecoveryRecord;
 import java.net.URI;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
@@ -82,6 +83,7 @@ public final class Look {
   public Fact<Optional<RestoreView>> restore = Fact.known(Optional.empty());
   Fact<Optional<String>> refusal = Fact.known(Optional.empty());
   public Fact<Remains> remains = Fact.known(Remains.nothing());
+  public Fact<List<DiskReading>> disks = Fact.known(List.of());
 
   private Look(int size) {
     goal = new ClusterGoal(CLUSTER, size, ClusterGoal.Scheme.HTTP, Optional.empty());
@@ -197,7 +199,8 @@ public final class Look {
   // The outcome.
 
   public Observation seen() {
-    return new Observation(at, goal, workload(), etcd(), restore, refusal, remains);
+    return new Observation(at, goal, workload(), etcd(), restore, refusal, remains)
+        .withDisks(disks);
   }
 
   /** The record without an incident. Phrases change it only if they speak of the record. */
@@ -207,6 +210,10 @@ public final class Look {
 
   public LastKnown lastKnown() {
     return record.lastKnown();
+  }
+
+  public Situation situation() {
+    return new Situation(seen(), assess(), record, RecoveryPolicy.defaults());
   }
 
   public Assessment assess() {
@@ -222,7 +229,6 @@ public final class Look {
     return new Recovery(seen(), before, policy, SurvivorHealth.leadsItself()).decide();
   }
 
-  /** The next step of growth, with a down grace period of ten minutes. */
   /** The turn that an engine takes on this look, with the record that goes with it. */
   public Turn turn() {
     return turn(record());
@@ -234,7 +240,7 @@ public final class Look {
   }
 
   public NextStep growth() {
-    return Growth.next(seen(), assess(), record, Duration.ofMinutes(10))
+    return Growth.next(seen(), assess(), record, RecoveryPolicy.defaults())
         .orElse(NextStep.hold(Reason.AS_DESIRED, "nothing left"));
   }
 

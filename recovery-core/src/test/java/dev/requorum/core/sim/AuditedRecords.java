@@ -10,6 +10,8 @@ import dev.requorum.ports.record.Phase;
 import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.RecoveryRecords;
+import dev.requorum.ports.record.RecoveryRecords.Versioned;
+import dev.requorum.ports.record.RestoreTry;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -108,6 +110,13 @@ final class AuditedRecords implements RecoveryRecords, Announcer {
   private void mustBeTrue(Incident incident, Epoch epoch) {
     world.report.count("acknowledged writes lost, and told", epoch.lostWrites);
     DataLoss told = incident.dataLoss().orElseThrow();
+    incident
+        .restore()
+        .flatMap(RestoreTry::kept)
+        .ifPresent(
+            certain ->
+                world.durability.mustHaveKept(
+                    certain, incident.newDirectory().orElseThrow(), epoch));
     long kept = told.retainedRevision();
     long began = epoch.origin.orElseThrow().retained();
     boolean exact = incident.plan().flatMap(RecoveryPlan::backup).isPresent();

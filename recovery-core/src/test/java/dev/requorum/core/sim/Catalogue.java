@@ -26,9 +26,12 @@ final class Catalogue {
         new PlantedBug(
             "ordinal 0",
             "the first ordinal that answers is the survivor, not the freshest",
-            "internal.plan.SurvivorChoice",
-            ".thenComparing(voter -> voter.status().orElseThrow(), MemberStatus.FRESHNESS)",
-            ""),
+            List.of(
+                new PlantedBug.Edit("internal.plan.Source", ".thenComparing(Source::last)", ""),
+                new PlantedBug.Edit(
+                    "internal.plan.Source",
+                    ".thenComparingLong(one -> one.survivor.revision())",
+                    ""))),
         new PlantedBug(
             "learners vote",
             "learners are counted as voters",
@@ -124,9 +127,8 @@ final class Catalogue {
             "one window for all",
             "what is merely down is not waited for any longer than what is gone",
             "internal.recovery.GraceWindow",
-            "return loss.missing(Missing.DOWN).isEmpty() ? policy.gracePeriod() :"
-                + " policy.downGracePeriod();",
-            "return policy.gracePeriod();"),
+            "mayGain(now) ?",
+            "mayGain(now) && now.chosenSurvivor().isPresent() ?"),
         new PlantedBug(
             "unsealed",
             "the initial cluster names all members for good: an emptied one rejoins",
@@ -143,10 +145,7 @@ final class Catalogue {
             "foreign survivor",
             "a member of another cluster, or with corrupt data, is chosen",
             List.of(
-                new PlantedBug.Edit(
-                    "internal.plan.SurvivorChoice",
-                    "!voter.status().orElseThrow().isCorrupt()",
-                    "true"),
+                new PlantedBug.Edit("internal.plan.Source", "!one.suspect", "true"),
                 new PlantedBug.Edit(
                     "internal.quorum.QuorumAssessor",
                     "return known.clusterId().map(status.clusterId()::equals).orElse(true);",
@@ -209,8 +208,8 @@ final class Catalogue {
             "former volume",
             "a backup is restored unasked beside the volume of a former member",
             "internal.plan.LastBackup",
-            "doubtful.stream().findFirst()",
-            "doubtful.stream().limit(0).findFirst()"),
+            "doubtful.stream().filter(volumes::containsKey)",
+            "doubtful.stream().limit(0)"),
         new PlantedBug(
             "started before it is marked",
             "the survivor is started before the members are told of the new directory",
@@ -288,6 +287,46 @@ final class Catalogue {
             "a restore pod that cannot be scheduled counts as under way",
             "internal.rebuild.NewDirectory",
             "pod.isUnschedulable() ?",
-            "pod == null ?"));
+            "pod == null ?"),
+        new PlantedBug(
+            "crashes",
+            "a member that only crashes is replaced",
+            "disk.MemberDisks",
+            "disk.state() != DiskContent.State.WHOLE",
+            "disk.space().total() > 0"),
+        new PlantedBug(
+            "leader believed",
+            "the members that differ from the leader are taken for corrupt",
+            "internal.growth.HashChecks",
+            "!found.agreeing().contains(id.toString())",
+            "!assessment.leader().map(hashes::get).equals(Optional.of(hashes.get(id)))"),
+        new PlantedBug(
+            "old reading",
+            "a reading counts although etcd has run on the volume since",
+            "disk.MemberDisks",
+            "volume, pod, answer)",
+            "volume, pod.substring(0, 0), answer)"),
+        new PlantedBug(
+            "tail dropped",
+            "a directory without the end of the log is said to have all that the disk held",
+            List.of(
+                new PlantedBug.Edit(
+                    "internal.rebuild.NewDirectory",
+                    "context.plan.drains() ? first.draining() : first",
+                    "first"),
+                new PlantedBug.Edit(
+                    "internal.rebuild.WholeLog",
+                    "boolean untried = !tried.drains() &&",
+                    "boolean untried = tried.drains() &&"),
+                new PlantedBug.Edit(
+                    "internal.rebuild.WholeLog",
+                    "pod.drains() || !own.hasUnappliedEntries()",
+                    "true"))),
+        new PlantedBug(
+            "one disk is proof",
+            "the log of one disk is said to have every acknowledged write",
+            "internal.rebuild.WholeLog",
+            "noLater >= QuorumRule.majority(voters.size())",
+            "noLater >= 1"));
   }
 }

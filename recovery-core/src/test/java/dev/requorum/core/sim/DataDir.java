@@ -1,5 +1,6 @@
 package dev.requorum.core.sim;
 
+import dev.requorum.ports.disk.LogPosition;
 import dev.requorum.ports.etcd.ClusterId;
 import dev.requorum.ports.etcd.Member;
 import dev.requorum.ports.etcd.MemberId;
@@ -50,6 +51,11 @@ final class DataDir {
   boolean crashes;
   boolean corrupt;
   boolean foreign;
+  boolean walDamaged;
+  boolean databaseDamaged;
+
+  /** Its files are whole again when etcd starts on them next. */
+  boolean repaired;
 
   /** It was copied while no member ran on the original. */
   boolean copied;
@@ -83,6 +89,8 @@ final class DataDir {
     copy.flushedRevision = flushedRevision;
     copy.crashes = crashes;
     copy.corrupt = corrupt;
+    copy.walDamaged = walDamaged;
+    copy.databaseDamaged = databaseDamaged;
     copy.copied = true;
     return copy;
   }
@@ -136,6 +144,17 @@ final class DataDir {
   /** As etcd counts it: a cluster begins with an entry for each member. */
   long raftIndex() {
     return (long) commit + base.map(from -> from.members().size()).orElse(0);
+  }
+
+  /** The place of the last of so many entries of its log. */
+  LogPosition position(int entries) {
+    return new LogPosition(
+        entries == 0 ? 1 : log.get(entries - 1).term(),
+        entries + base.map(from -> (long) from.members().size()).orElse(0L));
+  }
+
+  boolean isDamaged() {
+    return walDamaged || databaseDamaged;
   }
 
   long lastTerm() {

@@ -18,6 +18,7 @@ import java.util.BitSet;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -70,21 +71,37 @@ final class DecisionChecks {
     RecoveryPlan plan = incident.plan().orElseThrow();
     // Only a member that answers can prove a quorum between two looks.
     boolean answered = survivor.basis() == Survivor.Basis.ANSWERED && plan.backup().isEmpty();
-    mustHaveWaited(survivor, world.kube.second - (answered ? quorumLastThere : quorumLastSeen));
+    boolean chosen = world.chosen.equals(Optional.of(survivor.ordinal()));
+    if (!chosen) {
+      mustHaveWaited(survivor, world.kube.second - (answered ? quorumLastThere : quorumLastSeen));
+    }
     approved = world.approved.equals(Optional.of(plan.hash()));
     boolean allowed = approved || world.mode == RecoveryWish.Mode.AUTOMATIC;
     world.forbid(!allowed, "committed to a rebuild that nobody approved");
     for (Etcd one : world.etcd.running) {
-      if (world.couldSurvive(one)
+      if (!chosen
+          && world.couldSurvive(one)
           && world.operators.stream()
               .allMatch(operator -> GroundTruth.isHeard(world, one, operator))
           && one.data.term >= survivor.raftTerm()
-          && one.data.revision > survivor.revision()) {
+          && one.data.revision > survivor.revision()
+          && !hasInItsLog(survivor, one.data)) {
         world.report.wrong(
             "chose %s at revision %d although %s answers with %d",
             survivor.name(), survivor.revision(), one.name, one.data.revision);
       }
     }
+  }
+
+  /** A log that was read counts with the entries that its member does not know to be committed. */
+  private boolean hasInItsLog(Survivor survivor, DataDir other) {
+    return world.readsDisks
+        && world
+            .member(survivor.name())
+            .data()
+            .filter(
+                own -> own.position(own.log.size()).compareTo(other.position(other.commit)) >= 0)
+            .isPresent();
   }
 
   /**
@@ -109,25 +126,44 @@ final class DecisionChecks {
     return world
         .currentData()
         .filter(data -> data.id.equals(survivor.id()) && world.reachableData().contains(data))
+        .filter(
+            data ->
+                !world.readsDisks
+                    || 2 * data.members.stream().filter(this::canComeBack).count() > data.voters())
         .flatMap(data -> data.members.stream())
         .filter(member -> !member.learner() && !member.id().equals(survivor.id()))
         .filter(member -> world.running(member.id()).noneMatch(one -> one.serves && !one.hangs))
-        .filter(member -> world.dataOf(member).isPresent())
+        .filter(member -> world.dataOf(member).filter(data -> !data.isDamaged()).isPresent())
         .map(Member::podName)
         .filter(name -> world.kube.reachOf(world.kube.claims.get(name).volume) != Reach.GONE)
         .findFirst();
   }
 
+  private boolean canComeBack(Member member) {
+    return !member.learner()
+        && world.dataOf(member).filter(data -> !data.isDamaged()).isPresent()
+        && world.kube.reachOf(world.kube.claims.get(member.podName()).volume) != Reach.GONE;
+  }
+
   /**
    * No volume may have later writes than a backup that replaces the data. A human may give up those
-   * of a volume that no member was last seen with.
+   * of a volume that no member was last seen with, and those from before an earlier rebuild.
    */
   void startsFrom(Backup backup) {
     world.report.count("starts from a backup");
     BitSet later = (BitSet) world.durability.newest.required.clone();
     later.andNot(world.buckets.contentOf(backup.name()).flushedWrites());
+    Predicate<DataDir> hasLater = data -> !data.databaseDamaged && data.writes.intersects(later);
     Stream<Claim> claims = approved ? volumesOfMembers() : world.kube.claimsWithVolume();
-    boolean left = claims.anyMatch(claim -> claim.holds(data -> data.writes.intersects(later)));
+    boolean left =
+        claims.anyMatch(
+            claim ->
+                approved && world.readsDisks
+                    ? claim
+                        .data(world.record().lastKnown().dataDirectory())
+                        .filter(hasLater)
+                        .isPresent()
+                    : claim.holds(hasLater));
     world.forbid(left, "started %s although a volume has later writes", backup.name());
   }
 

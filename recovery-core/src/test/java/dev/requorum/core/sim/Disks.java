@@ -23,6 +23,8 @@ final class Disks {
   /** So many of the next restores are killed in the middle. */
   int restoresKilled;
 
+  boolean drainsFail;
+
   private final List<DataDir> lost = new ArrayList<>();
   private final World world;
 
@@ -49,6 +51,11 @@ final class Disks {
     }
   }
 
+  void empty(Claim claim, Optional<String> directory) {
+    claim.data(directory).ifPresent(lost::add);
+    claim.directories.remove(directory.orElse(""));
+  }
+
   /** Makes a new directory of a backup or of another directory. Returns the error if that fails. */
   Optional<String> restore(RestorePod pod, boolean killed) {
     RestoreOrder order = pod.order;
@@ -67,6 +74,16 @@ final class Disks {
     if (from == null) {
       return Optional.of("no such file or directory");
     }
+    boolean forces = order.newCluster().isEmpty();
+    if (!killed
+        && order.drains()
+        && (drainsFail || from.isDamaged() || (forces && from.changesMembership()))) {
+      pod.cause = Cause.DRAIN_FAILED;
+      return Optional.of("the log cannot be applied");
+    }
+    if (from.databaseDamaged && !forces) {
+      return Optional.of("invalid database");
+    }
     Optional<Cause> defect = order.backup().flatMap(world.buckets::defect);
     if (!killed && defect.isPresent()) {
       boolean damaged = defect.get() == Cause.BACKUP_DAMAGED;
@@ -82,16 +99,27 @@ final class Disks {
     if (open) {
       claim.torn.add(to);
     }
-    claim.directories.put(to, order.newCluster().isEmpty() ? from.copy() : newCluster(from, order));
+    DataDir copy = from.copy();
+    if (order.drains()) {
+      world.report.count("logs drained");
+      copy.commitTo(copy.log.size());
+      copy.flush();
+    }
+    claim.directories.put(
+        to,
+        forces
+            ? copy
+            : newCluster(copy, order.drains() ? from.revision : from.flushedRevision, order));
+    world.durability.offered(order.directory(), from);
     return Optional.empty();
   }
 
-  private DataDir newCluster(DataDir from, RestoreOrder order) {
+  /** Up to the revision {@code committed}, the data is what clients were told. */
+  private DataDir newCluster(DataDir from, long committed, RestoreOrder order) {
     RestoreOrder.NewCluster cluster = order.newCluster().orElseThrow();
     Epoch former = order.backup().isPresent() ? world.durability.newest : from.epoch;
     String incident = order.directory().replaceAll("-[0-9]+$", "");
-    Epoch epoch =
-        world.durability.rebuild(former, incident, order.survivor(), from.flushedRevision);
+    Epoch epoch = world.durability.rebuild(former, incident, order.survivor(), committed);
     epoch.raised = from.epoch.raised + cluster.revisionBump();
     long revision = (from.flushedRevision > 1 ? from.flushedRevision : 0) + cluster.revisionBump();
     world.durability.mustBeUnseen(epoch, revision);

@@ -1,8 +1,11 @@
 package dev.requorum.core.sim;
 
+import dev.requorum.ports.record.Kept;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -15,6 +18,7 @@ final class DurabilityChecks {
   Epoch newest = new Epoch(0, Optional.empty());
 
   private final List<Epoch> epochs = new ArrayList<>(List.of(newest));
+  private final Map<String, DataDir> originals = new HashMap<>();
   private final World world;
 
   DurabilityChecks(World world) {
@@ -30,6 +34,26 @@ final class DurabilityChecks {
   /** Begins a life with the survivor's data, which had this revision in the parent. */
   Epoch rebuild(Epoch parent, String incident, String survivor, long retained) {
     return begin(Optional.of(new Epoch.Origin(parent, incident, survivor, retained)));
+  }
+
+  /** A new directory was made of this data. */
+  void offered(String directory, DataDir original) {
+    originals.put(directory, original);
+  }
+
+  /** Checks what a rebuild says that it is certain to have kept. */
+  void mustHaveKept(Kept kept, String directory, Epoch epoch) {
+    world.report.count("rebuilds that kept " + kept.word());
+    BitSet missing = (BitSet) epoch.origin.orElseThrow().parent().required.clone();
+    missing.andNot(epoch.required);
+    if (kept == Kept.ALL_OF_ITS_DISK) {
+      missing.and(originals.get(directory).writes);
+    }
+    world.forbid(
+        !missing.isEmpty(),
+        "told to have kept %s, but lost acknowledged write %d",
+        kept.word(),
+        missing.nextSetBit(0));
   }
 
   void acknowledged(DataDir data, int write) {

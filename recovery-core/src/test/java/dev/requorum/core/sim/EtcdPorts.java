@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** etcd as it answers an operator at one place in the network. */
@@ -94,7 +95,19 @@ record EtcdPorts(World world, OperatorProcess operator)
         BYTES_IN_USE + data.freeBytes,
         errors,
         BYTES_IN_USE,
-        Fact.known(new DataHash(-1, 0, data.corrupt ? data.id.bits() : 0)));
+        Fact.known(hash(data)));
+  }
+
+  private static DataHash hash(DataDir data) {
+    return new DataHash(-1, 0, data.corrupt ? data.id.bits() : 0);
+  }
+
+  @Override
+  public Optional<Map<MemberId, DataHash>> hashes(List<MemberEndpoint> members) {
+    return world.readsDisks
+        ? Optional.of(
+            answering(members).collect(Collectors.toMap(one -> one.data.id, one -> hash(one.data))))
+        : Optional.empty();
   }
 
   @Override

@@ -52,6 +52,7 @@ class EtcdPortsTest {
     private final EtcdPorts asked = new EtcdPorts(world, world.operator(0));
 
     Cluster(int voters) {
+      world.readsDisks = true;
       Map<String, URI> all = new TreeMap<>();
       IntStream.range(0, voters).forEach(number -> all.put("m" + number, peerUrl("m" + number)));
       all.keySet().forEach(name -> start(name, InitialCluster.State.NEW, all));
@@ -123,10 +124,12 @@ class EtcdPortsTest {
 
     @Override
     public MemberProbe probe() {
-      return (endpoints, limits) -> {
-        world.raft.second();
-        return asked.probe(endpoints, limits);
-      };
+      Interceptor later =
+          call -> {
+            world.raft.second();
+            return call.proceed();
+          };
+      return later.wrap(MemberProbe.class, asked);
     }
 
     @Override

@@ -73,7 +73,9 @@ final class EtcdRuntime {
     }
     pod.claim.directories.put(directory.orElse(""), data);
     pod.claim.volume.hadMember = true;
-    if (data.crashes) {
+    data.walDamaged &= !data.repaired;
+    data.databaseDamaged &= !data.repaired;
+    if (data.crashes || data.isDamaged()) {
       return Optional.of("panic");
     }
     if (pod.template.forceFlag()) {

@@ -127,6 +127,24 @@ record Event(Kind kind, int a, int b, int c) {
             w.operator(e.a).stepUntil(() -> w.running().anyMatch(one -> one.defragmenting > 0))),
     NEW_CA(
         "the owner asks for a new CA", (w, e) -> w.certificates.askedSince = Optional.of(w.now())),
+    READ_DISKS("the operator reads disks, and compares hashes", (w, e) -> w.readsDisks = true),
+    DAMAGE_DATABASE(
+        "the database of member %d is damaged",
+        member(one -> one.damage(data -> data.databaseDamaged = true))),
+    DAMAGE_WAL(
+        "the WAL of member %d is damaged",
+        member(one -> one.damage(data -> data.walDamaged = true))),
+    EMPTY_VOLUME("the files of member %d are deleted", deletable(Replica::empty)),
+    REPAIR(
+        "member %d gets its whole files back before its next start",
+        member(one -> one.data().ifPresent(data -> data.repaired = true))),
+    CHANGE_VALUE(
+        "the disk of member %d changes a value, and nobody notices",
+        member(one -> one.data().ifPresent(data -> data.corrupt = true))),
+    COMPARE("it is time to compare the voters", (w, e) -> w.compareAfter = Optional.of(w.now())),
+    FAIL_DRAINS("no node has room to drain a log", (w, e) -> w.disks.drainsFail = true),
+    CHOOSE("a human chooses member %d as the survivor", (w, e) -> w.chosen = Optional.of(e.a)),
+
     COPY("another cluster is made over copies of the volumes", (w, e) -> startCopies(w));
 
     private final Function<Event, String> words;

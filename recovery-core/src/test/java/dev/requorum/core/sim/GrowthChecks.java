@@ -55,6 +55,21 @@ record GrowthChecks(World world) {
         && world.dataOf(member).filter(data -> data.cluster.equals(led.cluster)).isPresent();
   }
 
+  void setsAside(String member, Claim claim) {
+    world.report.count("volumes set aside");
+    boolean sound =
+        claim
+            .data(world.directory())
+            .filter(data -> !data.isDamaged() && !data.corrupt)
+            .isPresent();
+    world.forbid(
+        sound && !claim.terminating, "set the volume of %s aside, whose data is sound", member);
+    world.forbid(
+        world.record().replacements().stream().noneMatch(one -> one.name().equals(member)),
+        "set the volume of %s aside although no record says so",
+        member);
+  }
+
   void discards(String member, Claim claim) {
     world.report.count("volumes discarded");
     boolean inUse =

@@ -3,9 +3,11 @@ package dev.requorum.core.sim;
 import dev.requorum.core.engine.Ports;
 import dev.requorum.ports.Announcer;
 import dev.requorum.ports.Outcome;
+import dev.requorum.ports.disk.DiskReader;
 import dev.requorum.ports.etcd.MemberProbe;
 import dev.requorum.ports.etcd.Membership;
 import dev.requorum.ports.kubernetes.InitialCluster;
+import dev.requorum.ports.kubernetes.PodView;
 import dev.requorum.ports.kubernetes.Restoration;
 import dev.requorum.ports.kubernetes.RestoreOrder;
 import dev.requorum.ports.kubernetes.Workload;
@@ -31,7 +33,7 @@ public interface Interceptor {
     }
 
     public boolean isAct() {
-      return returns(Outcome.class);
+      return returns(Outcome.class) && port != DiskReader.class;
     }
 
     /** An act as a word or two. */
@@ -43,6 +45,7 @@ public interface Interceptor {
         case "restartPod", "evictPod" -> "Restart " + arguments[1];
         case "discardVolume" -> "Discard " + arguments[1];
         case "replaceVolume" -> "Replace volume of " + arguments[1];
+        case "setAside" -> "Set aside " + ((PodView) arguments[1]).name();
         case "restore" -> "Restore " + ((RestoreOrder) arguments[2]).survivor();
         case "discard" -> "DiscardRestore";
         case "addLearner" -> "AddLearner " + ((URI) arguments[1]).getHost().split("\\.", 2)[0];
@@ -74,7 +77,8 @@ public interface Interceptor {
         interceptor.wrap(Restoration.class, ports.restoration()),
         interceptor.wrap(RecoveryRecords.class, ports.records()),
         interceptor.wrap(Announcer.class, ports.announcer()),
-        ports.clock());
+        ports.clock(),
+        ports.disks().map(disks -> interceptor.wrap(DiskReader.class, disks)));
   }
 
   /** Intercepts one port. */

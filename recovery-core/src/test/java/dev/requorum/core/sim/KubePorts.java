@@ -10,6 +10,7 @@ import dev.requorum.ports.kubernetes.InitialCluster;
 import dev.requorum.ports.kubernetes.OrdinalWindow;
 import dev.requorum.ports.kubernetes.PersistentVolumeView;
 import dev.requorum.ports.kubernetes.PersistentVolumeView.Reach;
+import dev.requorum.ports.kubernetes.PodView;
 import dev.requorum.ports.kubernetes.Remains;
 import dev.requorum.ports.kubernetes.Restoration;
 import dev.requorum.ports.kubernetes.RestoreOrder;
@@ -161,6 +162,23 @@ record KubePorts(World world, ControlPlane kube, OperatorProcess operator)
     kube.claims.remove(member);
     kube.pod(member).ifPresent(Pod::delete);
     kube.pod(member).filter(this::hasNoKubelet).ifPresent(kube::remove);
+    return done();
+  }
+
+  @Override
+  public Outcome setAside(ClusterRef cluster, PodView seen, String uid) {
+    Claim claim = kube.claims.get(seen.name());
+    if (claim == null || !claim.uid.equals(uid)) {
+      return done();
+    }
+    Optional<Pod> pod = kube.pod(seen.name());
+    if (!claim.terminating && pod.filter(one -> seen.isStill(one.view(kube.template))).isEmpty()) {
+      return refused("the etcd of " + seen.name() + " has started or ended meanwhile");
+    }
+    world.growthChecks.setsAside(seen.name(), claim);
+    claim.volume.kept = true;
+    claim.terminating = true;
+    pod.ifPresentOrElse(Pod::delete, () -> kube.claims.remove(seen.name()));
     return done();
   }
 

@@ -4,7 +4,11 @@ import static dev.requorum.core.sim.World.ordinal;
 
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Fact;
+import dev.requorum.ports.disk.DiskContent;
+import dev.requorum.ports.disk.DiskReader;
+import dev.requorum.ports.disk.ReadOrder;
 import dev.requorum.ports.kubernetes.ArmingContract;
+import dev.requorum.ports.kubernetes.DiskReaderContract;
 import dev.requorum.ports.kubernetes.InitialCluster;
 import dev.requorum.ports.kubernetes.Restoration;
 import dev.requorum.ports.kubernetes.RestorationContract;
@@ -58,8 +62,17 @@ class KubePortsTest {
     }
   }
 
+  @Nested
+  class Readings extends DiskReaderContract {
+    @Override
+    protected Disks disks() {
+      return new OneCluster();
+    }
+  }
+
   /** A world has one cluster, which is made when it is asked for. */
-  private static final class OneCluster implements WorkloadWorld, RestorationWorld {
+  private static final class OneCluster
+      implements WorkloadWorld, RestorationWorld, DiskReaderContract.Disks {
 
     private static final ClusterRef NOTHING = new ClusterRef("etcd", "nothing");
 
@@ -88,6 +101,18 @@ class KubePortsTest {
     @Override
     public Restoration restoration() {
       return sandbox.ports().restoration();
+    }
+
+    @Override
+    public DiskReader reader() {
+      return sandbox.world.diskPods;
+    }
+
+    @Override
+    public DiskContent finish(ClusterRef cluster, ReadOrder order) {
+      sandbox.world.diskPods.second();
+      sandbox.world.diskPods.second();
+      return DiskPods.content(sandbox.world.member(order.member()).data());
     }
 
     @Override

@@ -12,6 +12,9 @@ record Kubelets(World world, ControlPlane kube, EtcdRuntime etcd) {
   /** Seconds that a container that exited waits before it is started again. */
   private static final int BACK_OFF = 4;
 
+  /** In stories with disks that wait grows, as on a real node, so that a reading can end in it. */
+  private static final int DOUBLINGS = 3;
+
   void second() {
     for (Machine machine : kube.machines) {
       if (machine.on) {
@@ -68,7 +71,7 @@ record Kubelets(World world, ControlPlane kube, EtcdRuntime etcd) {
       pod.detail = "ContainerCreating";
       return false;
     }
-    pod.backOff = BACK_OFF;
+    pod.backOff = world.readsDisks ? BACK_OFF << Math.min(pod.starts / 2, DOUBLINGS) : BACK_OFF;
     pod.starts++;
     pod.detail = etcd.start(pod, machine).map(why -> "CrashLoopBackOff: " + why).orElse("");
     return true;

@@ -4,8 +4,10 @@ import dev.requorum.core.Decision;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.ports.kubernetes.InitialCluster;
+import dev.requorum.ports.record.Commitment;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.KnownMember;
+import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.Survivor;
 import java.util.List;
@@ -70,6 +72,7 @@ record LivenessChecks(World world) {
     world.disks.restoresKilled = 0;
     world.buckets.vanished.clear();
     world.keepsLooks = false;
+    world.chosen = Optional.empty();
     for (Machine machine : world.kube.machines) {
       machine.powerOn();
       machine.pace = Integer.MAX_VALUE;
@@ -107,7 +110,16 @@ record LivenessChecks(World world) {
       world.record().lastKnown().members().forEach(this::clearWayForBackup);
     }
     Decision last = world.operator(0).last;
-    if (last.reason() == Reason.MEMBER_CORRUPT) {
+    if (last.reason() == Reason.MEMBER_DAMAGED && last.message().contains("other members")) {
+      String named = last.message().replaceFirst("The disk of (\\S+) .*", "$1");
+      world.member(named).keepVolume();
+      world.member(named).loseVolume();
+    }
+    if (last.reason() == Reason.AWAITING_APPROVAL && last.message().contains("To replace it")) {
+      world.approved = Optional.of(last.message().substring(last.message().lastIndexOf('=') + 1));
+    }
+    if (last.reason() == Reason.MEMBER_CORRUPT
+        && (!world.readsDisks || last.message().contains("other members"))) {
       String named = last.message().split(" differs", 2)[0];
       world
           .running()
@@ -173,7 +185,8 @@ record LivenessChecks(World world) {
       case MEMBER_UNHEALTHY -> world.leaders().stream().anyMatch(this::hasUnusableMember);
       case COMPARING_MEMBERS -> world.leaders().stream().anyMatch(this::hasUnusableMember);
       case NO_MAJORITY -> votersData().stream().anyMatch(data -> data.corrupt);
-      case MEMBER_UNREACHABLE -> last.blocked() && foreign;
+      case MEMBER_UNREACHABLE -> foreign && (last.blocked() || aVoterKeepsCrashing());
+      case WAITING_GRACE_PERIOD -> foreign && aVoterKeepsCrashing();
       default -> last.blocked() && blocks(last.reason());
     };
   }
@@ -183,13 +196,25 @@ record LivenessChecks(World world) {
     boolean gone =
         survivor
             .flatMap(one -> world.member(one.name()).data())
-            .map(data -> data.crashes)
+            .map(data -> data.crashes || data.isDamaged())
             .orElse(true);
     ControlPlane kube = world.kube;
     return switch (reason) {
-      case NO_SURVIVOR -> !anyCouldBeChosen() && !onlyAMuteVoterIsLeft() && !onlyABackupIsLeft();
+      case NO_SURVIVOR ->
+          !anyCouldBeChosen()
+              && !onlyAMuteVoterIsLeft()
+              && !onlyABackupIsLeft()
+              && !aDiskCouldBeChosen();
       case SURVIVOR_NOT_HEALTHY -> gone || isMute(survivor.orElseThrow());
       case VERIFYING, VERIFYING_AGAIN -> gone;
+      case RESTORE_FAILED ->
+          gone
+              && world
+                  .record()
+                  .incident()
+                  .flatMap(Incident::plan)
+                  .flatMap(RecoveryPlan::backup)
+                  .isEmpty();
       case BACKUP_UNUSABLE ->
           world.buckets.remembered().stream()
               .allMatch(one -> world.buckets.defect(one.name()).isPresent());
@@ -214,6 +239,23 @@ record LivenessChecks(World world) {
     return world.running().filter(world::couldSurvive).anyMatch(one -> one.data.canCampaign());
   }
 
+  /** A voter on record has a database, and it is not so that a majority only fails to start. */
+  private boolean aDiskCouldBeChosen() {
+    List<KnownMember> voters = world.record().lastKnown().voters();
+    List<DataDir> usable =
+        voters.stream()
+            .filter(one -> world.member(one.name()).claim().filter(this::canBeRead).isPresent())
+            .flatMap(one -> world.dataOf(one.asMember()).stream())
+            .filter(data -> data.isVoter() && data.base.isPresent() && !data.databaseDamaged)
+            .toList();
+    boolean oneRuns =
+        voters.size() > 1
+            && usable.stream().anyMatch(data -> world.running(data.id).findAny().isPresent());
+    return !usable.isEmpty()
+        && (oneRuns
+            || 2 * usable.stream().filter(data -> !data.isDamaged()).count() <= voters.size());
+  }
+
   /** It was restarted before it could be copied, and serves nobody before it has seen a leader. */
   private boolean isMute(Survivor survivor) {
     return world.running(survivor.id()).anyMatch(one -> !one.serves);
@@ -223,9 +265,39 @@ record LivenessChecks(World world) {
     return world.claimedData().filter(data -> world.isCurrent(data) && data.isVoter()).toList();
   }
 
+  /** Beside a Ready pod of another cluster, each of its starts begins the grace period again. */
+  private boolean aVoterKeepsCrashing() {
+    return world.readsDisks
+        && world.record().lastKnown().voters().stream()
+            .map(voter -> world.member(voter.name()).data())
+            .anyMatch(data -> data.map(own -> own.crashes || own.isDamaged()).orElse(true));
+  }
+
   private boolean onlyABackupIsLeft() {
     return !world.buckets.remembered().isEmpty()
-        && world.decisionChecks.volumesOfMembers().findAny().isEmpty();
+        && world.decisionChecks.volumesOfMembers().allMatch(this::isShownUnusable);
+  }
+
+  private boolean isShownUnusable(Claim claim) {
+    return canBeRead(claim)
+        && world.record().lastKnown().voters().stream()
+            .anyMatch(voter -> world.member(voter.name()).claim().equals(Optional.of(claim)))
+        && claim
+            .data(world.directory())
+            .map(data -> data.databaseDamaged && !data.foreign)
+            .orElse(true);
+  }
+
+  /** No new pod gets a claim that is being deleted. After a rebuild, only the survivor counts. */
+  private boolean canBeRead(Claim claim) {
+    return world.readsDisks
+        && !claim.terminating
+        && world
+            .record()
+            .ongoing()
+            .flatMap(Incident::commitment)
+            .flatMap(Commitment::noReturnAt)
+            .isEmpty();
   }
 
   private boolean onlyOneVoted() {

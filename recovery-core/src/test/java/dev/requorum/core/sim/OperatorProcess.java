@@ -98,7 +98,8 @@ final class OperatorProcess implements TurnListener, Interceptor {
   Ports ports(InstantSource clock) {
     KubePorts kube = new KubePorts(world, world.kube, this);
     EtcdPorts etcd = new EtcdPorts(world, this);
-    return new Ports(kube, etcd, etcd, kube, world.records, world.records, clock);
+    Ports ports = new Ports(kube, etcd, etcd, kube, world.records, world.records, clock);
+    return world.readsDisks ? ports.reading(world.diskPods) : ports;
   }
 
   /** So many of its next looks at Kubernetes are so many seconds old. */

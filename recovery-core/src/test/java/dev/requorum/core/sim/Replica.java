@@ -8,6 +8,7 @@ import dev.requorum.ports.kubernetes.InitialCluster;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** The pod, claim, process and data that have a member's name now, and what can happen to them. */
 record Replica(World world, String name) {
@@ -45,6 +46,20 @@ record Replica(World world, String name) {
   void breakProcess() {
     data().ifPresent(data -> data.crashes = true);
     kill();
+  }
+
+  void damage(Consumer<DataDir> how) {
+    data().ifPresent(how.andThen(data -> data.repaired = false));
+    killAllOn(data());
+  }
+
+  void empty() {
+    killAllOn(data());
+    claim().ifPresent(claim -> world.disks.empty(claim, world.directory()));
+  }
+
+  private void killAllOn(Optional<DataDir> files) {
+    world.running().filter(one -> files.equals(Optional.of(one.data))).forEach(world.etcd::kill);
   }
 
   void mend() {

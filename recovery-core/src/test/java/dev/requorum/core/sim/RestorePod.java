@@ -29,6 +29,16 @@ final class RestorePod extends Pod {
   }
 
   RestoreView view() {
-    return new RestoreView(name, uid, order.directory(), state, node, terminating, detail, cause);
+    return new RestoreView(
+        name,
+        uid,
+        order.directory(),
+        state,
+        node,
+        terminating,
+        detail,
+        cause,
+        Optional.empty(),
+        order.drains());
   }
 }

@@ -182,6 +182,53 @@ public final class Sandbox {
     world.raft.second();
   }
 
+  /** From now on, {@link #ports} reads disks and compares hashes. */
+  public Sandbox readingDisks() {
+    world.readsDisks = true;
+    return this;
+  }
+
+  /** Its etcd dies, and cannot start on its database. */
+  public void damageDatabase(int ordinal) {
+    world.member(ordinal).damage(data -> data.databaseDamaged = true);
+    world.raft.second();
+  }
+
+  /** Its etcd dies, and cannot start on its WAL. */
+  public void damageWal(int ordinal) {
+    world.member(ordinal).damage(data -> data.walDamaged = true);
+    world.raft.second();
+  }
+
+  /** Its etcd dies, and its files are gone from its volume. */
+  public void emptyVolume(int ordinal) {
+    world.member(ordinal).empty();
+    world.raft.second();
+  }
+
+  /** Its disk changes a value, and etcd does not notice. */
+  public void changeValue(int ordinal) {
+    world.member(ordinal).data().ifPresent(data -> data.corrupt = true);
+  }
+
+  public void askForComparison() {
+    world.compareAfter = Optional.of(world.now().plus(clock));
+  }
+
+  public void chooseSurvivor(int ordinal) {
+    world.chosen = Optional.of(ordinal);
+  }
+
+  /** Kills all members right after a write was acknowledged, which only their logs have then. */
+  public void cutPowerAfterWrite() {
+    world.write();
+    world.running().forEach(world.etcd::kill);
+  }
+
+  public void failDrains() {
+    world.disks.drainsFail = true;
+  }
+
   public void mendProcess(int ordinal) {
     world.member(ordinal).mend();
   }

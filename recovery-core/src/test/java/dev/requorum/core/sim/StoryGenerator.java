@@ -11,7 +11,8 @@ import java.util.SplittableRandom;
 /**
  * Makes a story of a seed: calm, faults that cost the quorum, and more while it comes back. The
  * story of a negative seed ends with the loss of all volumes, and with trouble in the restore of a
- * backup. One story in five also has {@link UpkeepScenarios}.
+ * backup. One story in five also has {@link UpkeepScenarios}. In three of four the operator reads
+ * disks, and half of these have {@link DiskScenarios}.
  */
 final class StoryGenerator {
 
@@ -40,6 +41,17 @@ final class StoryGenerator {
         new StoryBuilder(new SplittableRandom(Long.reverse(seed)), story.setup(), story.events());
     if (upkeep.onceIn(5)) {
       new UpkeepScenarios(upkeep).play();
+    }
+    StoryBuilder disks =
+        new StoryBuilder(
+            new SplittableRandom(Long.reverseBytes(seed)), story.setup(), story.events());
+    if (!disks.onceIn(4)) {
+      story.events().add(0, Event.of(Kind.READ_DISKS));
+      if (disks.onceIn(2)) {
+        List<Event> damage = new ArrayList<>();
+        new DiskScenarios(new StoryBuilder(disks.chance(), story.setup(), damage)).play();
+        story.events().addAll(disks.onceIn(3) ? story.events().size() : 1, damage);
+      }
     }
     return new Story(seed, story.setup(), story.events());
   }

@@ -46,6 +46,7 @@ final class World {
   final List<OperatorProcess> operators;
   final Network net = new Network();
   final Disks disks = new Disks(this);
+  final DiskPods diskPods = new DiskPods(this);
   final EtcdRuntime etcd = new EtcdRuntime(this);
   final DurabilityChecks durability = new DurabilityChecks(this);
   final AuditedRecords records = new AuditedRecords(this);
@@ -60,6 +61,9 @@ final class World {
   boolean keepsLooks;
   boolean openEarly;
 
+  /** False for an operator whose adapters neither read disks nor compare hashes. */
+  boolean readsDisks;
+
   /** Whether a test moves it through a {@link Sandbox}, where clocks do not go with its seconds. */
   boolean byHand;
 
@@ -71,6 +75,8 @@ final class World {
   boolean defragments;
   Optional<String> acknowledged = Optional.empty();
   Optional<String> approved = Optional.empty();
+  Optional<Integer> chosen = Optional.empty();
+  Optional<Instant> compareAfter = Optional.empty();
 
   private final SplittableRandom chance;
   private Instant now = Instant.parse("2026-01-31T12:00:00Z");
@@ -100,8 +106,11 @@ final class World {
   }
 
   ClusterGoal goal() {
-    RecoveryWish wish = new RecoveryWish(mode, Optional.of(strategy), approved);
-    return new ClusterGoal(CLUSTER, size, ClusterGoal.Scheme.HTTP, acknowledged, wish);
+    RecoveryWish wish =
+        new RecoveryWish(
+            mode, Optional.of(strategy), approved, RecoveryWish.defaults().maxBackupAge(), chosen);
+    return new ClusterGoal(CLUSTER, size, ClusterGoal.Scheme.HTTP, acknowledged, wish)
+        .comparingAfter(compareAfter);
   }
 
   void acknowledgeLoss() {
@@ -135,6 +144,7 @@ final class World {
     etcd.running.forEach(Etcd::second);
     kube.control();
     kubelets.second();
+    diskPods.second();
     disks.cleanUp();
     raft.second();
     etcd.running.forEach(one -> one.serves |= openEarly);

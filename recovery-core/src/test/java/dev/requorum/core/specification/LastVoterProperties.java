@@ -44,8 +44,7 @@ class LastVoterProperties extends OperatedCluster {
   @Property
   @Tag("S26")
   @Label(
-      "If two of them are left, or one and a member that is down, nothing is changed, however long"
-          + " it lasts (4 to 7 members)")
+      "If two of them are left, or one and a member that is down, and no disk can be read, nothing is changed, however long it lasts (4 to 7 members)")
   void cannotBeRanked(
       @ForAll @IntRange(min = 4, max = 7) int size,
       @ForAll @IntRange(max = 6) int any,

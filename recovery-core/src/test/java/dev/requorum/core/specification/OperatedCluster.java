@@ -59,6 +59,13 @@ abstract class OperatedCluster {
     return given(Operator.ofSteady(size));
   }
 
+  /** A healthy cluster whose operator reads disks, and compares hashes. */
+  Sandbox givenReadable(int size) {
+    Operator reading = new Operator(Sandbox.of(size).readingDisks());
+    reading.untilSteady();
+    return given(reading).startedMembersWait();
+  }
+
   void use(RecoveryPolicy policy) {
     operator = new Operator(world, policy, new RecoveryEngine(world.ports(), TurnListener.none()));
   }

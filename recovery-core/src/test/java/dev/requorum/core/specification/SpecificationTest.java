@@ -61,7 +61,8 @@ class SpecificationTest {
         .contains(
             "S01", "S02", "S03", "S04", "S05", "S06", "S07", "S08", "S09", "S11", "S12", "S13",
             "S14", "S15", "S16", "S17", "S18", "S19", "S20", "S21", "S22", "S26", "S27", "O03",
-            "O04", "B01", "B02", "B03", "B04", "B05", "B06", "B07");
+            "O04", "B01", "B02", "B03", "B04", "B05", "B06", "B07", "D01", "D02", "D03", "D04",
+            "D05", "D06", "D07");
   }
 
   private static Chapter chapter(Class<?> properties) {

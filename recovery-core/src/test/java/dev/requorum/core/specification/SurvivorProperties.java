@@ -41,9 +41,7 @@ class SurvivorProperties extends OperatedCluster {
       look.but(ordinal + " " + one.flaw);
     }
 
-    Optional<Survivor> chosen =
-        SurvivorChoice.choose(
-            Look.CLUSTER, look.assess(), look.lastKnown(), look.seen().workload());
+    Optional<Survivor> chosen = SurvivorChoice.choose(look.situation());
 
     assertThat(chosen.map(Survivor::ordinal)).isEqualTo(best(candidates));
   }

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Follows "A member is corrupt" in docs/quorum-lost.md. */
 @Tag(Scenario.ASSURANCE)
@@ -28,26 +29,50 @@ class CorruptMemberTest extends Scenario {
 
   @ParameterizedTest(name = "etcd {0}")
   @CsvSource({"3.6.16, --corrupt-check-time=10s", "3.5.36, --experimental-corrupt-check-time=10s"})
-  @DisplayName("the corrupt leader is named and replaced, whichever member the alarm names")
+  @Tag("D03")
+  @DisplayName(
+      "the corrupt leader is replaced, whichever member the alarm names, and the alarm ends")
   void corruptLeader(String version, String check) throws IOException {
-    start(PLAIN_TEXT, "version: " + version, Application.compacting(check));
+    start(
+        PLAIN_TEXT,
+        "version: " + version,
+        Application.compacting(check),
+        "recovery: {mode: Never}");
     member(0).put("stock", RIGHT);
     TestMember corrupt = member(2);
     String formerId = corrupt.status().memberId();
-
     changeOnDisk(corrupt, "count-999");
     cluster.await(corrupt + " leads", () -> takesTheLead(corrupt));
 
-    assertThat(cluster.awaitMessage("Progressing", "The data of demo-2 differs").getReason())
-        .isEqualTo("MemberCorrupt");
+    assertThat(cluster.awaitMessage("Progressing", "mode is Never").getMessage())
+        .startsWith("The data of demo-2 differs");
     new BackupOnDemand(cluster).makeOnClaim();
     assertThat(cluster.status().backup.latest.corruptMembers).containsExactly("demo-2");
 
-    putAside(corrupt);
-
+    cluster.change("recovery: {mode: Automatic}");
     corrupt.awaitReplaced(formerId);
     assertAllAreSound();
     assertThat(cluster.attempts()).isZero();
+  }
+
+  @ParameterizedTest(name = "etcd {0}")
+  @ValueSource(strings = {"3.6.16", "3.5.36"})
+  @Tag("D03")
+  @DisplayName(
+      "and etcd does not notice, the next backup does, and the corrupt follower is replaced")
+  void corruptFollower(String version) throws IOException {
+    start(PLAIN_TEXT, "version: " + version);
+    member(0).put("stock", RIGHT);
+    String formerId = member(2).status().memberId();
+    changeOnDisk(member(2), "count-999");
+
+    new BackupOnDemand(cluster).makeOnClaim();
+
+    member(2).awaitReplaced(formerId);
+    assertAllAreSound();
+    assertThat(cluster.recovery().replacements)
+        .extracting(one -> one.memberId)
+        .containsExactly(formerId);
   }
 
   @Test

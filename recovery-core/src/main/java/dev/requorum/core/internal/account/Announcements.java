@@ -10,6 +10,7 @@ import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.Phase;
 import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.RecoveryRecord;
+import dev.requorum.ports.record.Replacement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -33,6 +34,7 @@ public final class Announcements {
         .filter(old -> old.abandoned() || old.reason() == Reason.SURVIVOR_LOST)
         .forEach(old -> all.add(givenUp(old)));
     record.incident().ifPresent(incident -> addAll(incident, record.attempts(), all));
+
     record.incident().flatMap(Announcements::acknowledgement).ifPresent(all::add);
     all.removeIf(one -> Duration.between(one.at(), at).compareTo(age) > 0);
     return all;
@@ -96,7 +98,13 @@ public final class Announcements {
     boolean replaced = done && decision.reason() == Reason.MEMBER_REPLACED;
     if (replaced && decision.action() instanceof Action.Remove removal) {
       String key = "member-" + removal.member() + "-replaced";
-      all.add(new Announcement(key, true, decision.reason(), decision.message(), seen.at()));
+      String why =
+          decision.next().replacements().stream()
+              .filter(one -> one.id().equals(removal.member()))
+              .map(Replacement::message)
+              .findAny()
+              .orElse(decision.message());
+      all.add(new Announcement(key, true, decision.reason(), why, seen.at()));
     }
     return all;
   }

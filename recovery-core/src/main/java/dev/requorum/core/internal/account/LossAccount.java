@@ -9,6 +9,7 @@ import dev.requorum.ports.record.Backup;
 import dev.requorum.ports.record.Commitment;
 import dev.requorum.ports.record.DataLoss;
 import dev.requorum.ports.record.Incident;
+import dev.requorum.ports.record.Kept;
 import dev.requorum.ports.record.KnownMember;
 import dev.requorum.ports.record.LastKnown;
 import dev.requorum.ports.record.LastSeen;
@@ -16,6 +17,7 @@ import dev.requorum.ports.record.PassedOver;
 import dev.requorum.ports.record.PreservedCopy;
 import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.RecoveryRecord;
+import dev.requorum.ports.record.RestoreTry;
 import dev.requorum.ports.record.Survivor;
 import dev.requorum.ports.record.UnusableBackup;
 import java.time.Instant;
@@ -32,9 +34,11 @@ import java.util.stream.Stream;
  * the upper bound. If the survivor could not be asked then, its last known revision is the lower
  * bound. The upper bound is then its current revision, which may include new writes.
  *
- * <p>The maximum loss is unknown, even if the survivor led the last observed quorum. A member's
- * status shows the raft term of its last applied entry, so it may have followed another leader
- * since.
+ * <p>A drained log can end with entries that were never committed, under revisions that other
+ * writes had. So they raise only the upper bound.
+ *
+ * <p>Unless the disks prove more ({@link Kept}), the maximum loss is unknown, even if the survivor
+ * led the last observed quorum: it may have followed another leader since.
  */
 public final class LossAccount {
 
@@ -52,9 +56,19 @@ public final class LossAccount {
     // Without the revision bump: everything up to proven is there, and nothing after atMost.
     long has = Math.max(1, now.revision() - plan.revisionBump());
     long notWrittenSince = Math.max(survivor.revision(), has - now.raftIndex());
-    long proven = Math.min(has, survivor.answered() ? survivor.revision() : notWrittenSince);
-    long atMost = survivor.answered() ? proven : has;
+    Optional<RestoreTry> tried = record.incident().flatMap(Incident::restore);
+    boolean drained = tried.filter(RestoreTry::drains).isPresent();
+    long proven =
+        Math.min(has, survivor.answered() || drained ? survivor.revision() : notWrittenSince);
+    long atMost = survivor.answered() && !drained ? proven : has;
     long atLeast = Math.max(survivor.revision() - atMost, lostAtLeast(record, plan, atMost));
+    Optional<Kept> kept = tried.flatMap(RestoreTry::kept);
+    String message =
+        kept.equals(Optional.of(Kept.ALL_ACKNOWLEDGED)) && atLeast == 0
+            ? "The cluster was rebuilt from %s, the best of a majority of the disks. No acknowledged write is lost"
+                .formatted(plan.source())
+            : message(record, plan, proven, atMost)
+                + later(atLeast, reached(record).anyMatch(one -> one > atMost));
     return new DataLoss(
         survivor.id(),
         proven,
@@ -66,16 +80,18 @@ public final class LossAccount {
         Optional.of(now.clusterId()),
         plan.revisionBump(),
         original(record, seen.workload()),
-        message(record, plan, proven, atMost)
-            + later(atLeast, reached(record).anyMatch(one -> one > atMost)));
+        message);
   }
 
   private static String message(
       RecoveryRecord record, RecoveryPlan plan, long proven, long atMost) {
-    return "The cluster was rebuilt from %s%s and has everything up to revision %d%s. "
+    Optional<RestoreTry> tried = record.incident().flatMap(Incident::restore);
+    return "The cluster was rebuilt from %s%s%s and has everything %sup to revision %d%s. "
         .formatted(
             plan.source(),
             whyNotNewest(record),
+            tried.flatMap(RestoreTry::whyNotDrained).map(any -> " without its log,").orElse(""),
+            tried.flatMap(RestoreTry::kept).map(any -> "that this disk held, ").orElse(""),
             proven,
             atMost > proven ? ", perhaps up to " + atMost : "");
   }
@@ -130,11 +146,13 @@ public final class LossAccount {
 
   /**
    * Returns the volume that the member had before the loss, unless it is deleted or its claim is
-   * terminating. The member that got a backup is known by its new volume by now.
+   * terminating. The member that got a backup is known by its new volume by now, unless it has kept
+   * a damaged one.
    */
   private static Optional<String> volume(
       KnownMember member, RecoveryPlan plan, WorkloadView workload) {
-    if (plan.backup().isPresent() && member.id().equals(plan.survivor().id())) {
+    boolean isNew = member.volumeUid().filter(plan.unusableVolumes()::contains).isEmpty();
+    if (isNew && plan.backup().isPresent() && member.id().equals(plan.survivor().id())) {
       return Optional.empty();
     }
     return workload

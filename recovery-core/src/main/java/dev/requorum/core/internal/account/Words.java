@@ -60,7 +60,7 @@ public final class Words {
   }
 
   public static String noSurvivor() {
-    return "No member that answers has the cluster's data. Bring a member back with its volume, or"
+    return "No member is known to have data that can be used. Bring a member back with its volume, or"
         + " restore from a backup";
   }
 
@@ -76,7 +76,7 @@ public final class Words {
         .formatted(
             plan.strategy().word(),
             plan.source(),
-            survivor.answered() ? "" : ", last seen",
+            survivor.answered() || survivor.wasRead() ? "" : ", last seen",
             survivor.revision());
   }
 

@@ -13,6 +13,7 @@ import dev.requorum.ports.Reason;
 import dev.requorum.ports.etcd.Alarm;
 import dev.requorum.ports.etcd.Member;
 import dev.requorum.ports.etcd.MemberStatus;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -27,8 +28,10 @@ record Alarms(GrowthContext context) {
 
   Optional<NextStep> removeLearner() {
     String why = "it may have copied corrupt data";
+    boolean doubt =
+        context.assessment.suspectsCorruption() || !context.record.differing().isEmpty();
     return context.ours.stream()
-        .filter(member -> member.learner() && context.assessment.suspectsCorruption())
+        .filter(member -> member.learner() && doubt)
         .findFirst()
         .map(one -> GrowthContext.replace(new Action.Remove(one.id()), one.podName(), why));
   }
@@ -72,17 +75,20 @@ record Alarms(GrowthContext context) {
               Reason.MEMBER_CORRUPT,
               "The data of %s differs from that of the majority. No member is added until all voters have the same data"
                   .formatted(String.join(", ", data.corrupt())));
-      case NO_MAJORITY ->
-          hold(
-              Reason.NO_MAJORITY,
-              "%s do not all have the same data, and no majority of the %d voters agrees. Delete nothing: it is unknown which data is right"
-                  .formatted(Messages.names(data.compared()), data.voters().size()));
+      case NO_MAJORITY -> noMajority(data.compared(), data.voters().size());
       case INCOMPLETE, ALL_AGREE ->
           hold(
               Reason.COMPARING_MEMBERS,
               "etcd has raised the alarm CORRUPT. Waiting to compare the data of %s: %s"
                   .formatted(Messages.names(data.notCompared()), Words.quote(whyNotCompared())));
     };
+  }
+
+  static NextStep noMajority(List<String> compared, int voters) {
+    return hold(
+        Reason.NO_MAJORITY,
+        "%s do not all have the same data, and no majority of the %d voters agrees. Delete nothing: it is unknown which data is right"
+            .formatted(Messages.names(compared), voters));
   }
 
   private String whyNotCompared() {

@@ -7,6 +7,7 @@ import static dev.requorum.core.internal.NextStep.hold;
 
 import dev.requorum.core.Action;
 import dev.requorum.core.Observation;
+import dev.requorum.core.RecoveryPolicy;
 import dev.requorum.core.internal.NextStep;
 import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.quorum.Assessment;
@@ -17,7 +18,7 @@ import dev.requorum.ports.etcd.Member;
 import dev.requorum.ports.kubernetes.OrdinalWindow;
 import dev.requorum.ports.record.RecoveryRecord;
 import java.net.URI;
-import java.time.Duration;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
@@ -38,23 +39,24 @@ public final class Growth {
   private final LostVolumes lostVolumes;
   private final Learners learners;
   private final Alarms alarms;
+  private final BadData badData;
 
-  private Growth(GrowthContext context, Duration downGracePeriod) {
+  private Growth(GrowthContext context) {
     this.context = context;
     this.seal = new Seal(context);
-    this.lostVolumes = new LostVolumes(context, downGracePeriod);
+    this.lostVolumes = new LostVolumes(context, context.policy.downGracePeriod());
     this.learners = new Learners(context, seal, lostVolumes);
     this.alarms = new Alarms(context);
+    this.badData = new BadData(context);
   }
 
   /**
    * The next step; empty if the membership is as desired.
    *
    * @param record updated with this observation
-   * @param downGracePeriod how long to wait for a voter whose volume no node can mount
    */
   public static Optional<NextStep> next(
-      Observation seen, Assessment assessment, RecoveryRecord record, Duration downGracePeriod) {
+      Observation seen, Assessment assessment, RecoveryRecord record, RecoveryPolicy policy) {
     if (assessment.members().orElse(List.of()).isEmpty()) {
       String why =
           seen.etcd().linearizableMembers().why().orElse("it is empty or another cluster's");
@@ -65,8 +67,13 @@ public final class Growth {
       return Optional.of(GrowthContext.unreadable("The StatefulSet or its pods"));
     }
     return seen.workload().statefulSet().value().orElseThrow().isPresent()
-        ? new Growth(new GrowthContext(seen, assessment, record), downGracePeriod).next()
+        ? new Growth(new GrowthContext(seen, assessment, record, policy)).next()
         : Optional.of(hold(Reason.WORKLOAD_MISSING, "The StatefulSet does not exist"));
+  }
+
+  /** The record to store before this step is taken. */
+  public static RecoveryRecord noting(NextStep step, RecoveryRecord record, Instant at) {
+    return Replacing.noting(step, record, at);
   }
 
   private Optional<NextStep> next() {
@@ -78,10 +85,15 @@ public final class Growth {
         this::runAllVoters,
         this::correctPeerUrl,
         learners::removeSurplus,
+        () -> Replacing.finish(context),
+        () -> badData.replaceDamaged(/* learners= */ true),
         learners::bringUp,
         seal::close,
         lostVolumes::replaceVoter,
+        () -> badData.replaceDamaged(/* learners= */ false),
+        badData::replaceCorrupt,
         alarms::awaitEqualData,
+        badData::awaitEqualData,
         this::awaitAllButJoining,
         this::runMembersOnly,
         learners::add,

@@ -4,6 +4,7 @@ import static dev.requorum.core.internal.NextStep.act;
 
 import dev.requorum.core.Action;
 import dev.requorum.core.Observation;
+import dev.requorum.core.RecoveryPolicy;
 import dev.requorum.core.internal.MemberVolume;
 import dev.requorum.core.internal.NextStep;
 import dev.requorum.core.quorum.Assessment;
@@ -29,6 +30,7 @@ final class GrowthContext {
   final WorkloadView workload;
   final Assessment assessment;
   final RecoveryRecord record;
+  final RecoveryPolicy policy;
   final LastKnown known;
   final List<Member> members;
   final StatefulSetView statefulSet;
@@ -38,7 +40,9 @@ final class GrowthContext {
   /** The members that run in this cluster's pods. Other members are left alone. */
   final List<Member> ours;
 
-  GrowthContext(Observation seen, Assessment assessment, RecoveryRecord record) {
+  GrowthContext(
+      Observation seen, Assessment assessment, RecoveryRecord record, RecoveryPolicy policy) {
+    this.policy = policy;
     this.record = record;
     this.seen = seen;
     this.workload = seen.workload();

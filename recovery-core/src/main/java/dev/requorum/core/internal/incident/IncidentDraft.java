@@ -82,9 +82,11 @@ public final class IncidentDraft {
   /** Marks the new directory as unusable: the survivor runs and may have newer data. */
   public IncidentDraft outdatingDirectory() {
     Commitment now = commitment.orElseThrow();
-    return now.noReturnAt().isEmpty() && now.restore().isPresent()
-        ? restoring(now.restore().get().asUnusable())
-        : this;
+    return now.restore()
+        .map(
+            last -> now.noReturnAt().isEmpty() ? last.asUnusable() : last.keeping(Optional.empty()))
+        .map(this::restoring)
+        .orElse(this);
   }
 
   public IncidentDraft restoring(RestoreTry next) {

@@ -3,6 +3,7 @@ package dev.requorum.core.internal.incident;
 import dev.requorum.core.Decision;
 import dev.requorum.core.Observation;
 import dev.requorum.core.RecoveryPolicy;
+import dev.requorum.core.disk.MemberDisks;
 import dev.requorum.core.internal.NextStep;
 import dev.requorum.core.internal.account.Announcements;
 import dev.requorum.core.quorum.Assessment;
@@ -42,6 +43,24 @@ public record Situation(
 
   public LastKnown known() {
     return record.lastKnown();
+  }
+
+  public MemberDisks disks() {
+    return new MemberDisks(seen, record);
+  }
+
+  /** Whether each voter has lost its volume, or has one that cannot be used. */
+  public boolean noneHasData() {
+    return disks().noneHasData(assessment);
+  }
+
+  /** The name of the member that a human has chosen as the survivor of this loss. */
+  public Optional<String> chosenSurvivor() {
+    return seen.goal()
+        .recovery()
+        .survivor()
+        .filter(ordinal -> !record.spentChoice().equals(Optional.of(ordinal)))
+        .map(seen.goal().cluster()::memberName);
   }
 
   public Incident incident() {

@@ -75,18 +75,23 @@ record Clearance(RecoveryPlan plan, Situation now) {
 
   /** Without a quorum, no majority can confirm the data that all new members would copy. */
   private Optional<NextStep> doubtAboutSurvivor() {
-    return now.assessment().suspectsCorruption()
-        ? Plan.blocked(
-            Reason.AWAITING_APPROVAL,
-            "etcd has raised the alarm CORRUPT, and no majority is left to confirm the data of %s. If that data is right, %s"
-                .formatted(plan.survivor().name(), howToApprove()))
-        : Optional.empty();
+    boolean alarm = now.assessment().suspectsCorruption();
+    if (!alarm && !now.record().differing().contains(plan.survivor().id())) {
+      return Optional.empty();
+    }
+    return Plan.blocked(
+        Reason.AWAITING_APPROVAL,
+        "%s, and no majority is left to confirm the data of %s. If that data is right, %s"
+            .formatted(
+                alarm ? "etcd has raised the alarm CORRUPT" : "The voters had different data",
+                plan.survivor().name(),
+                howToApprove()));
   }
 
   private Optional<NextStep> awaited(RecoveryWish wish) {
     long lost = LossAccount.lostAtLeast(now.record(), plan, plan.survivor().revision());
     String losing =
-        plan.survivor().answered() && lost > 0
+        plan.survivor().answered() && !plan.drains() && lost > 0
             ? ", losing at least %d %s".formatted(lost, lost == 1 ? "revision" : "revisions")
             : "";
     boolean voided = wish.approvedPlan().isPresent();

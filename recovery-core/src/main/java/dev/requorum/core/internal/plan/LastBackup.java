@@ -8,6 +8,7 @@ import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.core.quorum.Voter;
+import dev.requorum.core.quorum.WhyMissing;
 import dev.requorum.ports.Fact;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.kubernetes.PersistentVolumeView;
@@ -15,12 +16,15 @@ import dev.requorum.ports.kubernetes.Remains;
 import dev.requorum.ports.kubernetes.VolumeView;
 import dev.requorum.ports.kubernetes.WorkloadView;
 import dev.requorum.ports.record.Backup;
+import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.KnownMember;
 import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.Survivor;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,7 +34,7 @@ import java.util.stream.Stream;
 
 /**
  * Uses the newest usable backup once no member has its data. A member's volume is newer than any
- * backup, so no such volume may be left.
+ * backup, so no such volume may be left, unless its database is shown to be damaged or missing.
  */
 public final class LastBackup {
 
@@ -38,7 +42,7 @@ public final class LastBackup {
 
   /** Whether a backup exists, and no member has its data. */
   public static boolean isThere(Situation now) {
-    return now.assessment().isAllGone() && newest(now).isPresent();
+    return now.noneHasData() && newest(now).isPresent();
   }
 
   /** Whether a backup exists that no rebuild after this loss found unusable. */
@@ -85,22 +89,40 @@ public final class LastBackup {
     Optional<NextStep> uncertain =
         Plan.unreadable(
                 "What is left of the cluster", workload.volumes(), workload.nodes(), remains)
-            .or(() -> Plan.unreachable(now, voter -> true));
+            .or(() -> Plan.unreachable(now, voter -> !onlyCrashes(voter, now)));
     if (uncertain.isPresent()) {
       return uncertain;
     }
-    if (!now.assessment().isAllGone()) {
+    if (!now.noneHasData()) {
       return fresher("A member has its data again, which is newer than any backup");
     }
     if (newest(now).isEmpty()) {
       return Plan.blocked(Reason.NO_SURVIVOR, Words.noSurvivor());
     }
-    Optional<String> volume = left(now.record(), remains.value().orElseThrow().volumes());
+    Optional<String> volume =
+        left(now.record(), usable(remains.value().orElseThrow().volumes(), now));
     return volume.isEmpty()
         ? Optional.empty()
         : fresher(
             "The last backup is older than PersistentVolume %s, which a member had. Bring it back with a claim for that member, or delete it with its claim if the data is lost"
                 .formatted(volume.get()));
+  }
+
+  /** Its container runs for a moment at each start. */
+  private static boolean onlyCrashes(Voter voter, Situation now) {
+    return now.disks().unusableVolume(voter).isPresent()
+        && WhyMissing.silentNode(voter.name(), now.known().member(voter.id()), now.workload())
+            .isEmpty();
+  }
+
+  /** Leaves out the volumes whose data cannot be used, under each claim that they had. */
+  private static Map<String, String> usable(Map<String, String> volumes, Situation now) {
+    Map<String, String> usable = new HashMap<>(volumes);
+    now.assessment().voters().stream()
+        .flatMap(voter -> now.disks().unusableVolume(voter).stream())
+        .map(volumes::get)
+        .forEach(name -> usable.values().removeIf(other -> other.equals(name)));
+    return usable;
   }
 
   /**
@@ -144,7 +166,30 @@ public final class LastBackup {
         .flatMap(member -> now.workload().volume(member.name()).stream())
         .filter(claim -> !wasMadeForAnotherClaim(claim))
         .forEach(empty -> doubtful.remove(empty.uid()));
-    return doubtful.stream().findFirst().map(remains.volumes()::get);
+    Map<String, String> volumes = usable(remains.volumes(), now);
+    return doubtful.stream()
+        .filter(volumes::containsKey)
+        .findFirst()
+        .map(volumes::get)
+        .or(() -> withFormerData(remains, now));
+  }
+
+  /** A volume whose data cannot be used may still have that from before an earlier rebuild. */
+  private static Optional<String> withFormerData(Remains remains, Situation now) {
+    Instant backedUp = remains.backup().orElseThrow().takenAt();
+    List<String> earlier =
+        now.record()
+            .incidents()
+            .filter(one -> one.detectedAt().isBefore(backedUp))
+            .map(Incident::id)
+            .toList();
+    return now.known().voters().stream()
+        .flatMap(member -> now.workload().volume(member.name()).stream())
+        .filter(
+            claim ->
+                claim.marks().kept().stream().anyMatch(kept -> !earlier.contains(kept.incident())))
+        .flatMap(claim -> Optional.ofNullable(remains.volumes().get(claim.uid())).stream())
+        .findFirst();
   }
 
   private static boolean wasMadeForAnotherClaim(VolumeView claim) {

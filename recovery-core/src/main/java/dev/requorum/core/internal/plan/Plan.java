@@ -57,9 +57,7 @@ public record Plan(Optional<RecoveryPlan> plan, Optional<NextStep> hold) {
     }
     PlanDraft draft = new PlanDraft(now.policy(), now.incident().id());
     RecoveryPlan plan =
-        survivor.isPresent()
-            ? draft.of(survivor.get(), choice, SurvivorChoice.passedOver(now), now.assessment())
-            : draft.ofBackup(now, choice);
+        survivor.isPresent() ? draft.of(survivor.get(), choice, now) : draft.ofBackup(now, choice);
     return new Plan(Optional.of(plan), new Clearance(plan, now).missing().or(() -> refused(now)));
   }
 
@@ -179,9 +177,9 @@ public record Plan(Optional<RecoveryPlan> plan, Optional<NextStep> hold) {
 
   /** Why no backup takes the place of a survivor. */
   private static Optional<NextStep> noBackup(Situation now) {
-    return now.assessment().isAllGone()
+    return now.noneHasData() && now.chosenSurvivor().isEmpty()
         ? LastBackup.obstacle(now).or(() -> LastBackup.occupied(now))
-        : blocked(Reason.NO_SURVIVOR, SurvivorChoice.whyNone(now.assessment()));
+        : blocked(Reason.NO_SURVIVOR, SurvivorChoice.whyNone(now));
   }
 
   /** Takes the survivor's reported version, or else the image tag, which an up-to-date pod runs. */
@@ -193,6 +191,9 @@ public record Plan(Optional<RecoveryPlan> plan, Optional<NextStep> hold) {
     Voter voter = now.assessment().voter(survivor.get().id()).orElseThrow();
     String version = voter.status().map(MemberStatus::version).orElse(tag);
     ClusterGoal goal = now.seen().goal();
+    if (!voter.isUp() && !voter.awaitsLeader()) {
+      return StrategyChoice.ofStoppedMember(version, goal.recovery().strategy());
+    }
     return StrategyChoice.of(
         version, goal.recovery().strategy(), learners(voter, now), goal.vocabulary());
   }

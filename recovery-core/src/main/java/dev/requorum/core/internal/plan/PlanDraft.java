@@ -1,10 +1,12 @@
 package dev.requorum.core.internal.plan;
 
 import dev.requorum.core.RecoveryPolicy;
+import dev.requorum.core.disk.MemberDisks;
 import dev.requorum.core.internal.Sha256;
 import dev.requorum.core.internal.account.LossAccount;
 import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.quorum.Assessment;
+import dev.requorum.ports.disk.DiskContent;
 import dev.requorum.ports.etcd.MemberStatus;
 import dev.requorum.ports.record.Backup;
 import dev.requorum.ports.record.PassedOver;
@@ -32,11 +34,33 @@ public record PlanDraft(RecoveryPolicy policy, String incident) {
     return of(survivor, choice, passedOver, bump, Optional.empty(), loss);
   }
 
+  RecoveryPlan of(Survivor survivor, StrategyChoice choice, Situation now) {
+    return withDisks(of(survivor, choice, SurvivorChoice.passedOver(now), now.assessment()), now);
+  }
+
+  private static RecoveryPlan withDisks(RecoveryPlan plan, Situation now) {
+    MemberDisks disks = now.disks();
+    return new RecoveryPlan(
+        plan.strategy(),
+        plan.why(),
+        plan.survivor(),
+        plan.revisionBump(),
+        plan.passedOver(),
+        plan.databaseBytes(),
+        plan.backup(),
+        plan.hash(),
+        disks.of(plan.survivor().id()).filter(DiskContent::hasUnappliedEntries).isPresent(),
+        now.assessment().voters().stream()
+            .flatMap(voter -> disks.unusableVolume(voter).stream())
+            .toList());
+  }
+
   RecoveryPlan ofBackup(Situation now, StrategyChoice choice) {
     Backup backup = LastBackup.newest(now).orElseThrow();
     Survivor survivor = LastBackup.survivor(now.seen(), now.assessment(), backup);
     long bump = LossAccount.revisionBump(backup, now.record(), policy.revisionBump());
-    return of(survivor, choice, List.of(), bump, Optional.of(backup), now.assessment());
+    return withDisks(
+        of(survivor, choice, List.of(), bump, Optional.of(backup), now.assessment()), now);
   }
 
   private RecoveryPlan of(

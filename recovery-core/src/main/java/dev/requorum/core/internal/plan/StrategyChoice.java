@@ -65,6 +65,15 @@ public record StrategyChoice(Optional<Strategy> strategy, String why) {
         : new StrategyChoice(Optional.empty(), noRestore.get() + ", and " + noForce.get());
   }
 
+  /** A copy of files on which etcd does not run would not start either. */
+  static StrategyChoice ofStoppedMember(String version, Optional<Strategy> asked) {
+    StrategyChoice restore = ofBackup(version);
+    return restore.strategy().isPresent() && asked.equals(Optional.of(Strategy.FORCE_NEW_CLUSTER))
+        ? new StrategyChoice(
+            restore.strategy(), "etcd does not run on the data of the survivor as it is")
+        : restore;
+  }
+
   /** A backup is a snapshot, which can only be restored. */
   static StrategyChoice ofBackup(String version) {
     Optional<String> why =

@@ -4,11 +4,12 @@ import dev.requorum.core.Messages;
 import dev.requorum.core.internal.MemberVolume;
 import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.internal.incident.Situation;
+import dev.requorum.core.internal.quorum.QuorumRule;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.core.quorum.Voter;
-import dev.requorum.ports.ClusterRef;
+import dev.requorum.ports.disk.DiskContent;
+import dev.requorum.ports.disk.LogPosition;
 import dev.requorum.ports.etcd.MemberId;
-import dev.requorum.ports.etcd.MemberStatus;
 import dev.requorum.ports.kubernetes.WorkloadView;
 import dev.requorum.ports.record.KnownMember;
 import dev.requorum.ports.record.LastKnown;
@@ -21,52 +22,81 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Chooses the voter to rebuild from.
+ * Chooses the voter to rebuild from: the one that a human names, or else the best {@link Source}.
  *
- * <p>All voters that answer are ranked by raft term, raft index and revision, and the lowest
- * ordinal wins a tie. Never chosen: learners (they do not vote), members of another cluster (they
- * do not count as answering), members whose data is empty or was replaced, and members whose name
- * is not one of the cluster's pods. A voter that the alarm CORRUPT names may be sound, and comes
- * last. With that alarm, a human approves any choice ({@link Clearance}).
+ * <p>Voters are ranked by the term and index of their last entry, whether they run or not. Never
+ * chosen: learners (they do not vote), members with the data of another cluster, members whose data
+ * is empty or was replaced, and members whose name is not one of the cluster's pods. A voter whose
+ * data is in doubt may be sound, and comes last. A human approves such a choice ({@link
+ * Clearance}).
  *
- * <p>If no voter answers, a voter that was restarted without a quorum may be chosen. It runs with
- * its data and serves no clients, so only its last seen revision is known ({@link
- * Survivor.Basis#LAST_SEEN}). It cannot be ranked, so it qualifies only if all other voters are
- * gone for good.
+ * <p>A voter that was restarted without a quorum serves no clients. If its disk was not read, only
+ * its last seen revision is known. It cannot be ranked then, so it qualifies only if all other
+ * voters are gone for good.
  *
- * <p>Not guaranteed: that the survivor has every acknowledged write. The raft index is the
- * committed one; etcd does not report the length of a member's uncommitted log tail.
+ * <p>Not guaranteed: that the survivor has every acknowledged write.
  */
 public final class SurvivorChoice {
-
   private SurvivorChoice() {}
 
-  /** The freshest qualified voter; empty if none qualifies. */
-  public static Optional<Survivor> choose(
-      ClusterRef cluster, Assessment assessment, LastKnown known, WorkloadView workload) {
-    return assessment.up().isEmpty()
-        ? onlyWaiting(cluster, assessment, known, workload)
-        : freshest(cluster, assessment, known, workload);
-  }
-
+  /** Empty if no voter qualifies, or the one that a human names does not. */
   public static Optional<Survivor> choose(Situation now) {
-    return choose(now.seen().goal().cluster(), now.assessment(), now.known(), now.workload());
+    Optional<String> chosen = now.chosenSurvivor();
+    if (chosen.isPresent()) {
+      return voters(now)
+          .filter(voter -> voter.name().equals(chosen.get()))
+          .findAny()
+          .flatMap(
+              voter -> Source.of(voter, now).map(Source::survivor).or(() -> lastSeen(voter, now)));
+    }
+    return voters(now)
+        .flatMap(voter -> Source.of(voter, now).stream())
+        .max(Source.RANK)
+        .map(Source::survivor)
+        .filter(best -> !onlyFailsToStart(now))
+        .or(() -> onlyWaiting(now));
   }
 
   /**
-   * Finds members that are only down and were last seen at a later revision than the survivor's,
-   * latest first; none without a survivor. The recovery waits for them until the grace period ends,
-   * then passes them over. Members that are gone for good do not count: writes that only they had
-   * are lost.
+   * Whether a majority has whole disks, and no voter shows that etcd can start. A rebuilt member
+   * would not start either. A voter that is alone shows nothing by waiting for a leader.
+   */
+  private static boolean onlyFailsToStart(Situation now) {
+    int size = now.assessment().voters().size();
+    long whole =
+        voters(now)
+            .flatMap(voter -> now.disks().of(voter.id()).stream())
+            .filter(disk -> disk.state() == DiskContent.State.WHOLE)
+            .count();
+    return whole >= QuorumRule.majority(size)
+        && voters(now).noneMatch(voter -> voter.isUp() || (voter.awaitsLeader() && size > 1));
+  }
+
+  /**
+   * Finds members that are down and were last seen at a later revision than the survivor's, latest
+   * first; none without a survivor. Members that are gone for good do not count: writes that only
+   * they had are lost. Nor do those whose whole log is no later than the survivor's.
    */
   public static List<PassedOver> passedOver(Situation now) {
-    long survivors = choose(now).map(Survivor::revision).orElse(Long.MAX_VALUE);
+    Optional<Survivor> survivor = choose(now);
+    long survivors = survivor.map(Survivor::revision).orElse(Long.MAX_VALUE);
     return now.assessment().missing(Missing.DOWN).stream()
         .flatMap(voter -> now.known().member(voter.id()).stream())
-        .filter(member -> member.revision() > survivors)
+        .filter(
+            member ->
+                member.revision() > survivors && !hasAllOf(member, survivor.orElseThrow(), now))
         .flatMap(member -> withVolume(member, now.workload()).stream())
         .sorted(Comparator.comparing(PassedOver::revision).reversed().thenComparing(PassedOver::id))
         .toList();
+  }
+
+  private static boolean hasAllOf(KnownMember other, Survivor survivor, Situation now) {
+    Optional<LogPosition> kept =
+        now.disks().of(survivor.id()).flatMap(DiskContent::lastUsableEntry);
+    Optional<LogPosition> its =
+        now.disks().of(other.id()).flatMap(DiskContent::log).map(DiskContent.Log::last);
+    return other.id().equals(survivor.id())
+        || (kept.isPresent() && its.filter(last -> last.compareTo(kept.get()) <= 0).isPresent());
   }
 
   private static Optional<PassedOver> withVolume(KnownMember member, WorkloadView workload) {
@@ -76,62 +106,46 @@ public final class SurvivorChoice {
   }
 
   /** Why none was chosen, and what a human can do. */
-  static String whyNone(Assessment assessment) {
-    List<String> waiting = waiting(assessment).map(Voter::name).toList();
-    return waiting.isEmpty() || !assessment.up().isEmpty()
+  static String whyNone(Situation now) {
+    if (now.chosenSurvivor().isPresent()) {
+      return "%s was chosen as the survivor, but is no voter with data that is known to be usable. Choose another one, or take the choice back"
+          .formatted(now.chosenSurvivor().get());
+    }
+    if (onlyFailsToStart(now)) {
+      return "No member starts, although a majority has whole disks. Correct what keeps them from starting: a rebuild would not help";
+    }
+    List<String> waiting = voters(now).filter(Voter::awaitsLeader).map(Voter::name).toList();
+    return waiting.isEmpty() || !now.assessment().up().isEmpty()
         ? Words.noSurvivor()
-        : "%s cannot tell their data's age before they see a leader. Start more members until a majority runs, or delete the claims and pods of all but the one to recover from"
+        : "%s cannot tell their data's age before they see a leader. Start more members until a majority runs, or choose the survivor"
             .formatted(Messages.names(waiting));
   }
 
-  private static Optional<Survivor> freshest(
-      ClusterRef cluster, Assessment assessment, LastKnown known, WorkloadView workload) {
-    Comparator<Voter> freshestLast =
-        Comparator.comparing((Voter voter) -> !voter.status().orElseThrow().isCorrupt())
-            .thenComparing(voter -> voter.status().orElseThrow(), MemberStatus.FRESHNESS)
-            .thenComparing(voter -> -cluster.ordinalOf(voter.name()).orElseThrow());
-    return assessment.up().stream()
-        .filter(voter -> hasItsData(voter, known, workload))
-        .filter(voter -> cluster.ordinalOf(voter.name()).isPresent())
-        .max(freshestLast)
-        .map(voter -> asSurvivor(cluster, voter));
-  }
-
-  private static boolean hasItsData(Voter voter, LastKnown known, WorkloadView workload) {
-    MemberStatus status = voter.status().orElseThrow();
-    boolean empty = status.raftIndex() == 0 || status.revision() == 0;
-    boolean replaced = MemberVolume.isLost(voter.name(), known.member(voter.id()), workload);
-    return !empty && !replaced && !status.learner();
-  }
-
-  private static Survivor asSurvivor(ClusterRef cluster, Voter voter) {
-    MemberStatus has = voter.status().orElseThrow();
-    int ordinal = cluster.ordinalOf(voter.name()).orElseThrow();
-    return new Survivor(
-        voter.id(), voter.name(), ordinal, has.raftTerm(), has.raftIndex(), has.revision());
-  }
-
-  /** The voters that run and wait for a leader. */
-  private static Stream<Voter> waiting(Assessment assessment) {
-    return assessment.voters().stream().filter(Voter::awaitsLeader);
-  }
-
-  private static Optional<Survivor> onlyWaiting(
-      ClusterRef cluster, Assessment assessment, LastKnown known, WorkloadView workload) {
+  private static Optional<Survivor> onlyWaiting(Situation now) {
+    Assessment assessment = now.assessment();
     int others = assessment.voters().size() - 1;
     boolean allOthersAreGone =
         others > 0
             ? assessment.missing(Missing.GONE).size() == others
-            : learnersAreGone(known, workload);
-    Optional<Voter> voter = waiting(assessment).findFirst();
-    if (voter.isEmpty() || !allOthersAreGone || !isLastKnown(assessment, known)) {
-      return Optional.empty();
-    }
-    KnownMember last = known.member(voter.get().id()).orElseThrow();
-    int ordinal = cluster.ordinalOf(voter.get().name()).orElseThrow();
-    return last.revision() > 0
-        ? Optional.of(Survivor.lastSeenAt(last.id(), voter.get().name(), ordinal, last.revision()))
-        : Optional.empty();
+            : learnersAreGone(now.known(), now.workload());
+    return voters(now)
+        .filter(voter -> allOthersAreGone && isLastKnown(assessment, now.known()))
+        .flatMap(voter -> lastSeen(voter, now).stream())
+        .findFirst();
+  }
+
+  /** A voter that runs and waits for a leader, as it was last seen. */
+  private static Optional<Survivor> lastSeen(Voter voter, Situation now) {
+    return now.known()
+        .member(voter.id())
+        .filter(last -> voter.awaitsLeader() && last.revision() > 0)
+        .map(
+            last ->
+                Survivor.lastSeenAt(
+                    last.id(),
+                    voter.name(),
+                    now.seen().goal().cluster().ordinalOf(voter.name()).orElseThrow(),
+                    last.revision()));
   }
 
   /**
@@ -149,5 +163,9 @@ public final class SurvivorChoice {
   private static boolean isLastKnown(Assessment assessment, LastKnown known) {
     List<MemberId> recorded = known.voters().stream().map(KnownMember::id).toList();
     return assessment.voters().stream().map(Voter::id).toList().equals(recorded);
+  }
+
+  private static Stream<Voter> voters(Situation now) {
+    return now.assessment().voters().stream();
   }
 }

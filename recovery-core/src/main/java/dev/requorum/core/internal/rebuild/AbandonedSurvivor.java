@@ -29,6 +29,7 @@ import java.util.stream.Stream;
  * <ul>
  *   <li>the survivor lost its data, and another voter or a backup can replace it;
  *   <li>the planned backup must no longer be used, or is unusable ({@link FailedRestore});
+ *   <li>a human chooses another survivor;
  *   <li>a member may be alive on a node that fell silent; or
  *   <li>Kubernetes now refuses what the rebuild creates.
  * </ul>
@@ -53,7 +54,12 @@ record AbandonedSurvivor(RebuildContext context) {
       }
       return context.incident.dataLoss().isPresent() ? lostAfterServing() : lost();
     }
-    return first(this::ifBackupIsUnfit, this::ifLost, this::ifRefused, this::ifNodeFellSilent);
+    return first(
+        this::ifBackupIsUnfit,
+        this::ifLost,
+        this::ifAnotherIsChosen,
+        this::ifRefused,
+        this::ifNodeFellSilent);
   }
 
   private Optional<Decision> ifBackupIsUnfit() {
@@ -127,6 +133,19 @@ record AbandonedSurvivor(RebuildContext context) {
         .knowing(alone)
         .noting(it -> it.entering(Phase.SCALING_OUT, at).saying(Reason.SURVIVOR_LOST, lost))
         .detect(Situation.AT_ONCE);
+  }
+
+  private Optional<Decision> ifAnotherIsChosen() {
+    return context
+        .now
+        .chosenSurvivor()
+        .filter(name -> context.startsFromBackup() || !name.equals(context.survivor.name()))
+        .flatMap(
+            name ->
+                abandon(
+                    Reason.SURVIVOR_LOST,
+                    "The loss is observed anew, since %s was chosen as the survivor"
+                        .formatted(name)));
   }
 
   private Optional<Decision> ifRefused() {

@@ -13,6 +13,7 @@ import dev.requorum.ports.kubernetes.VolumeMarks;
 import dev.requorum.ports.kubernetes.VolumeMarks.KeptDirectory;
 import dev.requorum.ports.kubernetes.VolumeView;
 import dev.requorum.ports.record.Incident;
+import dev.requorum.ports.record.RestoreTry;
 import dev.requorum.ports.record.Step;
 import java.net.URI;
 import java.util.LinkedHashSet;
@@ -60,7 +61,7 @@ record Adoption(RebuildContext context) {
     Incident incident = context.incident;
     boolean survivors = volume.member().equals(context.survivor.name());
     Set<KeptDirectory> kept = new LinkedHashSet<>(volume.marks().kept());
-    if (context.plan.backup().isEmpty()) {
+    if (context.plan.backup().isEmpty() || context.plan.unusableVolumes().contains(volume.uid())) {
       kept.add(new KeptDirectory(incident.id(), context.known.dataDirectory()));
     }
     int tries = survivors ? incident.restore().orElseThrow().number() : 1;
@@ -151,6 +152,15 @@ record Adoption(RebuildContext context) {
     RebuildContext next = context.at(wasForced ? Step.DISARM : Step.ADOPT);
     if (context.startsFromBackup()) {
       next = next.knowingSurvivor(member -> member.onVolume(context.volume().map(VolumeView::uid)));
+    }
+    if (!context.isPastNoReturn()) {
+      RestoreTry result =
+          new WholeLog(
+                  context,
+                  context.restorePod().orElseThrow(),
+                  context.incident.restore().orElseThrow())
+              .result();
+      next = next.noting(draft -> draft.restoring(result));
     }
     return next.noting(draft -> draft.passingNoReturn(context.now.seen().at()));
   }

@@ -44,15 +44,28 @@ record FailedRestore(RebuildContext context, RestoreView pod, RestoreTry tried) 
           context.plan.backup().orElseThrow(),
           context.noting(draft -> draft.restoring(tried.asUnusable())));
     }
+    RestoreTry spent = tried.asUnusable().withUnusableFiles(unusable);
+    boolean withoutLog = drainFails();
     RebuildContext noted =
-        context.noting(draft -> draft.restoring(tried.asUnusable().withUnusableFiles(unusable)));
-    if (tried.number() < NewDirectory.TRIES || hasGrown() || otherPlaceIsNext(unusable)) {
+        context.noting(
+            draft -> draft.restoring(withoutLog ? spent.notDraining(pod.detail()) : spent));
+    if (tried.number() < NewDirectory.TRIES
+        || withoutLog
+        || hasGrown()
+        || otherPlaceIsNext(unusable)) {
       String failed = "Try %d to make a new directory failed and is repeated: ";
       String message = Words.around(failed.formatted(tried.number()), pod.detail(), "");
       return noted.act(new Action.DiscardRestore(pod.uid()), Reason.RESTORING, message);
     }
     String failed = "All %d tries to make a new directory failed: ".formatted(tried.number());
     return noted.block(Reason.RESTORE_FAILED, Words.around(failed, pod.detail(), toDo()));
+  }
+
+  /** A pod that was killed once gets another chance. If it is killed again, draining may be why. */
+  private boolean drainFails() {
+    return pod.drains()
+        && (pod.cause() == Cause.DRAIN_FAILED
+            || (pod.cause() == Cause.OTHER && tried.number() > 1));
   }
 
   private String toDo() {

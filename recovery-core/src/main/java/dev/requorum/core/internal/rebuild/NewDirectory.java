@@ -14,7 +14,6 @@ import dev.requorum.ports.kubernetes.VolumeView;
 import dev.requorum.ports.record.RestoreTry;
 import dev.requorum.ports.record.Strategy;
 import java.net.URI;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -66,12 +65,10 @@ record NewDirectory(RebuildContext context) {
       return new AbandonedSurvivor(context).abandon(Reason.BACKUP_UNUSABLE, message);
     }
     Optional<RestoreTry> last = context.incident.restore();
+    RestoreTry first = new RestoreTry(1, context.capacity(), false);
     RestoreTry next =
-        new RestoreTry(
-            last.map(RestoreTry::number).orElse(0) + 1,
-            context.capacity(),
-            false,
-            last.map(RestoreTry::unusableFiles).orElse(List.of()));
+        last.map(one -> one.next(context.capacity()))
+            .orElse(context.plan.drains() ? first.draining() : first);
     RestoreTry tried = last.filter(one -> !one.unusable()).orElse(next);
     String directory = context.incident.newDirectory(tried.number());
     boolean copies = context.plan.strategy() == Strategy.FORCE_NEW_CLUSTER;
@@ -82,7 +79,8 @@ record NewDirectory(RebuildContext context) {
             context.known.dataDirectory(),
             directory,
             copies ? Optional.empty() : Optional.of(newCluster(directory)),
-            context.backupFile(tried));
+            context.backupFile(tried),
+            tried.drains());
     String message =
         "%s the data of %s into directory %s"
             .formatted(copies ? "Copying" : "Restoring", context.plan.source(), directory);
@@ -115,7 +113,7 @@ record NewDirectory(RebuildContext context) {
               "Pod %s cannot start: %s. If its image is wrong, correct the StatefulSet and delete the pod"
                   .formatted(pod.pod(), Words.quote(pod.detail())));
       case FAILED -> new FailedRestore(context, pod, tried).next();
-      case SUCCEEDED -> Optional.empty();
+      case SUCCEEDED -> new WholeLog(context, pod, tried).check();
     };
   }
 

@@ -2,12 +2,15 @@ package dev.requorum.core.internal.recovery;
 
 import static dev.requorum.core.internal.NextStep.hold;
 
+import dev.requorum.core.Messages;
 import dev.requorum.core.RecoveryPolicy;
+import dev.requorum.core.disk.MemberDisks;
 import dev.requorum.core.internal.NextStep;
 import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.internal.incident.Incidents;
 import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.internal.plan.SurvivorChoice;
+import dev.requorum.core.internal.quorum.QuorumRule;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.core.quorum.Verdict;
 import dev.requorum.core.quorum.Voter;
@@ -20,6 +23,7 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Tracks how much of the grace period has passed. If the quorum returns, the incident ends ({@link
@@ -37,9 +41,12 @@ import java.util.List;
  *   <li>Kubernetes calls the pod of a missing voter Ready, which etcd says only with a quorum.
  * </ul>
  *
- * @param length the longer one if a missing voter is merely down, and may come back
+ * @param length the longer one if it is of use to wait for a voter that is down; none if a human
+ *     has chosen the survivor
  */
 record GraceWindow(Duration observed, Duration length) {
+  /** How long after the window a plan waits for disks to be read. */
+  private static final Duration FOR_READINGS = Duration.ofMinutes(2);
 
   static GraceWindow after(Situation now) {
     LossEvidence before = now.incident().evidence();
@@ -47,11 +54,45 @@ record GraceWindow(Duration observed, Duration length) {
         startsAnew(before, now.workload(), now.assessment())
             ? Duration.ZERO
             : before.observedLost().plus(credit(before, now));
-    return new GraceWindow(observed, length(now.assessment(), now.policy()));
+    return new GraceWindow(observed, length(now));
   }
 
-  private static Duration length(Assessment loss, RecoveryPolicy policy) {
-    return loss.missing(Missing.DOWN).isEmpty() ? policy.gracePeriod() : policy.downGracePeriod();
+  private static Duration length(Situation now) {
+    if (now.chosenSurvivor().isPresent()) {
+      return Duration.ZERO;
+    }
+    return mayGain(now) ? now.policy().downGracePeriod() : now.policy().gracePeriod();
+  }
+
+  /**
+   * Whether voters that are down could bring the quorum back, or data that no reading has shown.
+   */
+  private static boolean mayGain(Situation now) {
+    MemberDisks disks = now.disks();
+    List<Voter> voters = now.assessment().voters();
+    List<Voter> awaited =
+        now.assessment().missing(Missing.DOWN).stream()
+            .filter(voter -> !disks.isDamaged(voter.id()))
+            .toList();
+    long left =
+        voters.stream()
+            .filter(voter -> !voter.isMissing(Missing.GONE) && !disks.isDamaged(voter.id()))
+            .count();
+    return awaited.stream()
+        .anyMatch(
+            voter -> left >= QuorumRule.majority(voters.size()) || disks.of(voter.id()).isEmpty());
+  }
+
+  /** Waits for the readings that are under way, for a while. */
+  Optional<NextStep> waitingForDisks(Situation now) {
+    List<String> members = now.disks().beingRead();
+    return members.isEmpty() || left().plus(FOR_READINGS).isNegative()
+        ? Optional.empty()
+        : Optional.of(
+            hold(
+                Reason.READING_DISKS,
+                "Reading the disks of %s, to find the latest data"
+                    .formatted(Messages.names(members))));
   }
 
   boolean isOver() {
@@ -64,7 +105,10 @@ record GraceWindow(Duration observed, Duration length) {
 
   /** Says how long the wait is, and for whom if a member that is down has later writes. */
   NextStep waiting(Situation now) {
-    List<PassedOver> later = SurvivorChoice.passedOver(now);
+    List<PassedOver> later =
+        SurvivorChoice.passedOver(now).stream()
+            .filter(member -> !now.disks().isDamaged(member.id()))
+            .toList();
     if (later.isEmpty()) {
       return hold(
           Reason.WAITING_GRACE_PERIOD,

@@ -6,9 +6,11 @@ import dev.requorum.core.Action;
 import dev.requorum.core.Decision;
 import dev.requorum.core.Observation;
 import dev.requorum.core.RecoveryPolicy;
+import dev.requorum.core.disk.DiskWords;
 import dev.requorum.core.internal.NextStep;
 import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.internal.growth.Growth;
+import dev.requorum.core.internal.growth.HashChecks;
 import dev.requorum.core.internal.growth.PodRestart;
 import dev.requorum.core.internal.growth.Rollout;
 import dev.requorum.core.internal.growth.StoppedVoters;
@@ -70,7 +72,21 @@ public final class Recovery {
     RecoveryRecord record =
         Incidents.acknowledge(stored, seen.goal().acknowledgedIncident(), seen.at())
             .withLastKnown(LastKnownUpdate.withNodes(seen, stored.lastKnown()));
-    this.now = new Situation(seen, assessment, record, policy);
+    this.now =
+        new Situation(
+            seen,
+            assessment,
+            withSpentChoice(new HashChecks(seen, assessment, record).noted()),
+            policy);
+  }
+
+  /**
+   * A choice of the survivor that is still there, or is made too early, is not for the next loss.
+   */
+  private RecoveryRecord withSpentChoice(RecoveryRecord record) {
+    Optional<Integer> choice = seen.goal().recovery().survivor();
+    boolean spent = assessment.verdict() == Verdict.QUORATE || record.spentChoice().equals(choice);
+    return record.withSpentChoice(choice.filter(any -> spent));
   }
 
   public Observation seen() {
@@ -117,8 +133,8 @@ public final class Recovery {
   }
 
   /**
-   * A single voter is recovered only from a backup, or if it waits for the vote of a learner that
-   * is gone.
+   * A single voter is recovered only from a backup, from its database if its WAL is damaged, or if
+   * it waits for the vote of a learner that is gone.
    */
   private boolean isRecoverable() {
     return assessment.voters().size() > 1
@@ -129,6 +145,13 @@ public final class Recovery {
   /** No other member has its data, so there is nothing to recover from. */
   private NextStep onlyMember() {
     Voter member = assessment.voters().get(0);
+    if (now.disks().isDamaged(member.id())) {
+      String disk = DiskWords.state(now.disks().of(member.id()).orElseThrow());
+      return NextStep.block(
+          Reason.SINGLE_MEMBER,
+          "The disk of %s, the only member, %s. Restore it from a backup"
+              .formatted(member.name(), disk));
+    }
     String state =
         member.isMissing(Missing.GONE)
             ? "lost its data: %s. Restore it from a backup".formatted(member.detail())
@@ -140,10 +163,14 @@ public final class Recovery {
   /** Brings a healthy cluster to what was asked for, and rolls out its pod template. */
   private Decision tend() {
     Situation next = withMembersOfNow();
-    return Growth.next(seen, assessment, next.record(), policy.downGracePeriod())
+    return Growth.next(seen, assessment, next.record(), policy)
         .or(() -> Rollout.next(seen, assessment))
-        .map(next::decide)
+        .map(step -> before(step, next).decide(step))
         .orElseGet(() -> next.decide(hold(Reason.AS_DESIRED, asDesired()), policy.calmInterval()));
+  }
+
+  private Situation before(NextStep step, Situation next) {
+    return next.with(Growth.noting(step, next.record(), seen.at()));
   }
 
   private String asDesired() {
@@ -168,7 +195,10 @@ public final class Recovery {
       Duration age = Duration.between(now.incident().detectedAt(), seen.at());
       return next.within(undetermined().blockedIf(age.compareTo(policy.gracePeriod()) > 0));
     }
-    return window.isOver() ? plan(next) : next.within(window.waiting(now), window.left());
+    if (!window.isOver()) {
+      return next.within(window.waiting(now), window.left());
+    }
+    return window.waitingForDisks(now).map(next::within).orElseGet(() -> plan(next));
   }
 
   /** Waits while the quorum is uncertain: a voter may be alive, or there is no leader. */
@@ -198,16 +228,16 @@ public final class Recovery {
           : now.within(survivorMissing());
     }
     Situation next = withMembersOfNow();
-    Optional<NextStep> step =
-        Growth.next(seen, assessment, next.record(), policy.downGracePeriod());
+    Optional<NextStep> step = Growth.next(seen, assessment, next.record(), policy);
     if (step.isEmpty()) {
       String message = "All members are back: " + asDesired();
       return next.enter(Phase.COMPLETED, Reason.RECOVERY_COMPLETED, message);
     }
+    Situation noted = before(step.get(), next);
     // Each new voter is progress, and restarts the timer of the phase.
     return next.known().voters().size() > now.known().voters().size()
-        ? next.noting(draft -> draft.entering(Phase.SCALING_OUT, seen.at())).within(step.get())
-        : next.within(step.get());
+        ? noted.noting(draft -> draft.entering(Phase.SCALING_OUT, seen.at())).within(step.get())
+        : noted.within(step.get());
   }
 
   /** The survivor is gone, or restarts, before another member has its data. */

@@ -5,6 +5,7 @@ import static dev.requorum.ports.Copy.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.core.Action;
+import dev.requorum.core.RecoveryPolicy;
 import dev.requorum.core.internal.NextStep;
 import dev.requorum.core.model.Look;
 import dev.requorum.core.model.Table;
@@ -12,7 +13,6 @@ import dev.requorum.core.quorum.Assessment;
 import dev.requorum.ports.ClusterGoal;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.kubernetes.InitialCluster;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -232,7 +232,8 @@ class GrowthTest {
     Look look = Look.of("size 1");
     Assessment empty = with(look.assess(), "members", Optional.of(List.of()));
 
-    NextStep step = Growth.next(look.seen(), empty, look.record(), Duration.ZERO).orElseThrow();
+    NextStep step =
+        Growth.next(look.seen(), empty, look.record(), RecoveryPolicy.defaults()).orElseThrow();
 
     assertStep(step, "wait", Reason.MEMBER_LIST_UNUSABLE, null);
   }

@@ -44,7 +44,7 @@ class PlanTest {
       lost; one claim for all      | STORAGE_NOT_RECOVERABLE
       lost; 2 gone                 | NO_SURVIVOR
       lost; 2 new volume           | NO_SURVIVOR
-      lost; 2 down                 | NO_SURVIVOR | No member that answers has the cluster's data...
+      lost; 2 down                 | NO_SURVIVOR | No member is known to have data that can be used...
       lost; 2 pod ends             | SURVIVOR_POD_MISSING
       lost; 2 claim doomed         | SURVIVOR_VOLUME_DOOMED
       lost; 2 cordoned             | SURVIVOR_CORDONED

@@ -114,6 +114,6 @@ class SurvivorChoiceTest {
   }
 
   private static Optional<Survivor> choose(Look look, Assessment loss) {
-    return SurvivorChoice.choose(Look.CLUSTER, loss, look.lastKnown(), look.seen().workload());
+    return SurvivorChoice.choose(with(look.situation(), "assessment", loss));
   }
 }
