@@ -158,7 +158,7 @@ final class DecisionChecks {
     boolean left =
         claims.anyMatch(
             claim ->
-                approved && world.readsDisks
+                (approved && world.readsDisks)
                     ? claim
                         .data(world.record().lastKnown().dataDirectory())
                         .filter(hasLater)

@@ -32,7 +32,7 @@ class DiskTroubleTest extends Scenario {
     cluster.await(
         "the database of demo-2 cannot grow",
         () -> {
-          EtcdHttpClient.of(cluster).putMebibytes(member(0), 1);
+          EtcdHttpClient.inPlainText().putMebibytes(member(0), 1);
           return !member(2).tryPut("probe", "1");
         });
 
