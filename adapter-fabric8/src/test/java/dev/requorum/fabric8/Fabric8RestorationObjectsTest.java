@@ -15,10 +15,12 @@ import dev.requorum.ports.kubernetes.OrdinalWindow;
 import dev.requorum.ports.kubernetes.Restoration;
 import dev.requorum.ports.kubernetes.RestoreOrder;
 import dev.requorum.ports.kubernetes.RestoreOrder.NewCluster;
+import dev.requorum.ports.kubernetes.RestoreView;
 import dev.requorum.ports.kubernetes.StatefulSetView;
 import dev.requorum.ports.kubernetes.VolumeMark;
 import dev.requorum.ports.kubernetes.VolumeMarks;
 import dev.requorum.ports.kubernetes.Workload;
+import dev.requorum.ports.task.TaskCommands;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -80,6 +82,44 @@ class Fabric8RestorationObjectsTest {
     assertThat(spec.getVolumes())
         .extracting("persistentVolumeClaim.claimName")
         .containsExactly("etcd-data-demo-1");
+  }
+
+  @Test
+  @Tag("D05")
+  @DisplayName(
+      "A log is drained by an etcd that has neither the claim nor a way to its peers, and a failure says why")
+  void drained() {
+    var order =
+        new RestoreOrder(
+            "demo-1",
+            claim.get().getMetadata().getUid(),
+            Optional.empty(),
+            "i-1",
+            ANEW,
+            Optional.empty(),
+            true);
+    assertThat(restoration.restore(cluster, set(), order).isDone()).isTrue();
+
+    List<Container> steps = pod().getSpec().getInitContainers();
+    assertThat(steps)
+        .extracting(Container::getName)
+        .containsExactly("prepare-drain", "drain", "finish-drain");
+    assertThat(steps.get(0).getVolumeMounts())
+        .filteredOn("name", "etcd-data")
+        .extracting("readOnly")
+        .containsExactly(true);
+    assertThat(steps.get(1).getVolumeMounts()).extracting("name").containsExactly("scratch");
+    assertThat(steps.get(1).getEnv()).extracting("name").contains("HTTP_PROXY", "HTTPS_PROXY");
+
+    String ended = "{name: %s, state: {terminated: {exitCode: %d, message: '%s'}}}";
+    Kubectl.patch(
+        kubectl.pod("demo-restore"),
+        "status: {phase: Failed, initContainerStatuses: [%s, %s]}",
+        ended.formatted("drain", 143, "told to stop"),
+        ended.formatted("finish-drain", TaskCommands.NOT_DRAINED, "etcd applied too little"));
+    assertThat(restoration.find(cluster).value().orElseThrow().orElseThrow())
+        .extracting(RestoreView::cause, RestoreView::detail)
+        .containsExactly(RestoreView.Cause.DRAIN_FAILED, "etcd applied too little");
   }
 
   @Test

@@ -58,7 +58,8 @@ public record ReadingPod(ClusterRef cluster, StatefulSet set, ReadOrder order) {
   /**
    * Builds the pod.
    *
-   * @throws PortFailure if etcd does not mount the volume with its data in the template
+   * @throws dev.requorum.ports.PortFailure if etcd does not mount the volume with its data in the
+   *     template
    */
   public Pod build(String operatorImage) {
     MemberVolumePod pod = new MemberVolumePod(set, order.member());
