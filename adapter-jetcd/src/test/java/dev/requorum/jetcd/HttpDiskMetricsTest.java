@@ -1,5 +1,6 @@
 package dev.requorum.jetcd;
 
+import static dev.requorum.ports.etcd.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.ports.disk.DiskTimes;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("The disk's figures of a real etcd")
 class HttpDiskMetricsTest {
   @Test
-  @DisplayName("count each write, and are unknown once the member is down")
+  @DisplayName("count its commits, and are unknown once the member is down")
   void counts() {
     try (LocalCluster cluster = new LocalCluster(1)) {
       HttpDiskMetrics metrics = new HttpDiskMetrics();
@@ -20,9 +21,12 @@ class HttpDiskMetricsTest {
 
       cluster.put("key", "value");
 
-      DiskTimes after = metrics.times(cluster.endpoint("m0")).value().orElseThrow();
-      assertThat(all(after.fsync())).isGreaterThan(all(before.fsync()));
-      assertThat(all(after.commit())).isPositive();
+      eventually(
+          "a commit",
+          LocalCluster.WAIT_MAX,
+          () -> metrics.times(cluster.endpoint("m0")).value().orElseThrow(),
+          now -> all(now.commit()) > all(before.commit()));
+      assertThat(all(before.fsync())).isPositive();
 
       cluster.kill("m0");
       assertThat(metrics.times(cluster.endpoint("m0")).why()).get().asString().contains("/metrics");

@@ -141,6 +141,16 @@ public record MemberDisks(Observation seen, RecoveryRecord record) {
                     .orElseGet(() -> planned.contains(claim)));
   }
 
+  /** Whether the member's disk is shown to have no database of its own. */
+  public boolean lacksItsDatabase(MemberId id) {
+    return record
+        .lastKnown()
+        .member(id)
+        .flatMap(this::found)
+        .filter(disk -> !isOwn(disk, id) || disk.database().isEmpty())
+        .isPresent();
+  }
+
   /** Whether each voter has lost its volume, or has one that cannot be used. */
   public boolean noneHasData(Assessment assessment) {
     return !assessment.voters().isEmpty()

@@ -231,8 +231,19 @@ record LivenessChecks(World world) {
   private boolean hasUnusableMember(Etcd leader) {
     Set<MemberId> removed = leader.data.removed;
     return world
-        .claimedData()
-        .anyMatch(one -> one.foreign || one.crashes || removed.contains(one.id));
+            .claimedData()
+            .anyMatch(one -> one.foreign || one.crashes || removed.contains(one.id))
+        || hasDoomedClaimWithoutData();
+  }
+
+  /** Such a disk cannot be read, and its pod is a human's to delete. */
+  private boolean hasDoomedClaimWithoutData() {
+    return world.readsDisks
+        && world.kube.claims.values().stream()
+            .anyMatch(
+                claim ->
+                    claim.terminating
+                        && claim.data(world.directory()).map(DataDir::isDamaged).orElse(true));
   }
 
   private boolean anyCouldBeChosen() {

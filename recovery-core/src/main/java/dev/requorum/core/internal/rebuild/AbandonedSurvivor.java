@@ -28,6 +28,7 @@ import java.util.stream.Stream;
  *
  * <ul>
  *   <li>the survivor lost its data, and another voter or a backup can replace it;
+ *   <li>the survivor's disk no longer has its database;
  *   <li>the planned backup must no longer be used, or is unusable ({@link FailedRestore});
  *   <li>a human chooses another survivor;
  *   <li>a member may be alive on a node that fell silent; or
@@ -57,6 +58,7 @@ record AbandonedSurvivor(RebuildContext context) {
     return first(
         this::ifBackupIsUnfit,
         this::ifLost,
+        this::ifDiskHasChanged,
         this::ifAnotherIsChosen,
         this::ifRefused,
         this::ifNodeFellSilent);
@@ -78,6 +80,15 @@ record AbandonedSurvivor(RebuildContext context) {
         LastBackup.isThere(context.now)
             || context.known.voters().stream().anyMatch(this::canReplace);
     return isLost && anotherCouldSurvive ? lost() : Optional.empty();
+  }
+
+  /** Behind the fence its disk is read once more. */
+  private Optional<Decision> ifDiskHasChanged() {
+    boolean changed =
+        !context.startsFromBackup()
+            && context.restorePod().isPresent()
+            && context.now.disks().lacksItsDatabase(context.survivor.id());
+    return changed ? lost() : Optional.empty();
   }
 
   private boolean canReplace(KnownMember member) {
