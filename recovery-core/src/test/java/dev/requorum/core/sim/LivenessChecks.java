@@ -186,7 +186,7 @@ record LivenessChecks(World world) {
       case COMPARING_MEMBERS -> world.leaders().stream().anyMatch(this::hasUnusableMember);
       case NO_MAJORITY -> votersData().stream().anyMatch(data -> data.corrupt);
       case MEMBER_UNREACHABLE -> foreign && (last.blocked() || aVoterKeepsCrashing());
-      case WAITING_GRACE_PERIOD -> foreign && aVoterKeepsCrashing();
+      case WAITING_GRACE_PERIOD, FRESHER_VOLUME -> foreign && aVoterKeepsCrashing();
       default -> last.blocked() && blocks(last.reason());
     };
   }

@@ -171,25 +171,43 @@ public final class LastBackup {
         .filter(volumes::containsKey)
         .findFirst()
         .map(volumes::get)
-        .or(() -> withFormerData(remains, now));
+        .or(() -> withOtherDirectory(remains, now));
   }
 
-  /** A volume whose data cannot be used may still have that from before an earlier rebuild. */
-  private static Optional<String> withFormerData(Remains remains, Situation now) {
+  /**
+   * A volume whose data cannot be used may have a directory that a rebuild since the backup has
+   * kept or made.
+   */
+  private static Optional<String> withOtherDirectory(Remains remains, Situation now) {
     Instant backedUp = remains.backup().orElseThrow().takenAt();
-    List<String> earlier =
-        now.record()
-            .incidents()
-            .filter(one -> one.detectedAt().isBefore(backedUp))
-            .map(Incident::id)
-            .toList();
+    List<Incident> since =
+        now.record().incidents().filter(one -> !one.detectedAt().isBefore(backedUp)).toList();
     return now.known().voters().stream()
-        .flatMap(member -> now.workload().volume(member.name()).stream())
-        .filter(
-            claim ->
-                claim.marks().kept().stream().anyMatch(kept -> !earlier.contains(kept.incident())))
+        .flatMap(
+            member ->
+                now
+                    .workload()
+                    .volume(member.name())
+                    .filter(
+                        claim ->
+                            since.stream()
+                                .anyMatch(one -> keeps(claim, one) || copied(member, one)))
+                    .stream())
+        .filter(claim -> !usable(remains.volumes(), now).containsKey(claim.uid()))
         .flatMap(claim -> Optional.ofNullable(remains.volumes().get(claim.uid())).stream())
         .findFirst();
+  }
+
+  private static boolean keeps(VolumeView claim, Incident incident) {
+    return claim.marks().kept().stream().anyMatch(kept -> kept.incident().equals(incident.id()));
+  }
+
+  private static boolean copied(KnownMember member, Incident incident) {
+    return incident.restore().isPresent()
+        && incident
+            .plan()
+            .filter(plan -> plan.backup().isEmpty() && plan.survivor().id().equals(member.id()))
+            .isPresent();
   }
 
   private static boolean wasMadeForAnotherClaim(VolumeView claim) {
