@@ -49,8 +49,8 @@ record LivenessChecks(World world) {
   }
 
   /**
-   * A healthy cluster gets its backup and its new CA. No pod is restarted during an alarm, or while
-   * its claim would go with it.
+   * A healthy cluster gets its backup and its new CA. No pod is restarted during an alarm, while
+   * voters differ, or while its claim would go with it.
    */
   private Optional<String> unfinishedUpkeep() {
     if (world.backsUp && !world.backupChecks.backedUp) {
@@ -58,6 +58,7 @@ record LivenessChecks(World world) {
     }
     boolean restarts =
         world.etcd.alarms.isEmpty()
+            && world.record().differing().isEmpty()
             && world.kube.claims.values().stream().noneMatch(claim -> claim.terminating);
     return restarts && !world.certificates.isSettled()
         ? Optional.of("the CA is still being replaced")
@@ -93,7 +94,12 @@ record LivenessChecks(World world) {
 
   private void doWhatIsAsked() {
     world.acknowledgeLoss();
-    if (world.record().ongoing().filter(one -> one.reason() == Reason.RESTORE_FAILED).isPresent()) {
+    if (world
+        .record()
+        .ongoing()
+        .filter(one -> one.reason() == Reason.RESTORE_FAILED)
+        .filter(this::canBeCorrected)
+        .isPresent()) {
       world.kube.restore.ifPresent(Pod::delete);
     }
     if (world.operator(0).last.reason() == Reason.RESTORE_UNSCHEDULABLE
@@ -136,6 +142,16 @@ record LivenessChecks(World world) {
           .forEach(one -> world.member(one.name).loseVolume());
     }
     world.approvePlan();
+  }
+
+  private boolean canBeCorrected(Incident failed) {
+    RecoveryPlan plan = failed.plan().orElseThrow();
+    return plan.backup().isPresent()
+        || world
+            .member(plan.survivor().name())
+            .data()
+            .filter(data -> !data.databaseDamaged)
+            .isPresent();
   }
 
   /** Brings back the volume of a voter, and deletes that of a learner. */
@@ -232,8 +248,19 @@ record LivenessChecks(World world) {
     Set<MemberId> removed = leader.data.removed;
     return world
             .claimedData()
-            .anyMatch(one -> one.foreign || one.crashes || removed.contains(one.id))
+            .anyMatch(
+                one ->
+                    one.foreign
+                        || one.crashes
+                        || removed.contains(one.id)
+                        || isDamagedLearnerNeverSeen(one, leader))
         || hasDoomedClaimWithoutData();
+  }
+
+  private boolean isDamagedLearnerNeverSeen(DataDir data, Etcd leader) {
+    return data.isDamaged()
+        && !leader.data.votes(data.id)
+        && world.record().lastKnown().member(data.id).flatMap(KnownMember::seenAt).isEmpty();
   }
 
   /** Such a disk cannot be read, and its pod is a human's to delete. */

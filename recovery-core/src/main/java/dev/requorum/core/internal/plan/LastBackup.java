@@ -204,10 +204,8 @@ public final class LastBackup {
 
   private static boolean copied(KnownMember member, Incident incident) {
     return incident.restore().isPresent()
-        && incident
-            .plan()
-            .filter(plan -> plan.backup().isEmpty() && plan.survivor().id().equals(member.id()))
-            .isPresent();
+        && incident.reason() != Reason.BACKUP_UNUSABLE
+        && incident.survivor().filter(one -> one.name().equals(member.name())).isPresent();
   }
 
   private static boolean wasMadeForAnotherClaim(VolumeView claim) {
