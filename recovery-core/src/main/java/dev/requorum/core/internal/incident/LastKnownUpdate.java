@@ -135,7 +135,10 @@ public final class LastKnownUpdate {
             .pod(pod)
             .filter(
                 found -> last.isEmpty() || (mayLiveOn ? found.running() && moved : !onNewVolume));
-    return attached.or(() -> current.flatMap(PodView::node)).or(() -> last);
+    return attached
+        .filter(any -> !(mayLiveOn && onNewVolume))
+        .or(() -> current.flatMap(PodView::node))
+        .or(() -> last);
   }
 
   private static boolean isSilent(String name, WorkloadView workload) {
