@@ -127,11 +127,11 @@ record LivenessChecks(World world) {
     if (last.reason() == Reason.MEMBER_CORRUPT
         && (!world.readsDisks || last.message().contains("other members"))) {
       String named = last.message().split(" differs", 2)[0];
-      world
-          .running()
-          .filter(one -> one.data.corrupt && named.contains(one.name))
-          .toList()
-          .forEach(one -> world.member(one.name).loseVolume());
+      List.copyOf(world.kube.claims.keySet()).stream()
+          .filter(named::contains)
+          .map(world::member)
+          .filter(member -> member.data().filter(data -> data.corrupt).isPresent())
+          .forEach(Replica::loseVolume);
     }
     if (last.reason() == Reason.MEMBER_UNHEALTHY) {
       world
