@@ -185,6 +185,44 @@ spec:
         properties:
           spec:
             properties:
+              auth:
+                description: Turns on etcd's authentication, and says who may have
+                  EtcdUsers. It can be added to an existing cluster, but not removed.
+                properties:
+                  clientCertificates:
+                    description: Whether members with spec.tls demand a certificate
+                      from clients. If not, users log in with a password. Peers always
+                      need a certificate. The default is true.
+                    type: boolean
+                  enabled:
+                    description: Whether etcd's authentication is on. The default
+                      is true.
+                    type: boolean
+                  namespaces:
+                    description: The namespaces that may have EtcdUsers of this cluster.
+                      Its own may have them on all keys, unless it is listed.
+                    items:
+                      properties:
+                        name:
+                          description: The name of the namespace.
+                          pattern: ^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
+                          type: string
+                        prefixes:
+                          description: Each prefix that one of its users asks for
+                            must begin with one of these. The empty one allows all
+                            keys.
+                          items:
+                            maxLength: 1024
+                            type: string
+                          maxItems: 64
+                          type: array
+                      required:
+                      - name
+                      - prefixes
+                      type: object
+                    maxItems: 1000
+                    type: array
+                type: object
               backup:
                 description: Backups of the data, each proven by restoring it.
                 properties:
@@ -774,6 +812,53 @@ spec:
                     etcd and volumes
                   rule: '[has(self.backup), has(self.snapshot), has(self.etcd), has(self.volumes)].filter(given,
                     given).size() == 1'
+              clientService:
+                description: Settings of the Service <name>-client.
+                properties:
+                  annotations:
+                    additionalProperties:
+                      type: string
+                    description: Annotations of the Service.
+                    type: object
+                  labels:
+                    additionalProperties:
+                      type: string
+                    description: More labels of the Service.
+                    type: object
+                  type:
+                    description: 'The type of the Service: ClusterIP, the default,
+                      NodePort or LoadBalancer.'
+                    pattern: ^(ClusterIP|NodePort|LoadBalancer)$
+                    type: string
+                type: object
+              compaction:
+                description: How much history etcd keeps. Without it, all is kept
+                  until a client compacts.
+                properties:
+                  keep:
+                    description: For how long former values are kept at least. From
+                      1s to 720h.
+                    maxLength: 16
+                    minLength: 2
+                    pattern: ^([0-9]{1,3}h)?([0-9]{1,4}m)?([0-9]{1,5}s)?$
+                    type: string
+                    x-kubernetes-validations:
+                    - message: spec.compaction.keep must be from 1s to 720h
+                      optionalOldSelf: true
+                      rule: oldSelf.hasValue() && self == oldSelf.value() || duration(self)
+                        >= duration('1s') && duration(self) <= duration('720h')
+                  revisions:
+                    description: How many revisions are kept at least. etcd compacts
+                      the others every five minutes.
+                    minimum: 1
+                    type: integer
+                type: object
+                x-kubernetes-validations:
+                - message: 'spec.compaction must have exactly one of keep and revisions,
+                    such as {keep: 1h}'
+                  optionalOldSelf: true
+                  rule: oldSelf.hasValue() && self == oldSelf.value() || has(self.keep)
+                    != has(self.revisions)
               etcdOptions:
                 description: More command-line options of etcd. Options that the operator
                   sets itself are refused.
@@ -1389,6 +1474,20 @@ spec:
                     - message: spec.recovery.downGracePeriod must be from 1s to 24h
                       rule: duration(self) >= duration('1s') && duration(self) <=
                         duration('24h')
+                  endLeasesUpTo:
+                    description: Leases with a TTL up to this count as sessions. A
+                      rebuild that may lose writes revokes them before a client is
+                      served, so that no lock has two holders. From 0s, which keeps
+                      all leases, to 24h. The default is 10m.
+                    maxLength: 16
+                    minLength: 2
+                    pattern: ^([0-9]{1,3}h)?([0-9]{1,4}m)?([0-9]{1,5}s)?$
+                    type: string
+                    x-kubernetes-validations:
+                    - message: spec.recovery.endLeasesUpTo must be from 0s to 24h
+                      optionalOldSelf: true
+                      rule: oldSelf.hasValue() && self == oldSelf.value() || duration(self)
+                        <= duration('24h')
                   gracePeriod:
                     default: 60s
                     description: How long a loss of quorum is observed without interruption
@@ -1857,6 +1956,25 @@ spec:
                 && has(oldSelf.value().bootstrap) && self.bootstrap == oldSelf.value().bootstrap
                 || has(self.backup) || !has(self.bootstrap) || !has(self.bootstrap.snapshot)
                 || has(self.bootstrap.snapshot.destination)
+            - message: 'spec.auth cannot be removed from an existing cluster: set
+                spec.auth.enabled to false'
+              rule: has(self.auth) || !has(oldSelf.auth)
+            - message: spec.etcdOptions must not set --auto-compaction-mode or --auto-compaction-retention
+                together with spec.compaction
+              optionalOldSelf: true
+              rule: oldSelf.hasValue() && has(self.etcdOptions) && has(oldSelf.value().etcdOptions)
+                && self.etcdOptions == oldSelf.value().etcdOptions && has(oldSelf.value().compaction)
+                || !has(self.compaction) || !has(self.etcdOptions) || !self.etcdOptions.exists(o,
+                o.matches('^--?auto-compaction-.*'))
+            - message: 'spec.etcdOptions must not set --auth-token if spec.auth is
+                used without client certificates: the operator sets it itself'
+              optionalOldSelf: true
+              rule: '!has(self.auth) || oldSelf.hasValue() && has(self.etcdOptions)
+                && has(oldSelf.value().etcdOptions) && self.etcdOptions == oldSelf.value().etcdOptions
+                && has(oldSelf.value().auth) && self.auth == oldSelf.value().auth
+                || has(self.tls) && (!has(self.auth.clientCertificates) || self.auth.clientCertificates)
+                || !has(self.etcdOptions) || !self.etcdOptions.exists(o, o.matches(''^--?auth-token([=
+                ].*)?$''))'
           status:
             properties:
               backup:
@@ -1960,6 +2078,9 @@ spec:
                     description: The uid of the last pod whose result is in this status.
                     type: string
                 type: object
+              clientURL:
+                description: The address for clients in this Kubernetes cluster.
+                type: string
               conditions:
                 description: Available, Progressing, Degraded, Recovering, RecoveryBlocked,
                   DataLossPossible.
@@ -2344,6 +2465,10 @@ spec:
                                     is in it.
                                   type: string
                               type: object
+                            complete:
+                              description: Whether the disks show that the survivor
+                                has every acknowledged write.
+                              type: boolean
                             databaseBytes:
                               description: How many bytes the survivor's database
                                 has, by its own account; a restore takes as many again,
@@ -2469,6 +2594,10 @@ spec:
                               description: Whether this try keeps the entries that
                                 only the survivor's log has.
                               type: boolean
+                            endedSessions:
+                              description: How many leases were revoked before the
+                                survivor served, because writes may be lost.
+                              type: integer
                             kept:
                               description: 'What the directory is certain to have.
                                 AllOfItsDisk: everything that the survivor''s disk
@@ -2656,6 +2785,10 @@ spec:
                               it.
                             type: string
                         type: object
+                      complete:
+                        description: Whether the disks show that the survivor has
+                          every acknowledged write.
+                        type: boolean
                       databaseBytes:
                         description: How many bytes the survivor's database has, by
                           its own account; a restore takes as many again, and more
@@ -2802,6 +2935,10 @@ spec:
                         description: Whether this try keeps the entries that only
                           the survivor's log has.
                         type: boolean
+                      endedSessions:
+                        description: How many leases were revoked before the survivor
+                          served, because writes may be lost.
+                        type: integer
                       kept:
                         description: 'What the directory is certain to have. AllOfItsDisk:
                           everything that the survivor''s disk held. AllAcknowledged:
@@ -2918,6 +3055,159 @@ spec:
     subresources:
       status: {}
 ---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  labels:
+    app.kubernetes.io/component: definition
+    app.kubernetes.io/name: requorum
+  name: etcdusers.operator.etcd.io
+spec:
+  group: operator.etcd.io
+  names:
+    kind: EtcdUser
+    plural: etcdusers
+    singular: etcduser
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.clusterRef.name
+      name: Cluster
+      priority: 0
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      priority: 0
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      priority: 0
+      type: date
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Message
+      priority: 0
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        properties:
+          spec:
+            properties:
+              access:
+                description: The keys that the user may use.
+                items:
+                  properties:
+                    permission:
+                      description: Read, Write or ReadWrite.
+                      pattern: ^(Read|Write|ReadWrite)$
+                      type: string
+                    prefix:
+                      description: All keys that begin with this, such as /service/.
+                        The empty prefix stands for all keys.
+                      maxLength: 1024
+                      type: string
+                  required:
+                  - permission
+                  - prefix
+                  type: object
+                maxItems: 64
+                minItems: 1
+                type: array
+              clusterRef:
+                description: The EtcdCluster. Immutable.
+                properties:
+                  name:
+                    maxLength: 50
+                    pattern: ^[a-z]([-a-z0-9]*[a-z0-9])?$
+                    type: string
+                  namespace:
+                    description: The default is the namespace of the EtcdUser.
+                    pattern: ^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$
+                    type: string
+                required:
+                - name
+                type: object
+              login:
+                default: Password
+                description: 'How the user logs in: with a Password, or with a Certificate
+                  if the cluster demands one from clients.'
+                pattern: ^(Password|Certificate)$
+                type: string
+              secret:
+                description: The Secret with the address and the login, in the namespace
+                  of the EtcdUser.
+                properties:
+                  keys:
+                    additionalProperties:
+                      type: string
+                    description: 'Other names for its keys, such as {ca.crt: etcd-client-ca.crt}.'
+                    maxProperties: 8
+                    type: object
+                    x-kubernetes-validations:
+                    - message: spec.secret.keys can rename only endpoint, address,
+                        username, password, ca.crt, tls.crt, tls.key and rebuild
+                      rule: self.all(key, key in ['endpoint', 'address', 'username',
+                        'password', 'ca.crt', 'tls.crt', 'tls.key', 'rebuild'])
+                  name:
+                    description: The default is <name>-etcd. Immutable.
+                    maxLength: 253
+                    pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                    type: string
+                type: object
+            required:
+            - access
+            - clusterRef
+            type: object
+            x-kubernetes-validations:
+            - message: 'spec.clusterRef is immutable: create another EtcdUser'
+              rule: self.clusterRef == oldSelf.clusterRef
+            - message: 'spec.secret.name is immutable: create another EtcdUser'
+              rule: 'has(self.secret) && has(self.secret.name) ? has(oldSelf.secret)
+                && has(oldSelf.secret.name) && self.secret.name == oldSelf.secret.name
+                : !has(oldSelf.secret) || !has(oldSelf.secret.name)'
+          status:
+            properties:
+              conditions:
+                description: Ready.
+                items:
+                  properties:
+                    lastTransitionTime:
+                      type: string
+                    message:
+                      type: string
+                    observedGeneration:
+                      type: integer
+                    reason:
+                      type: string
+                    status:
+                      type: string
+                    type:
+                      type: string
+                  type: object
+                type: array
+              nextLook:
+                description: When they are looked at again in any case.
+                type: string
+              username:
+                description: The name of the user in etcd.
+                type: string
+              writtenFor:
+                description: A hash of all that user and Secret were written for.
+                  They are looked at again when it changes.
+                type: string
+            type: object
+        type: object
+        x-kubernetes-validations:
+        - message: 'spec is required: give at least spec.clusterRef and spec.access'
+          rule: has(self.spec)
+        - message: 'metadata.name must have at most 200 characters: a Secret is named
+            after it'
+          rule: size(self.metadata.name) <= 200
+    served: true
+    storage: true
+    subresources:
+      status: {}
+---
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -3002,6 +3292,25 @@ rules:
   verbs:
   - patch
 - apiGroups:
+  - operator.etcd.io
+  resources:
+  - etcdusers
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - operator.etcd.io
+  resources:
+  - etcdusers/status
+  verbs:
+  - patch
+- apiGroups:
+  - operator.etcd.io
+  resources:
+  - etcdusers/finalizers
+  verbs:
+  - update
+- apiGroups:
   - apps
   resources:
   - statefulsets
@@ -3048,6 +3357,7 @@ rules:
   - get
   - create
   - patch
+  - delete
 - apiGroups:
   - cert-manager.io
   resources:

@@ -24,6 +24,16 @@ rules:
   - apiGroups: ["operator.etcd.io"]
     resources: ["etcdbackups/status"]
     verbs: ["patch"]
+  # to keep the users of applications, and to own their Secrets
+  - apiGroups: ["operator.etcd.io"]
+    resources: ["etcdusers"]
+    verbs: ["list", "watch"]
+  - apiGroups: ["operator.etcd.io"]
+    resources: ["etcdusers/status"]
+    verbs: ["patch"]
+  - apiGroups: ["operator.etcd.io"]
+    resources: ["etcdusers/finalizers"]
+    verbs: ["update"]
   - apiGroups: ["apps"]
     resources: ["statefulsets"]
     verbs: ["get", "list", "watch", "create", "patch", "delete"]
@@ -34,14 +44,14 @@ rules:
   - apiGroups: [""]
     resources: ["configmaps"]
     verbs: ["get", "list", "watch", "create", "patch"]
-  # the certificates of clusters with spec.tls, each Secret by its name
+  # certificates, keys and the logins of users, each Secret by its name
   - apiGroups: [""]
     resources: ["secrets"]
     verbs: ["get", "create", "patch"]
   # the same with provider cert-manager. The issuer is one that signs itself, or the cluster's own
   - apiGroups: ["cert-manager.io"]
     resources: ["certificates"]
-    verbs: ["get", "create", "patch"]
+    verbs: ["get", "create", "patch", "delete"]
   - apiGroups: ["cert-manager.io"]
     resources: ["issuers"]
     verbs: ["get", "create"]

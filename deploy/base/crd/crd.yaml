@@ -42,6 +42,44 @@ spec:
         properties:
           spec:
             properties:
+              auth:
+                description: "Turns on etcd's authentication, and says who may have\
+                  \ EtcdUsers. It can be added to an existing cluster, but not removed."
+                properties:
+                  clientCertificates:
+                    description: "Whether members with spec.tls demand a certificate\
+                      \ from clients. If not, users log in with a password. Peers\
+                      \ always need a certificate. The default is true."
+                    type: "boolean"
+                  enabled:
+                    description: "Whether etcd's authentication is on. The default\
+                      \ is true."
+                    type: "boolean"
+                  namespaces:
+                    description: "The namespaces that may have EtcdUsers of this cluster.\
+                      \ Its own may have them on all keys, unless it is listed."
+                    items:
+                      properties:
+                        name:
+                          description: "The name of the namespace."
+                          pattern: "^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$"
+                          type: "string"
+                        prefixes:
+                          description: "Each prefix that one of its users asks for\
+                            \ must begin with one of these. The empty one allows all\
+                            \ keys."
+                          items:
+                            maxLength: 1024
+                            type: "string"
+                          maxItems: 64
+                          type: "array"
+                      required:
+                      - "name"
+                      - "prefixes"
+                      type: "object"
+                    maxItems: 1000
+                    type: "array"
+                type: "object"
               backup:
                 description: "Backups of the data, each proven by restoring it."
                 properties:
@@ -643,6 +681,53 @@ spec:
                     \ etcd and volumes"
                   rule: "[has(self.backup), has(self.snapshot), has(self.etcd), has(self.volumes)].filter(given,\
                     \ given).size() == 1"
+              clientService:
+                description: "Settings of the Service <name>-client."
+                properties:
+                  annotations:
+                    additionalProperties:
+                      type: "string"
+                    description: "Annotations of the Service."
+                    type: "object"
+                  labels:
+                    additionalProperties:
+                      type: "string"
+                    description: "More labels of the Service."
+                    type: "object"
+                  type:
+                    description: "The type of the Service: ClusterIP, the default,\
+                      \ NodePort or LoadBalancer."
+                    pattern: "^(ClusterIP|NodePort|LoadBalancer)$"
+                    type: "string"
+                type: "object"
+              compaction:
+                description: "How much history etcd keeps. Without it, all is kept\
+                  \ until a client compacts."
+                properties:
+                  keep:
+                    description: "For how long former values are kept at least. From\
+                      \ 1s to 720h."
+                    maxLength: 16
+                    minLength: 2
+                    pattern: "^([0-9]{1,3}h)?([0-9]{1,4}m)?([0-9]{1,5}s)?$"
+                    type: "string"
+                    x-kubernetes-validations:
+                    - message: "spec.compaction.keep must be from 1s to 720h"
+                      optionalOldSelf: true
+                      rule: "oldSelf.hasValue() && self == oldSelf.value() || duration(self)\
+                        \ >= duration('1s') && duration(self) <= duration('720h')"
+                  revisions:
+                    description: "How many revisions are kept at least. etcd compacts\
+                      \ the others every five minutes."
+                    minimum: 1.0
+                    type: "integer"
+                type: "object"
+                x-kubernetes-validations:
+                - message: "spec.compaction must have exactly one of keep and revisions,\
+                    \ such as {keep: 1h}"
+                  optionalOldSelf: true
+                  rule: "oldSelf.hasValue() && self == oldSelf.value() || has(self.keep)\
+                    \ != has(self.revisions)"
               etcdOptions:
                 description: "More command-line options of etcd. Options that the\
                   \ operator sets itself are refused."
@@ -1259,6 +1344,20 @@ spec:
                     - message: "spec.recovery.downGracePeriod must be from 1s to 24h"
                       rule: "duration(self) >= duration('1s') && duration(self) <=\
                         \ duration('24h')"
+                  endLeasesUpTo:
+                    description: "Leases with a TTL up to this count as sessions.\
+                      \ A rebuild that may lose writes revokes them before a client\
+                      \ is served, so that no lock has two holders. From 0s, which\
+                      \ keeps all leases, to 24h. The default is 10m."
+                    maxLength: 16
+                    minLength: 2
+                    pattern: "^([0-9]{1,3}h)?([0-9]{1,4}m)?([0-9]{1,5}s)?$"
+                    type: "string"
+                    x-kubernetes-validations:
+                    - message: "spec.recovery.endLeasesUpTo must be from 0s to 24h"
+                      optionalOldSelf: true
+                      rule: "oldSelf.hasValue() && self == oldSelf.value() || duration(self)\
+                        \ <= duration('24h')"
                   gracePeriod:
                     default: "60s"
                     description: "How long a loss of quorum is observed without interruption\
@@ -1730,6 +1829,25 @@ spec:
                 \ && has(oldSelf.value().bootstrap) && self.bootstrap == oldSelf.value().bootstrap\
                 \ || has(self.backup) || !has(self.bootstrap) || !has(self.bootstrap.snapshot)\
                 \ || has(self.bootstrap.snapshot.destination)"
+            - message: "spec.auth cannot be removed from an existing cluster: set\
+                \ spec.auth.enabled to false"
+              rule: "has(self.auth) || !has(oldSelf.auth)"
+            - message: "spec.etcdOptions must not set --auto-compaction-mode or --auto-compaction-retention\
+                \ together with spec.compaction"
+              optionalOldSelf: true
+              rule: "oldSelf.hasValue() && has(self.etcdOptions) && has(oldSelf.value().etcdOptions)\
+                \ && self.etcdOptions == oldSelf.value().etcdOptions && has(oldSelf.value().compaction)\
+                \ || !has(self.compaction) || !has(self.etcdOptions) || !self.etcdOptions.exists(o,\
+                \ o.matches('^--?auto-compaction-.*'))"
+            - message: "spec.etcdOptions must not set --auth-token if spec.auth is\
+                \ used without client certificates: the operator sets it itself"
+              optionalOldSelf: true
+              rule: "!has(self.auth) || oldSelf.hasValue() && has(self.etcdOptions)\
+                \ && has(oldSelf.value().etcdOptions) && self.etcdOptions == oldSelf.value().etcdOptions\
+                \ && has(oldSelf.value().auth) && self.auth == oldSelf.value().auth\
+                \ || has(self.tls) && (!has(self.auth.clientCertificates) || self.auth.clientCertificates)\
+                \ || !has(self.etcdOptions) || !self.etcdOptions.exists(o, o.matches('^--?auth-token([=\
+                \ ].*)?$'))"
           status:
             properties:
               backup:
@@ -1834,6 +1952,9 @@ spec:
                       \ status."
                     type: "string"
                 type: "object"
+              clientURL:
+                description: "The address for clients in this Kubernetes cluster."
+                type: "string"
               conditions:
                 description: "Available, Progressing, Degraded, Recovering, RecoveryBlocked,\
                   \ DataLossPossible."
@@ -2221,6 +2342,10 @@ spec:
                                     \ is in it."
                                   type: "string"
                               type: "object"
+                            complete:
+                              description: "Whether the disks show that the survivor\
+                                \ has every acknowledged write."
+                              type: "boolean"
                             databaseBytes:
                               description: "How many bytes the survivor's database\
                                 \ has, by its own account; a restore takes as many\
@@ -2349,6 +2474,10 @@ spec:
                               description: "Whether this try keeps the entries that\
                                 \ only the survivor's log has."
                               type: "boolean"
+                            endedSessions:
+                              description: "How many leases were revoked before the\
+                                \ survivor served, because writes may be lost."
+                              type: "integer"
                             kept:
                               description: "What the directory is certain to have.\
                                 \ AllOfItsDisk: everything that the survivor's disk\
@@ -2537,6 +2666,10 @@ spec:
                               \ it."
                             type: "string"
                         type: "object"
+                      complete:
+                        description: "Whether the disks show that the survivor has\
+                          \ every acknowledged write."
+                        type: "boolean"
                       databaseBytes:
                         description: "How many bytes the survivor's database has,\
                           \ by its own account; a restore takes as many again, and\
@@ -2683,6 +2816,10 @@ spec:
                         description: "Whether this try keeps the entries that only\
                           \ the survivor's log has."
                         type: "boolean"
+                      endedSessions:
+                        description: "How many leases were revoked before the survivor\
+                          \ served, because writes may be lost."
+                        type: "integer"
                       kept:
                         description: "What the directory is certain to have. AllOfItsDisk:\
                           \ everything that the survivor's disk held. AllAcknowledged:\

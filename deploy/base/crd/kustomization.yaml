@@ -4,6 +4,7 @@ kind: Kustomization
 resources:
   - crd.yaml
   - etcdbackups.yaml
+  - etcdusers.yaml
 labels:
   - pairs:
       app.kubernetes.io/component: definition

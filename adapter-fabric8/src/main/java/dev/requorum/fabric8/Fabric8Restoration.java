@@ -11,6 +11,7 @@ import dev.requorum.fabric8.objects.JsonPatch;
 import dev.requorum.fabric8.objects.StatefulSets;
 import dev.requorum.fabric8.objects.Volumes;
 import dev.requorum.fabric8.task.RestorePod;
+import dev.requorum.fabric8.task.SessionEnd;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Fact;
 import dev.requorum.ports.Outcome;
@@ -38,8 +39,9 @@ import java.util.function.Function;
 /**
  * Restores and copies with a pod {@code <name>-restore} that runs once on the survivor's claim:
  * {@code etcdutl} of the cluster's own image, or {@code copy-directory} of the operator's.
- * Containers before them may drain the log. It has none of the labels by which a StatefulSet or a
- * Service finds members, and is deleted with the StatefulSet.
+ * Containers before them may drain the log, and one after them may end the sessions. It has none of
+ * the labels by which a StatefulSet or a Service finds members, and is deleted with the
+ * StatefulSet.
  *
  * <p>A pod of that name without the label {@value #LABEL} is never deleted. While it exists,
  * nothing is restored, and whether there is a restore is unknown.
@@ -189,29 +191,30 @@ public final class Fabric8Restoration implements Restoration {
     return create(cluster, set, order);
   }
 
-  /** The rehearsal has not shown that Kubernetes accepts the containers that drain. */
+  /**
+   * The rehearsal has not shown that Kubernetes accepts the containers that drain or end sessions.
+   */
   private Outcome create(ClusterRef cluster, StatefulSet set, RestoreOrder order) {
     try {
       return createPod(cluster, set, order);
     } catch (PortRefusal refusal) {
-      if (!order.drains()) {
+      RestoreOrder less = order.drains() ? order.withoutDraining() : order.keepingLeases();
+      if (less.equals(order)) {
         throw refusal;
       }
-      return createPod(
-          cluster,
-          set,
-          new RestoreOrder(
-              order.survivor(),
-              order.volumeUid(),
-              order.from(),
-              order.directory(),
-              order.newCluster()));
+      return create(cluster, set, less);
     }
   }
 
   private Outcome createPod(ClusterRef cluster, StatefulSet set, RestoreOrder order) {
     Pod pod = new RestorePod(cluster, set, order).build(operatorImage);
     order.backup().ifPresent(name -> pod.setSpec(backups.fetching(cluster, name, pod.getSpec())));
+    order
+        .longestSession()
+        .ifPresent(
+            ttl ->
+                pod.setSpec(
+                    SessionEnd.addTo(pod.getSpec(), operatorImage, order.directory(), ttl)));
     metadata.apply(cluster).addTo(pod.getMetadata(), pod.getSpec());
     String what = "create Pod %s/%s".formatted(cluster.namespace(), RestorePod.name(cluster));
     return api.create(what, pod)

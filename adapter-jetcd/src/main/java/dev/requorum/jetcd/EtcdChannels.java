@@ -2,6 +2,8 @@ package dev.requorum.jetcd;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
+import com.google.common.cache.CacheLoader;
+import com.google.common.cache.LoadingCache;
 import com.google.common.cache.RemovalCause;
 import com.google.common.cache.RemovalNotification;
 import com.google.common.net.InetAddresses;
@@ -28,6 +30,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Holds all connections to etcd members, and the threads that serve them.
@@ -68,6 +71,11 @@ public final class EtcdChannels implements AutoCloseable {
           .removalListener(EtcdChannels::endUnlessTaken)
           .build();
   private final TlsIdentities identities;
+  private final Tokens tokens;
+  private final LoadingCache<URI, AtomicBoolean> byToken =
+      CacheBuilder.newBuilder()
+          .expireAfterAccess(KEPT_MAX)
+          .build(CacheLoader.from(url -> new AtomicBoolean("http".equals(url.getScheme()))));
   private volatile boolean closed;
 
   /** For members in plain text. */
@@ -77,7 +85,13 @@ public final class EtcdChannels implements AutoCloseable {
 
   /** For members whose URL is https, too. */
   public EtcdChannels(TlsIdentities identities) {
+    this(identities, Tokens.none());
+  }
+
+  /** For members whose authentication is on, and that ask for no certificate, too. */
+  public EtcdChannels(TlsIdentities identities, Tokens tokens) {
     this.identities = identities;
+    this.tokens = tokens;
     names.allowCoreThreadTimeOut(true);
   }
 
@@ -97,7 +111,10 @@ public final class EtcdChannels implements AutoCloseable {
       before = null;
     }
     ManagedChannel grpc = before == null ? build(endpoint) : before;
-    var channel = new MemberChannel(endpoint, grpc, before != null, used -> release(url, used));
+    Login login =
+        new Login(() -> endpoint.cluster().flatMap(tokens::find), byToken.getUnchecked(url));
+    var channel =
+        new MemberChannel(endpoint, grpc, before != null, login, used -> release(url, used));
     inUse.add(channel);
     return channel;
   }

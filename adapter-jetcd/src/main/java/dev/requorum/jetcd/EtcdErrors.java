@@ -23,9 +23,12 @@ final class EtcdErrors {
 
   private static final String FUTURE = "required revision is a future revision";
 
+  private static final String NO_USER = "user name is empty";
+  private static final String WRONG_TOKEN = "invalid auth token";
+
   /** The codes that come with them differ between versions of etcd. */
   private static final Set<String> DENIALS =
-      Set.of("permission denied", "user name is empty", "user name not found");
+      Set.of("permission denied", NO_USER, "user name not found", WRONG_TOKEN);
 
   private static final Set<Status.Code> REFUSALS =
       Set.of(
@@ -85,15 +88,24 @@ final class EtcdErrors {
     return said.equals(UNHEALTHY) || said.startsWith(NOT_IN_SYNC);
   }
 
+  /** Whether etcd took neither the token nor the certificate of the call. */
+  static boolean isUnknownCaller(Throwable error) {
+    String said = Strings.nullToEmpty(Status.fromThrowable(error).getDescription());
+    return said.endsWith(NO_USER) || said.endsWith(WRONG_TOKEN);
+  }
+
+  /** Whether these words of a failed call say that the caller lacks the right. */
+  static boolean isDenial(String why) {
+    return DENIALS.stream().anyMatch(why::endsWith);
+  }
+
   /** Reads the answer to a question for a future revision, which needs the role {@code root}. */
   static Fact<Optional<String>> denial(Fact<?> answer) {
     String why = answer.why().orElse(FUTURE);
     if (why.endsWith(FUTURE)) {
       return Fact.known(Optional.empty());
     }
-    return DENIALS.stream().anyMatch(why::endsWith)
-        ? Fact.known(Optional.of(why))
-        : Fact.unknown(why);
+    return isDenial(why) ? Fact.known(Optional.of(why)) : Fact.unknown(why);
   }
 
   private static String rootOf(Throwable error) {

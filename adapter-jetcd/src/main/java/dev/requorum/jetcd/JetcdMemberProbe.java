@@ -7,15 +7,19 @@ import com.google.common.collect.Maps;
 import dev.requorum.ports.Fact;
 import dev.requorum.ports.etcd.DataHash;
 import dev.requorum.ports.etcd.EtcdView;
+import dev.requorum.ports.etcd.History;
 import dev.requorum.ports.etcd.Member;
 import dev.requorum.ports.etcd.MemberAnswer;
 import dev.requorum.ports.etcd.MemberEndpoint;
 import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.ports.etcd.MemberProbe;
 import dev.requorum.ports.etcd.ProbeLimits;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -29,6 +33,9 @@ import java.util.stream.Stream;
  * <p>A learner refuses to list members, so its {@code membersAsKnown} is always unknown.
  */
 public final class JetcdMemberProbe implements MemberProbe {
+
+  private static final Pattern FIGURE =
+      Pattern.compile("etcd_debugging_mvcc_(compact_revision|current_revision|keys_total) (\\S+)");
 
   private final EtcdChannels channels;
   private final AlarmHashes hashes;
@@ -66,6 +73,28 @@ public final class JetcdMemberProbe implements MemberProbe {
   @Override
   public Optional<Map<MemberId, DataHash>> hashes(List<MemberEndpoint> members) {
     return compared.of(members);
+  }
+
+  /** etcd tells its last compaction only in its metrics. */
+  @Override
+  public Fact<History> history(MemberEndpoint member) {
+    Map<String, Long> found = new HashMap<>();
+    return MetricsPage.read(
+        member,
+        "number of keys and revisions",
+        line -> {
+          Matcher figure = FIGURE.matcher(line);
+          if (figure.matches()) {
+            found.put(figure.group(1), (long) Double.parseDouble(figure.group(2)));
+          }
+          return found.size() < 3
+              ? Optional.empty()
+              : Optional.of(
+                  new History(
+                      found.getOrDefault("keys_total", 0L),
+                      found.getOrDefault("current_revision", 0L)
+                          - Math.max(0, found.getOrDefault("compact_revision", 0L))));
+        });
   }
 
   private EtcdView view(List<MemberLook> looks, TimeLimit perMember, TimeLimit list) {

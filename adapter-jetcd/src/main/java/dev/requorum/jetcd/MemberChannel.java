@@ -55,6 +55,7 @@ final class MemberChannel implements AutoCloseable {
   private final ManagedChannel channel;
   private final Consumer<MemberChannel> onClose;
   private final boolean reused;
+  private final Login login;
   private final Set<ClientCall<?, ?>> underWay = ConcurrentHashMap.newKeySet();
   private volatile boolean failed;
   private volatile boolean closed;
@@ -64,9 +65,11 @@ final class MemberChannel implements AutoCloseable {
       MemberEndpoint endpoint,
       ManagedChannel channel,
       boolean reused,
+      Login login,
       Consumer<MemberChannel> onClose) {
     this.endpoint = endpoint;
     this.reused = reused;
+    this.login = login;
     this.channel = channel;
     this.onClose = onClose;
   }
@@ -126,6 +129,19 @@ final class MemberChannel implements AutoCloseable {
   }
 
   private <Q, R> CompletableFuture<R> call(
+      MethodDescriptor<Q, R> method, Q request, TimeLimit limit, Metadata more) {
+    return login.call(
+        headers -> {
+          headers.merge(more);
+          return send(method, request, limit, headers);
+        });
+  }
+
+  Login login() {
+    return login;
+  }
+
+  private <Q, R> CompletableFuture<R> send(
       MethodDescriptor<Q, R> method, Q request, TimeLimit limit, Metadata headers) {
     if (closed) {
       return CompletableFuture.failedFuture(Status.CANCELLED.asRuntimeException());

@@ -9,17 +9,23 @@ import io.etcd.jetcd.api.HashKVRequest;
 import io.etcd.jetcd.api.HashKVResponse;
 import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.api.SnapshotRequest;
+import io.etcd.jetcd.api.SnapshotResponse;
 import io.etcd.jetcd.api.StatusRequest;
 import io.etcd.jetcd.api.StatusResponse;
 import io.grpc.Context;
+import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.grpc.stub.MetadataUtils;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 
 /**
  * Asks members what they store. Each method asks one member, and throws {@link PortFailure} if it
@@ -37,6 +43,14 @@ public record MemberContent(EtcdChannels channels) {
   /** The last revision that the member has. */
   public long revision(MemberEndpoint member) {
     return status(member).getHeader().getRevision();
+  }
+
+  /** Returns if the member serves clients, even if it refuses this one. */
+  public void requireServing(MemberEndpoint member) {
+    Fact<Long> answer = startRevision(member).join();
+    if (answer.why().filter(EtcdErrors::isDenial).isEmpty()) {
+      EtcdErrors.orFail("ask " + member.name(), answer);
+    }
   }
 
   /** Whether the member follows a leader, so that there is a quorum. */
@@ -67,17 +81,33 @@ public record MemberContent(EtcdChannels channels) {
         OutputStream out = Files.newOutputStream(file)) {
       Context outer = call.attach();
       try {
-        var stub =
-            MaintenanceGrpc.newBlockingStub(channel.channel()).withDeadline(limit.deadline());
-        var parts = stub.snapshot(SnapshotRequest.getDefaultInstance());
+        var parts = channel.login().call(headers -> beginSnapshot(channel, headers, limit)).join();
         while (parts.hasNext()) {
           parts.next().getBlob().writeTo(out);
         }
-      } catch (StatusRuntimeException e) {
+      } catch (StatusRuntimeException | CompletionException e) {
         throw new PortFailure("save a snapshot", EtcdErrors.describe(e, limit));
       } finally {
         call.detach(outer);
       }
+    }
+  }
+
+  /** Waits for the first part, with which etcd has accepted the caller. */
+  private static CompletableFuture<Iterator<SnapshotResponse>> beginSnapshot(
+      MemberChannel channel, Metadata headers, TimeLimit limit) {
+    var stub =
+        MaintenanceGrpc.newBlockingStub(channel.channel())
+            .withDeadline(limit.deadline())
+            .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers));
+    try {
+      var parts = stub.snapshot(SnapshotRequest.getDefaultInstance());
+      return parts.hasNext()
+          ? CompletableFuture.completedFuture(parts)
+          : CompletableFuture.failedFuture(
+              Status.DATA_LOSS.withDescription("it is empty").asRuntimeException());
+    } catch (StatusRuntimeException e) {
+      return CompletableFuture.failedFuture(e);
     }
   }
 

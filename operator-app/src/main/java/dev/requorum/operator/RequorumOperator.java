@@ -3,6 +3,8 @@ package dev.requorum.operator;
 import com.google.common.base.Throwables;
 import dev.requorum.core.engine.Ports;
 import dev.requorum.core.engine.TurnListener;
+import dev.requorum.operator.api.EtcdBackup;
+import dev.requorum.operator.api.EtcdUser;
 import dev.requorum.operator.config.OperatorConfig;
 import dev.requorum.operator.config.StartFailure;
 import dev.requorum.operator.lease.LeaderElection;
@@ -56,13 +58,28 @@ public final class RequorumOperator implements AutoCloseable {
     Wiring wiring = new Wiring(config, client, image, watches::find, listeners, decorate);
     Controllers controllers = new Controllers(client, config.namespaces(), election.rounds());
     var clusters = new EtcdClusterReconciler(wiring, watches, wiring.backups.rounds());
+    var backups =
+        new LateController(
+            controllers,
+            EtcdBackup.class,
+            wiring.backups.reconciler(),
+            it -> {},
+            "it makes backups only on schedule");
+    var users =
+        new LateController(
+            controllers,
+            EtcdUser.class,
+            wiring.access.reconciler(watches::cluster),
+            it -> it.withGenerationAware(false),
+            "it makes and removes no users");
     Operator operator = controllers.of(clusters, ClusterWatches::configure);
     // A standby watches the same clusters as the leader, and would double each sum over them.
     Supplier<String> metrics =
         () -> wiring.metrics.scrape(election.leads() ? watches.clusters() : List.of());
     http = new HttpEndpoints(config.httpPort(), () -> unreadiness(operator), metrics);
     stops.put("the rounds", election::stopRounds);
-    stops.put("the controller of EtcdBackups", wiring.backups::stopWatching);
+    stops.put("the controller of EtcdBackups", backups::stop);
+    stops.put("the controller of EtcdUsers", users::stop);
     stops.put("the controller", operator::stop);
     stops.put("the etcd channels", wiring::close);
     stops.put("the leader election", election::close);
@@ -72,9 +89,8 @@ public final class RequorumOperator implements AutoCloseable {
     stops.put("the Kubernetes client", client::close);
     try {
       operator.start();
-      wiring.backups.watch(
-          config.namespaces(),
-          requests -> controllers.of(requests, it -> it.withName("etcdbackup")));
+      backups.start(() -> {});
+      users.start(wiring.access::usersAreKnown);
       election.start();
     } catch (OperatorException e) {
       close();

@@ -49,8 +49,8 @@ class DependencyRulesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "core, backup database trust upkeep engine recovery rebuild plan incident growth disk bootstrap quorum volumes release account",
-    "operator, round lease telemetry config backup volumes database certificates objects status spec api"
+    "core, access clients backup database trust upkeep engine recovery rebuild plan incident growth disk bootstrap quorum volumes release account",
+    "operator, round lease telemetry config access backup volumes database certificates objects status spec api"
   })
   @DisplayName("Each package knows only those after it")
   void downwards(String module, String packages) {
@@ -66,9 +66,10 @@ class DependencyRulesTest {
     "lease, LeaderElection",
     "backup, ClusterBackups|BootstrapFetch|ListingPodCommand",
     "volumes, VolumeUpkeep",
+    "access, ClusterAccess|AuthSecrets",
     "database, Databases|DiskHealth|UpkeepAsked",
     "certificates, ClusterCertificates|CertificateState",
-    "objects, ClusterObjects|OperatorImage|Ensured|MemberDomains|Ownership"
+    "objects, ClusterObjects|ClientServices|OperatorImage|Ensured|MemberDomains|Ownership"
   })
   @DisplayName("The shell of the operator uses each subject only through its door")
   void doors(String subject, String door) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.fabric8.status.BackupStatus;
 import dev.requorum.jetcd.TlsIdentities;
+import dev.requorum.jetcd.Tokens;
 import dev.requorum.operator.api.BackupSpec;
 import dev.requorum.operator.api.EtcdBackup;
 import dev.requorum.operator.backup.ClusterBackups;
@@ -92,7 +93,12 @@ class EtcdBackupTest {
     cluster.edit(manifest -> manifest.getSpec().backup = moved);
 
     var backups =
-        new ClusterBackups(cluster.world().admin(), "no image", TlsIdentities.none(), Instant::now)
+        new ClusterBackups(
+                cluster.world().admin(),
+                "no image",
+                TlsIdentities.none(),
+                Tokens.none(),
+                Instant::now)
             .source();
     ClusterRef ref = cluster.get().ref();
     PodSpec member = cluster.get(StatefulSet.class).getSpec().getTemplate().getSpec();
@@ -112,7 +118,8 @@ class EtcdBackupTest {
     await("first", "Running: " + trouble);
     Instant later = Instant.now().plus(Duration.ofMinutes(6));
     StatusReport report = Turns.healthy().report();
-    new ClusterBackups(cluster.world().admin(), "no image", TlsIdentities.none(), () -> later)
+    new ClusterBackups(
+            cluster.world().admin(), "no image", TlsIdentities.none(), Tokens.none(), () -> later)
         .reconcile(cluster.get(), () -> Optional.of(Turns.healthy().turn()), report);
     assertThat(report.warnings().get(0).message()).contains("1 try failed: " + trouble);
 

@@ -18,7 +18,10 @@ public record PodPrograms(PrintStream out, PrintStream err) {
    */
   public OptionalInt run(List<String> words) {
     return switch (words.get(0)) {
-      case TaskCommands.READ_DISK, TaskCommands.PREPARE_DRAIN, TaskCommands.FINISH_DRAIN ->
+      case TaskCommands.READ_DISK,
+          TaskCommands.PREPARE_DRAIN,
+          TaskCommands.FINISH_DRAIN,
+          TaskCommands.END_SESSIONS ->
           OptionalInt.of(new DiskCommands(PodFiles.POD.message(), out, err).run(words));
       case TaskCommands.COPY_DIRECTORY,
           TaskCommands.COPY_AND_COMMIT,

@@ -209,5 +209,17 @@ public enum Reason implements Worded {
   /** A member waits long for its disk. */
   DISK_SLOW,
   /** The free space in the database of a member is being given back. */
-  DEFRAGMENTING
+  DEFRAGMENTING,
+  /** etcd demands that clients log in. */
+  AUTHENTICATION_ON,
+  /** The manifest turns etcd's authentication off. */
+  AUTHENTICATION_OFF,
+  /** Authentication is turned on when all members would know the operator. */
+  AUTHENTICATION_AWAITED,
+  /** The user exists in etcd, and its Secret is written. */
+  USER_READY,
+  /** The cluster does not allow the namespace or a prefix of the user. */
+  USER_NOT_ALLOWED,
+  /** The cluster that a user names does not exist, or has no authentication. */
+  NO_CLUSTER_FOR_USER
 }

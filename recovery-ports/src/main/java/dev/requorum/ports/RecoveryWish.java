@@ -12,15 +12,28 @@ import java.util.Optional;
  * @param maxBackupAge a backup that is older than this at the time of the loss needs an approval
  * @param survivor the ordinal of the member that a human wants the cluster rebuilt from, without a
  *     grace period
+ * @param longestSession leases with a TTL up to this are sessions. A rebuild that may lose writes
+ *     ends them before a client is served. Empty to keep all leases
  */
 public record RecoveryWish(
     Mode mode,
     Optional<Strategy> strategy,
     Optional<String> approvedPlan,
     Duration maxBackupAge,
-    Optional<Integer> survivor) {
+    Optional<Integer> survivor,
+    Optional<Duration> longestSession) {
 
   private static final Duration DEFAULT_AGE = Duration.ofHours(2);
+
+  /** Creates settings that keep all leases. */
+  public RecoveryWish(
+      Mode mode,
+      Optional<Strategy> strategy,
+      Optional<String> approvedPlan,
+      Duration maxBackupAge,
+      Optional<Integer> survivor) {
+    this(mode, strategy, approvedPlan, maxBackupAge, survivor, Optional.empty());
+  }
 
   /** Creates settings without a survivor. */
   public RecoveryWish(
@@ -55,5 +68,10 @@ public record RecoveryWish(
   /** Returns automatic recovery with the best strategy. */
   public static RecoveryWish defaults() {
     return new RecoveryWish(Mode.AUTOMATIC, Optional.empty(), Optional.empty());
+  }
+
+  /** Returns these settings with a {@link #longestSession}. */
+  public RecoveryWish endingLeasesUpTo(Duration ttl) {
+    return new RecoveryWish(mode, strategy, approvedPlan, maxBackupAge, survivor, Optional.of(ttl));
   }
 }

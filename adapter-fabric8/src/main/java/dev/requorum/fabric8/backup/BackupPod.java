@@ -32,7 +32,7 @@ record BackupPod(ClusterRef cluster, String image, BackupPodSettings settings, B
   static final List<String> CONTAINERS =
       List.of("save", "restore", "etcd", TaskCommands.MAKE_BACKUP);
 
-  /** The volume with the certificate for the members. */
+  /** The volume with the certificate and the token for the members. */
   static final String IDENTITY = "client";
 
   /** Says which requests a pod is for, by their ids. */
@@ -91,10 +91,13 @@ record BackupPod(ClusterRef cluster, String image, BackupPodSettings settings, B
       BackupPodSettings.Tls tls = settings.tls().orElseThrow();
       pod.spec().addAllToVolumes(tls.volumes());
       etcd.addAllToArgs(tls.args()).addAllToVolumeMounts(tls.mounts());
+      save.addToEnv(FULL_COMPILER);
+    }
+    if (isOverTls() || settings.token().get().isPresent()) {
       // not the name of the pod, which the owner may have given to a Secret
       String secret = name(cluster) + "-" + order.at().getEpochSecond();
       var identity = pod.secret(IDENTITY, secret, TaskPaths.CERTIFICATES);
-      save.addToVolumeMounts(identity).addToEnv(FULL_COMPILER);
+      save.addToVolumeMounts(identity);
       store.addToVolumeMounts(identity);
     }
     return pod.spec()

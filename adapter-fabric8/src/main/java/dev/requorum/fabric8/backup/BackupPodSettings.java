@@ -3,6 +3,7 @@ package dev.requorum.fabric8.backup;
 import dev.requorum.fabric8.TaskPodMetadata;
 import dev.requorum.fabric8.objects.Owners;
 import dev.requorum.fabric8.spec.DestinationSpec;
+import dev.requorum.ports.task.TaskPaths;
 import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;
@@ -12,6 +13,7 @@ import io.fabric8.kubernetes.api.model.VolumeMount;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
@@ -21,6 +23,7 @@ import java.util.function.Supplier;
  * @param destination where backups are stored now. It must be valid
  * @param affinity of the pod that makes a backup
  * @param tls needed if the members serve over TLS
+ * @param token gives one with which members that ask for no certificate let the pod read all data
  */
 public record BackupPodSettings(
     OwnerReference owner,
@@ -28,7 +31,19 @@ public record BackupPodSettings(
     TaskPodMetadata metadata,
     Scratch scratch,
     Optional<Affinity> affinity,
-    Optional<Tls> tls) {
+    Optional<Tls> tls,
+    Supplier<Optional<String>> token) {
+
+  /** For members that need no token. */
+  public BackupPodSettings(
+      OwnerReference owner,
+      DestinationSpec destination,
+      TaskPodMetadata metadata,
+      Scratch scratch,
+      Optional<Affinity> affinity,
+      Optional<Tls> tls) {
+    this(owner, destination, metadata, scratch, affinity, tls, Optional::empty);
+  }
 
   private static final long DEFAULT_QUOTA = 2L << 30;
 
@@ -71,6 +86,14 @@ public record BackupPodSettings(
 
   public BackupPodSettings with(Tls certificates) {
     return new BackupPodSettings(
-        owner, destination, metadata, scratch, affinity, Optional.of(certificates));
+        owner, destination, metadata, scratch, affinity, Optional.of(certificates), token);
+  }
+
+  /** What the Secret of a pod has. */
+  Map<String, String> clientFiles() {
+    Map<String, String> files =
+        new TreeMap<>(tls.flatMap(one -> one.clientFiles().get()).orElse(Map.of()));
+    token.get().ifPresent(text -> files.put(TaskPaths.TOKEN_FILE, text));
+    return files;
   }
 }

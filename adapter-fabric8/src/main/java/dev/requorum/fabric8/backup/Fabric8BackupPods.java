@@ -28,7 +28,7 @@ import java.util.function.Function;
  * because only the pod may have the rights.
  *
  * <p>RBAC: {@code pods} get, create, delete; {@code events} list; {@code secrets} create, for
- * members over TLS; {@code nodes} list, which is optional.
+ * members over TLS or with authentication; {@code nodes} list, which is optional.
  */
 public final class Fabric8BackupPods implements BackupPods {
 
@@ -89,20 +89,20 @@ public final class Fabric8BackupPods implements BackupPods {
   @Override
   public void completeStart(ClusterRef cluster, String uid) {
     BackupPodSettings asked = settings.apply(cluster);
-    if (asked.tls().flatMap(tls -> tls.clientFiles().get()).isPresent()) {
+    if (!asked.clientFiles().isEmpty()) {
       pod(cluster)
           .filter(pod -> pod.getMetadata().getUid().equals(uid))
           .ifPresent(pod -> createClientSecret(pod, asked));
     }
   }
 
-  /** The certificate may read all data, so its Secret is deleted with the pod. */
+  /** Certificate and token may read all data, so their Secret is deleted with the pod. */
   private void createClientSecret(Pod pod, BackupPodSettings asked) {
     Optional<Volume> volume =
         pod.getSpec().getVolumes().stream()
             .filter(one -> one.getName().equals(BackupPod.IDENTITY))
             .findAny();
-    Optional<Map<String, String>> files = asked.tls().flatMap(tls -> tls.clientFiles().get());
+    Map<String, String> files = asked.clientFiles();
     if (volume.isEmpty() || files.isEmpty()) {
       return;
     }
@@ -111,8 +111,8 @@ public final class Fabric8BackupPods implements BackupPods {
     secret.getMetadata().setNamespace(pod.getMetadata().getNamespace());
     secret.getMetadata().setName(volume.get().getSecret().getSecretName());
     secret.addOwnerReference(pod);
-    secret.setType("kubernetes.io/tls");
-    secret.setStringData(files.get());
+    secret.setType(files.containsKey("tls.crt") ? "kubernetes.io/tls" : "Opaque");
+    secret.setStringData(files);
     api.create("create " + Owners.describe(secret), secret);
   }
 

@@ -8,6 +8,7 @@ import dev.requorum.fabric8.objects.Pods;
 import dev.requorum.fabric8.objects.VolumeReach;
 import dev.requorum.fabric8.objects.Volumes;
 import dev.requorum.fabric8.task.RestorePod;
+import dev.requorum.fabric8.task.SessionEnd;
 import dev.requorum.fabric8.task.TaskResult;
 import dev.requorum.ports.kubernetes.RestoreView;
 import dev.requorum.ports.kubernetes.RestoreView.Cause;
@@ -23,6 +24,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -39,6 +41,9 @@ public record RestoreLook(ClusterReader objects, BackupSource backups, Pod pod) 
 
   /** Above it, a signal ended the container, and its own words do not explain that. */
   private static final int LAST_EXIT_CODE = 127;
+
+  private static final Set<String> WRITE_TO_VOLUME =
+      Set.of(RestorePod.CONTAINER, TaskCommands.END_SESSIONS);
 
   private record Trouble(Cause cause, String detail) {}
 
@@ -66,7 +71,8 @@ public record RestoreLook(ClusterReader objects, BackupSource backups, Pod pod) 
         obstacle
             .filter(any -> TaskResult.started(pod).isEmpty())
             .map(any -> Instant.parse(pod.getMetadata().getCreationTimestamp())),
-        RestorePod.drains(pod));
+        RestorePod.drains(pod),
+        SessionEnd.count(pod));
   }
 
   /** A pod is also Pending while it fetches a backup. Its Events are of no use then. */
@@ -77,15 +83,13 @@ public record RestoreLook(ClusterReader objects, BackupSource backups, Pod pod) 
         : Optional.empty();
   }
 
-  /**
-   * Only the last container writes to the member's volume. Those before it fetch a backup, or
-   * drain.
-   */
+  /** The containers that fetch a backup, or drain, do not write to the member's volume. */
   private Trouble failed(TaskResult run) {
     int exitCode = run.exitCode().orElse(0);
     String detail = exitCode > LAST_EXIT_CODE ? run.detail() : run.failure();
     var ended =
-        pod.getStatus().getContainerStatuses().stream()
+        Pods.containers(pod)
+            .filter(one -> WRITE_TO_VOLUME.contains(one.getName()))
             .map(ContainerStatus::getState)
             .filter(Objects::nonNull)
             .map(ContainerState::getTerminated)
@@ -102,10 +106,10 @@ public record RestoreLook(ClusterReader objects, BackupSource backups, Pod pod) 
 
   /** A signal may have come from anybody, and the pod has a reason if its node has ended it. */
   private Cause causeInDrain(int exitCode) {
-    boolean beforeLast = !TaskResult.started(pod).contains(RestorePod.CONTAINER);
+    boolean beforeRestore = !TaskResult.started(pod).contains(RestorePod.CONTAINER);
     boolean byItself = exitCode > 0 && exitCode <= LAST_EXIT_CODE;
     return exitCode == TaskCommands.NOT_DRAINED
-            || (beforeLast && byItself)
+            || (beforeRestore && byItself)
             || "DeadlineExceeded".equals(pod.getStatus().getReason())
         ? Cause.DRAIN_FAILED
         : Cause.OTHER;

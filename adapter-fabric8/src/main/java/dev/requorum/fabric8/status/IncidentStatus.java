@@ -119,6 +119,10 @@ public class IncidentStatus {
         "What the directory is certain to have. AllOfItsDisk: everything that the survivor's disk held. AllAcknowledged: every acknowledged write.")
     public String kept;
 
+    @JsonPropertyDescription(
+        "How many leases were revoked before the survivor served, because writes may be lost.")
+    public Integer endedSessions;
+
     @JsonPropertyDescription("When the rebuild began. For older releases.")
     public String since;
   }

@@ -41,6 +41,9 @@ final class OtherReleases {
     if (status.plan != null && !status.plan.drains) {
       status.plan.drains = null;
     }
+    if (status.plan != null && !status.plan.complete) {
+      status.plan.complete = null;
+    }
     if (status.restore != null && !status.restore.drains) {
       status.restore.drains = null;
     }
@@ -76,6 +79,9 @@ final class OtherReleases {
       if (incident.get(part) instanceof ObjectNode fields && !fields.has("drains")) {
         fields.put("drains", false);
       }
+    }
+    if (incident.get("plan") instanceof ObjectNode plan && !plan.has("complete")) {
+      plan.put("complete", false);
     }
     replaceUnknownLabels(incident);
   }

@@ -43,6 +43,9 @@ public class PlanStatus {
   @JsonPropertyDescription("Whether the survivor's log has entries that its database lacks.")
   public Boolean drains;
 
+  @JsonPropertyDescription("Whether the disks show that the survivor has every acknowledged write.")
+  public Boolean complete;
+
   @JsonPropertyDescription(
       "The uids of the voters' claims whose database was found damaged or missing.")
   @JsonInclude(JsonInclude.Include.NON_EMPTY)

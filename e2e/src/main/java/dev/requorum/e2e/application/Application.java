@@ -2,6 +2,7 @@ package dev.requorum.e2e.application;
 
 import dev.requorum.e2e.fixture.Repeater;
 import dev.requorum.e2e.fixture.TestCluster;
+import dev.requorum.e2e.fixture.TestUser;
 import dev.requorum.fabric8.controlplane.Await;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.grpc.Status;
@@ -9,6 +10,7 @@ import io.grpc.StatusRuntimeException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -31,6 +33,8 @@ public final class Application implements AutoCloseable {
   /** Of all users, after {@link #requirePasswords}. */
   public static final String PASSWORD = "not-a-secret";
 
+  private record Login(String user, String password) {}
+
   private static final Duration BEAT = Duration.ofMillis(300);
   private static final int KEEPS_ALIVE_EACH = 3;
   private static final int TAKES_A_LEASE_EACH = 3 * KEEPS_ALIVE_EACH;
@@ -49,7 +53,7 @@ public final class Application implements AutoCloseable {
   private int beat;
   private int waits;
   private boolean loggedIn;
-  private volatile boolean hasPassword;
+  private volatile Optional<Login> login = Optional.empty();
   private volatile String lastFailure = "none";
 
   /** Begins at once. It asks for the members each time it needs a connection. */
@@ -116,8 +120,8 @@ public final class Application implements AutoCloseable {
       loggedIn = false;
       beat = 0; // No write is sent to a member that cannot even renew a lease.
     }
-    if (hasPassword && !loggedIn) {
-      Passwords.logIn(connection);
+    if (login.isPresent() && !loggedIn) {
+      connection.logIn(login.get().user(), login.get().password());
       loggedIn = true;
     }
   }
@@ -147,7 +151,12 @@ public final class Application implements AutoCloseable {
     try (Connection once = new Connection(member(0))) {
       Passwords.require(once, List.of(administrators));
     }
-    hasPassword = true;
+    login = Optional.of(new Login(Passwords.USER, PASSWORD));
+  }
+
+  /** From now on it logs in with the password of this user, and again after each failure. */
+  public void logInWith(TestUser user) {
+    login = Optional.of(new Login(user.files().get("username"), user.files().get("password")));
   }
 
   /** Ends a rest, and waits until a new write is acknowledged and the watcher has seen it. */

@@ -50,8 +50,10 @@ final class Connection implements AutoCloseable {
     SslContextBuilder builder =
         SslContextBuilder.forClient()
             .keyStoreType("JKS") // The default type takes a hundred times longer.
-            .keyManager(stream(tls.certificate()), stream(tls.key()))
             .trustManager(stream(tls.trusted()));
+    if (!tls.certificate().isEmpty()) {
+      builder.keyManager(stream(tls.certificate()), stream(tls.key()));
+    }
     return Unchecked.call(() -> GrpcSslContexts.configure(builder, SslProvider.JDK).build());
   }
 

@@ -12,7 +12,7 @@ import java.util.List;
 
 /** The users of a cluster with passwords. That of the application may only use its own keys. */
 final class Passwords {
-  private static final String USER = "application";
+  static final String USER = "application";
 
   private Passwords() {}
 
@@ -37,9 +37,5 @@ final class Passwords {
     auth.userAdd(
         AuthUserAddRequest.newBuilder().setName(user).setPassword(Application.PASSWORD).build());
     auth.userGrantRole(AuthUserGrantRoleRequest.newBuilder().setUser(user).setRole(role).build());
-  }
-
-  static void logIn(Connection to) {
-    to.logIn(USER, Application.PASSWORD);
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.requorum.e2e.fixture.TestCluster;
 import dev.requorum.e2e.fixture.TestMember;
+import dev.requorum.e2e.fixture.TestUser;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.netty.handler.ssl.JdkSslContext;
@@ -77,6 +78,32 @@ public final class EtcdHttpClient {
       assertThatThrownBy(() -> stranger.peers(member)).hasCauseInstanceOf(IOException.class);
     }
     assertThat(cluster.member(2).read("hello")).containsValue("world");
+  }
+
+  /**
+   * Asserts that a user logs in at the HTTP gateway with its password, and that the peer port
+   * refuses its certificate.
+   */
+  public static void assertOpensOnlyTheGateway(TestUser user) {
+    TestMember member = user.cluster().member(0);
+    Map<String, String> files = user.files();
+    EtcdHttpClient client =
+        of(
+            user.cluster(),
+            Optional.of(user.secret().require()).filter(any -> files.containsKey("tls.crt")));
+    String login =
+        Serialization.asJson(
+            Map.of("name", files.get("username"), "password", files.get("password")));
+    assertThat(
+            client.send(
+                client
+                    .request(member, ":2379/v3/auth/authenticate")
+                    .POST(HttpRequest.BodyPublishers.ofString(login))))
+        .contains("token");
+    assertThatThrownBy(() -> client.put(member, user.name() + "/key", "without a login"))
+        .hasMessageContaining("user name is empty");
+    assertThat(of(user.cluster()).peers(member)).contains(member.name());
+    assertThatThrownBy(() -> client.peers(member)).hasCauseInstanceOf(IOException.class);
   }
 
   private static InputStream file(Secret secret, String key) {

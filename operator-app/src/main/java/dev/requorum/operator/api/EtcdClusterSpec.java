@@ -91,6 +91,27 @@ import java.util.List;
     message =
         "spec.bootstrap.snapshot.destination is required without spec.backup, such as"
             + " {provider: volume, volume: {claimName: backups}}")
+@ValidationRule(
+    value = "has(self.auth) || !has(oldSelf.auth)",
+    message =
+        "spec.auth cannot be removed from an existing cluster: set spec.auth.enabled to false")
+@ValidationRule(
+    value =
+        EtcdClusterSpec.SAME_OPTIONS
+            + " && has(oldSelf.value().compaction) || !has(self.compaction) || !has(self.etcdOptions) || !self.etcdOptions.exists(o, o.matches('"
+            + CompactionSpec.OPTION
+            + "'))",
+    optionalOldSelf = true,
+    message = CompactionSpec.NO_OPTIONS)
+@ValidationRule(
+    value =
+        "!has(self.auth) || "
+            + EtcdClusterSpec.SAME_OPTIONS
+            + " && has(oldSelf.value().auth) && self.auth == oldSelf.value().auth || has(self.tls) && (!has(self.auth.clientCertificates) || self.auth.clientCertificates) || !has(self.etcdOptions) || !self.etcdOptions.exists(o, o.matches('"
+            + AuthSpec.TOKEN_OPTION
+            + "'))",
+    optionalOldSelf = true,
+    message = AuthSpec.NO_TOKEN_OPTION)
 public class EtcdClusterSpec implements SparseJson {
 
   /** The largest sensible number of members. */
@@ -168,6 +189,17 @@ public class EtcdClusterSpec implements SparseJson {
           + " existing cluster, but not removed.")
   public TlsSpec tls;
 
+  @JsonPropertyDescription(
+      "Turns on etcd's authentication, and says who may have EtcdUsers. It can be added to an existing cluster, but not removed.")
+  public AuthSpec auth;
+
+  @JsonPropertyDescription("Settings of the Service <name>-client.")
+  public ClientServiceSpec clientService;
+
+  @JsonPropertyDescription(
+      "How much history etcd keeps. Without it, all is kept until a client compacts.")
+  public CompactionSpec compaction;
+
   @JsonPropertyDescription("When and how a lost quorum is recovered.")
   @Default("{}")
   public RecoverySpec recovery;
@@ -201,5 +233,15 @@ public class EtcdClusterSpec implements SparseJson {
   /** Whether each member has a claim of its own. */
   public boolean hasOwnClaims() {
     return storageSpec != null && !StorageSpec.READ_WRITE_MANY.equals(storageSpec.accessModes);
+  }
+
+  /** Whether members are to demand a certificate from their clients. */
+  public boolean demandsCertificates() {
+    return tls != null && (auth == null || !Boolean.FALSE.equals(auth.clientCertificates));
+  }
+
+  /** Whether the operator has to log in with a token, because it cannot with a certificate. */
+  public boolean needsTokens() {
+    return auth != null && !demandsCertificates();
   }
 }

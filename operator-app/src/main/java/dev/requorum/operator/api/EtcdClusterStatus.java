@@ -31,6 +31,9 @@ public class EtcdClusterStatus implements SparseJson {
   @JsonPropertyDescription("The member id of the leader, in hexadecimal.")
   public String leaderID;
 
+  @JsonPropertyDescription("The address for clients in this Kubernetes cluster.")
+  public String clientURL;
+
   @JsonPropertyDescription("The members.")
   public List<EtcdMemberStatus> members;
 

@@ -23,7 +23,7 @@ public class RecoverySpec implements SparseJson {
   /** The greatest {@link #revisionBump}: nine thousand such restores fit into a revision. */
   public static final long LARGEST_BUMP = 1_000_000_000_000_000L;
 
-  private static final String DURATION = "^([0-9]{1,3}h)?([0-9]{1,4}m)?([0-9]{1,5}s)?$";
+  static final String DURATION = "^([0-9]{1,3}h)?([0-9]{1,4}m)?([0-9]{1,5}s)?$";
   private static final String UP_TO_A_DAY =
       "duration(self) >= duration('1s') && duration(self) <= duration('24h')";
   private static final String UP_TO_A_WEEK =
@@ -108,6 +108,16 @@ public class RecoverySpec implements SparseJson {
       optionalOldSelf = true,
       message = "spec.recovery.maxBackupAge must be from 1m to 365d, such as 2h")
   public String maxBackupAge;
+
+  @JsonPropertyDescription(
+      "Leases with a TTL up to this count as sessions. A rebuild that may lose writes revokes them before a client is served, so that no lock has two holders. From 0s, which keeps all leases, to 24h. The default is 10m.")
+  @Size(min = 2, max = 16)
+  @Pattern(DURATION)
+  @ValidationRule(
+      value = ValidationRules.UNCHANGED + "duration(self) <= duration('24h')",
+      optionalOldSelf = true,
+      message = "spec.recovery.endLeasesUpTo must be from 0s to 24h")
+  public String endLeasesUpTo;
 
   @JsonPropertyDescription(
       "How much a restore raises the revision of the cluster, so that no client sees a"

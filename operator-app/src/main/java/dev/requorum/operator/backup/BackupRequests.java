@@ -10,22 +10,16 @@ import com.google.common.collect.HashMultimap;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Multimaps;
 import com.google.common.collect.SetMultimap;
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import dev.requorum.core.backup.BackupRequest;
-import dev.requorum.fabric8.objects.ApiFailure;
 import dev.requorum.fabric8.objects.ApiServer;
 import dev.requorum.fabric8.status.BackupStatusMapper;
 import dev.requorum.fabric8.task.TaskJson;
 import dev.requorum.operator.api.EtcdBackup;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.ports.ClusterRef;
-import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import io.javaoperatorsdk.operator.Operator;
-import io.javaoperatorsdk.operator.OperatorException;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
@@ -35,13 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Watches the EtcdBackups, and writes their status. Each is tried once: a result is never changed
@@ -49,58 +37,16 @@ import org.slf4j.LoggerFactory;
  */
 final class BackupRequests implements Reconciler<EtcdBackup> {
 
-  private static final Logger LOG = LoggerFactory.getLogger(BackupRequests.class);
   private static final long AGAIN_SECONDS = 10;
 
   final SimpleInboundEventSource<EtcdCluster> rounds = new SimpleInboundEventSource<>("etcdbackup");
-  private final KubernetesClient client;
+
   private final ApiServer api;
   private final SetMultimap<ClusterRef, String> withoutResult =
       Multimaps.synchronizedSetMultimap(HashMultimap.create());
-  private final ScheduledExecutorService starter =
-      Executors.newSingleThreadScheduledExecutor(
-          new ThreadFactoryBuilder().setNameFormat("etcdbackups").setDaemon(true).build());
-  private volatile Optional<Operator> running = Optional.empty();
-  private boolean warned;
 
   BackupRequests(KubernetesClient client) {
-    this.client = client;
     this.api = new ApiServer(client);
-  }
-
-  void watch(Set<String> namespaces, Supplier<Operator> controller) {
-    Runnable attempt = () -> tryToWatch(namespaces, controller);
-    var unused = starter.scheduleWithFixedDelay(attempt, 0, AGAIN_SECONDS, TimeUnit.SECONDS);
-  }
-
-  /** Lists first, because a controller that cannot start fills the log. */
-  private void tryToWatch(Set<String> namespaces, Supplier<Operator> controller) {
-    try {
-      var all = client.resources(EtcdBackup.class);
-      var one = new ListOptionsBuilder().withLimit(1L).build();
-      if (namespaces.isEmpty()) {
-        all.inAnyNamespace().list(one);
-      }
-      namespaces.forEach(namespace -> all.inNamespace(namespace).list(one));
-      Operator operator = controller.get();
-      operator.start();
-      running = Optional.of(operator);
-      starter.shutdown();
-    } catch (KubernetesClientException | OperatorException e) {
-      if (!warned) {
-        LOG.warn(
-            "The operator cannot watch etcdbackups: {}. Until it can, it makes backups only on"
-                + " schedule. Apply the other objects of this release, too: kubectl apply -f"
-                + " deploy/install.yaml, or a namespace's: see deploy/namespaced",
-            e instanceof KubernetesClientException why ? ApiFailure.inWords(why) : e.getMessage());
-      }
-      warned = true;
-    }
-  }
-
-  void stopWatching() {
-    starter.shutdownNow();
-    running.ifPresent(Operator::stop);
   }
 
   /** Looks again until there is a result, because the cluster may be deleted. */

@@ -14,6 +14,7 @@ import dev.requorum.fabric8.objects.ApiServer;
 import dev.requorum.fabric8.spec.DestinationSpec;
 import dev.requorum.fabric8.status.BackupStatusMapper;
 import dev.requorum.jetcd.TlsIdentities;
+import dev.requorum.jetcd.Tokens;
 import dev.requorum.operator.api.EtcdBackup;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.spec.BackupAsked;
@@ -24,15 +25,12 @@ import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.backup.BackupRecord;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.javaoperatorsdk.operator.Operator;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -47,15 +45,23 @@ public final class ClusterBackups {
   private final ApiServer api;
   private final String image;
   private final TlsIdentities identities;
+  private final Tokens tokens;
   private final InstantSource clock;
   private final BackupRequests requests;
 
-  /** Pods run the operator's image, and speak to members over TLS with the operator's identity. */
+  /**
+   * Pods run the operator's image, and speak to members with the operator's certificate and token.
+   */
   public ClusterBackups(
-      KubernetesClient client, String image, TlsIdentities identities, InstantSource clock) {
+      KubernetesClient client,
+      String image,
+      TlsIdentities identities,
+      Tokens tokens,
+      InstantSource clock) {
     this.api = new ApiServer(client);
     this.image = image;
     this.identities = identities;
+    this.tokens = tokens;
     this.clock = clock;
     this.requests = new BackupRequests(client);
   }
@@ -76,16 +82,9 @@ public final class ClusterBackups {
             .isPresent();
   }
 
-  /**
-   * Watches the EtcdBackups in these namespaces, or else in all, as soon as that is possible: while
-   * only the operator is upgraded, their definition and the rights are missing. Returns at once.
-   */
-  public void watch(Set<String> namespaces, Function<Reconciler<EtcdBackup>, Operator> controller) {
-    requests.watch(namespaces, () -> controller.apply(requests));
-  }
-
-  public void stopWatching() {
-    requests.stopWatching();
+  /** For the controller of EtcdBackups. */
+  public Reconciler<EtcdBackup> reconciler() {
+    return requests;
   }
 
   /** Starts a round of each cluster that an EtcdBackup names. */
@@ -106,7 +105,7 @@ public final class ClusterBackups {
         .map(
             asked ->
                 new Fabric8BackupSource.Known(
-                    cluster.backupRecord(), asked.podSettings(identities)));
+                    cluster.backupRecord(), asked.podSettings(identities, tokens)));
   }
 
   /** Whether {@link #reconcile} should be called, though no object of the cluster has changed. */
@@ -139,7 +138,7 @@ public final class ClusterBackups {
     Optional<Turn> members = look.get();
     List<EtcdBackup> open = requests.of(cluster.ref());
     BackupTurn turn =
-        engine(asked.podSettings(identities))
+        engine(asked.podSettings(identities, tokens))
             .turn(asked.goal(), stored, members, open.stream().map(BackupRequests::view).toList());
     report.set(finding(turn.condition())).backup(BackupStatusMapper.toStatus(turn.record()));
     turn.decision().warnings().forEach(one -> report.warn(one.key(), one.reason(), one.message()));

@@ -6,6 +6,7 @@ import dev.requorum.fabric8.backup.BackupPodSettings;
 import dev.requorum.fabric8.objects.Owners;
 import dev.requorum.fabric8.spec.BackupPlaces;
 import dev.requorum.jetcd.TlsIdentities;
+import dev.requorum.jetcd.Tokens;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.database.UpkeepAsked;
 import dev.requorum.operator.objects.EtcdTls;
@@ -68,8 +69,8 @@ record ManifestBackups(EtcdCluster cluster, BackupAsked asked) {
     return BackupCondition.of(goal(), cluster.backupRecord(), now);
   }
 
-  /** Pods speak to members over TLS with the operator's identity. */
-  BackupPodSettings podSettings(TlsIdentities identities) {
+  /** Pods speak to members as the operator does. */
+  BackupPodSettings podSettings(TlsIdentities identities, Tokens tokens) {
     var tls =
         new BackupPodSettings.Tls(
             () ->
@@ -93,7 +94,8 @@ record ManifestBackups(EtcdCluster cluster, BackupAsked asked) {
         TaskPodsAsked.by(cluster).metadata(),
         scratch(cluster),
         Optional.of(PodDefaults.affinity(Ownership.selector(cluster))),
-        Optional.of(tls));
+        Optional.of(tls),
+        () -> tokens.find(cluster.ref()));
   }
 
   /** No database is larger than its quota or its claim. */

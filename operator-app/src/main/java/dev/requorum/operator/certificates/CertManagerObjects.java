@@ -21,7 +21,7 @@ import org.bouncycastle.asn1.x500.style.IETFUtils;
 /**
  * The Certificates and issuers of one cluster. A write fails with 409 if another client was faster.
  *
- * <p>RBAC: {@code certificates} get, create, patch; {@code issuers} get, create; {@code
+ * <p>RBAC: {@code certificates} get, create, patch, delete; {@code issuers} get, create; {@code
  * clusterissuers} get.
  */
 record CertManagerObjects(TlsRound round) {
@@ -42,8 +42,25 @@ record CertManagerObjects(TlsRound round) {
 
   /** Creates a Certificate, or replaces what it asks for. */
   GenericKubernetesResource write(CertificateUse use, Issuer issuer) {
-    Map<String, Object> spec = spec(use, issuer);
-    GenericKubernetesResource live = findOrCreate("Certificate", use.secret(round.cluster()), spec);
+    CertificateProfile profile = CertificateProfile.of(use, round);
+    return write(
+        use.secret(round.cluster()),
+        spec(profile, use.issuedSecret(round.cluster()), use == CertificateUse.CA, issuer));
+  }
+
+  /**
+   * The same for the certificate of a user. cert-manager writes it to the Secret of the same name.
+   */
+  GenericKubernetesResource write(String name, CertificateProfile profile, Issuer issuer) {
+    return write(name, spec(profile, name, false, issuer));
+  }
+
+  void delete(String certificate) {
+    all("Certificate").withName(certificate).delete();
+  }
+
+  private GenericKubernetesResource write(String name, Map<String, Object> spec) {
+    GenericKubernetesResource live = findOrCreate("Certificate", name, spec);
     String patch = new JsonPatch().set("/spec", spec).lockedTo(live);
     return spec.equals(live.get("spec"))
         ? live
@@ -51,24 +68,26 @@ record CertManagerObjects(TlsRound round) {
   }
 
   /** The {@link CertificateProfile} as the {@code spec} of a Certificate. */
-  private Map<String, Object> spec(CertificateUse use, Issuer issuer) {
-    CertificateProfile profile = CertificateProfile.of(use, round);
+  private Map<String, Object> spec(
+      CertificateProfile profile, String secret, boolean isCa, Issuer issuer) {
     Map<String, Object> spec = new TreeMap<>();
-    // with the escapes of RFC 2253: without them, an existing cluster would get another user name
-    spec.put("commonName", IETFUtils.valueToString(new DERUTF8String(profile.commonName())));
+    if (!profile.commonName().isEmpty()) {
+      // with the escapes of RFC 2253: without them, an existing cluster would get another user name
+      spec.put("commonName", IETFUtils.valueToString(new DERUTF8String(profile.commonName())));
+    }
     spec.put("duration", inGo(profile.validity()));
     spec.put("renewBefore", inGo(profile.validity().dividedBy(3)));
-    spec.put("secretName", use.issuedSecret(round.cluster()));
+    spec.put("secretName", secret);
     spec.put("issuerRef", Map.of("group", GROUP, "kind", issuer.kind(), "name", issuer.name()));
     // a CA keeps its key, so that what it signed stays valid. The operator reads only PKCS#8
-    String rotation = use == CertificateUse.CA ? "Never" : "Always";
+    String rotation = isCa ? "Never" : "Always";
     spec.put(
         "privateKey",
         Map.of("algorithm", "ECDSA", "size", 256, "encoding", "PKCS8", "rotationPolicy", rotation));
     if (!profile.organizations().isEmpty()) {
       spec.put("subject", Map.of("organizations", profile.organizations()));
     }
-    if (use == CertificateUse.CA) {
+    if (isCa) {
       spec.put("isCA", true);
       spec.put("usages", List.of("cert sign", "crl sign"));
     } else if (profile.dnsNames().isEmpty()) {

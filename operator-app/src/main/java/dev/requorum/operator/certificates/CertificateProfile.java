@@ -1,6 +1,7 @@
 package dev.requorum.operator.certificates;
 
 import com.google.common.collect.Comparators;
+import dev.requorum.operator.objects.ClientServices;
 import dev.requorum.operator.spec.TlsAsked;
 import dev.requorum.ports.ClusterRef;
 import java.security.GeneralSecurityException;
@@ -32,7 +33,7 @@ record CertificateProfile(
     Duration validity) {
 
   /** The user that the operator is to an etcd whose authentication is on. */
-  private static final String OPERATOR = "requorum";
+  static final String OPERATOR = "requorum";
 
   static CertificateProfile of(CertificateUse use, TlsRound round) {
     ClusterRef cluster = round.cluster().ref();
@@ -50,6 +51,11 @@ record CertificateProfile(
     if (use == CertificateUse.SERVER) {
       String service = "%s.%s.svc".formatted(cluster.name(), cluster.namespace());
       names.addAll(List.of("localhost", "*." + service, service));
+      String client = ClientServices.name(cluster);
+      String inNamespace = client + "." + cluster.namespace();
+      names.addAll(
+          List.of(
+              client, inNamespace, inNamespace + ".svc", inNamespace + ".svc." + round.domain()));
       names.addAll(asked.dnsNames());
     }
     return new CertificateProfile(
@@ -60,6 +66,19 @@ record CertificateProfile(
         asked.validity());
   }
 
+  /**
+   * For one application. At its peer port, etcd refuses a certificate with addresses unless the
+   * client has one of them. No client has this one, so a user cannot speak as a member.
+   *
+   * @param commonName empty text for a user with a password: etcd's HTTP gateway takes no other
+   *     certificate
+   * @param ca names the CA that is to sign it, so that cert-manager issues it again for another one
+   */
+  static CertificateProfile ofUser(String commonName, String ca, Duration validity) {
+    return new CertificateProfile(
+        commonName, List.of("users of " + ca), List.of(), List.of("0.0.0.0"), validity);
+  }
+
   static CertificateProfile ofCa(String name) {
     return new CertificateProfile(name, List.of(), List.of(), List.of(), Duration.ofDays(3650));
   }
@@ -67,7 +86,7 @@ record CertificateProfile(
   X500Name subject() {
     X500NameBuilder subject = new X500NameBuilder(BCStyle.INSTANCE);
     organizations.forEach(name -> subject.addRDN(BCStyle.O, name));
-    return subject.addRDN(BCStyle.CN, commonName).build();
+    return commonName.isEmpty() ? subject.build() : subject.addRDN(BCStyle.CN, commonName).build();
   }
 
   GeneralNames altNames() {

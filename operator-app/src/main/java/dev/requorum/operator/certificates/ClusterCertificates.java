@@ -102,17 +102,37 @@ public final class ClusterCertificates implements TlsIdentities {
     if (asked.isEmpty()) {
       return CertificateState.only(new Ensured.Done());
     }
-    var engine = new CaEngine(cluster.ref(), workload, presented, overlap);
-    String domain = domains.apply(cluster);
-    Instant now = clock.instant();
+
     try {
-      return issue(
-          new TlsRound(new ClusterApi(api, cluster), asked.get(), domain, accepted, now, engine));
+      return issue(round(cluster, asked.get(), accepted));
     } catch (NotWrittenException e) {
       return CertificateState.only(e.result);
     } catch (KubernetesClientException e) {
       return CertificateState.unread(answer(cluster.ref(), e));
     }
+  }
+
+  /**
+   * For one round, after {@link #ensure}; empty if the cluster has no certificates. Makes no
+   * request.
+   */
+  public Optional<UserCertificates> ofUsers(EtcdCluster cluster) {
+    return TlsAsked.by(cluster)
+        .flatMap(
+            asked ->
+                find(cluster.ref())
+                    .map(own -> new UserCertificates(round(cluster, asked, false), own)));
+  }
+
+  private TlsRound round(EtcdCluster cluster, TlsAsked asked, boolean accepted) {
+    var engine = new CaEngine(cluster.ref(), workload, presented, overlap);
+    return new TlsRound(
+        new ClusterApi(api, cluster),
+        asked,
+        domains.apply(cluster),
+        accepted,
+        clock.instant(),
+        engine);
   }
 
   private CertificateState issue(TlsRound round) {

@@ -200,8 +200,8 @@ final class ClusterSecrets {
         .flatMap(cas -> trusted(CertificateUse.PEER).map(peers -> digest(cas + peers)));
   }
 
-  private static String digest(String cas) {
-    return Hashing.sha256().hashString(cas, UTF_8).toString().substring(0, 16);
+  static String digest(String text) {
+    return Hashing.sha256().hashString(text, UTF_8).toString().substring(0, 16);
   }
 
   /** While the bundle is missing, members accept the same clients as before. */

@@ -130,6 +130,8 @@ record KeyedCertificate(X509Certificate certificate, PrivateKey key) {
     KeyPurposeId[] purposes = {KeyPurposeId.id_kp_clientAuth};
     if (!profile.dnsNames().isEmpty()) {
       purposes = new KeyPurposeId[] {KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth};
+    }
+    if (!profile.dnsNames().isEmpty() || !profile.ipAddresses().isEmpty()) {
       draft.addExtension(Extension.subjectAlternativeName, false, profile.altNames());
     }
     draft.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature));

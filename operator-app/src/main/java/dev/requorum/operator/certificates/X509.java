@@ -13,8 +13,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.bouncycastle.asn1.x500.style.BCStyle;
+import org.bouncycastle.cert.jcajce.JcaX500NameUtil;
 import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
 
 /** Reads and writes certificates as PEM, in their order, and examines them. */
@@ -69,5 +72,12 @@ final class X509 {
     Instant start = certificate.getNotBefore().toInstant();
     Duration life = Duration.between(start, certificate.getNotAfter().toInstant());
     return start.plus(life.multipliedBy(2).dividedBy(3));
+  }
+
+  /** The user that etcd takes a client with this certificate for. */
+  static Optional<String> commonName(X509Certificate certificate) {
+    return Stream.of(JcaX500NameUtil.getSubject(certificate).getRDNs(BCStyle.CN))
+        .map(name -> name.getFirst().getValue().toString())
+        .findFirst();
   }
 }

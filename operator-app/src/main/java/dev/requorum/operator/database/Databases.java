@@ -45,7 +45,8 @@ public final class Databases {
                 CacheLoader.from(
                     () ->
                         new Database(
-                            new DatabaseUpkeep(probe, membership, defragmenter), new SpaceLeft())));
+                            new DatabaseUpkeep(probe, membership, defragmenter),
+                            new SpaceLeft(probe))));
   }
 
   /**
@@ -74,6 +75,14 @@ public final class Databases {
       LOG.atInfo().addKeyValue("cluster", cluster.ref().toString()).log("act: {}", work.get());
     }
     database.space().report(report, turn.observation().at());
+  }
+
+  /** The member that is being defragmented, or with which {@link #reconcile} would begin. */
+  public Optional<String> resting(EtcdCluster cluster, Turn turn, boolean mayBegin) {
+    return byUid
+        .getUnchecked(cluster.uid())
+        .upkeep()
+        .resting(UpkeepAsked.by(cluster), turn, mayBegin);
   }
 
   /** Since when the voters of this cluster are to have been compared; empty if that is not due. */

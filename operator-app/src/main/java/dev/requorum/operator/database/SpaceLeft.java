@@ -4,13 +4,18 @@ import com.google.common.math.LongMath;
 import dev.requorum.core.database.DefragmentationDefect;
 import dev.requorum.core.database.Limits;
 import dev.requorum.core.database.Room;
+import dev.requorum.core.engine.Turn;
 import dev.requorum.core.quorum.Voter;
 import dev.requorum.operator.status.Finding;
 import dev.requorum.operator.status.StatusReport;
 import dev.requorum.ports.Reason;
+import dev.requorum.ports.etcd.History;
+import dev.requorum.ports.etcd.MemberEndpoint;
+import dev.requorum.ports.etcd.MemberProbe;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -26,15 +31,25 @@ import java.util.concurrent.TimeUnit;
  */
 final class SpaceLeft {
 
+  private static final String HISTORY =
+      "Most of its values are history: set spec.compaction, such as {keep: 1h}, or let it keep less.";
   private static final int DAYS_OF_WARNING = 7;
   private static final int MOST_DAYS = 3650;
   private static final int HOURS_PER_DAY = 24;
   private static final long MIB = 1 << 20;
+  private static final Duration HISTORY_KNOWN_FOR = Duration.ofMinutes(1);
 
   /** Whole hours are compared, because each compaction lets the data shrink for a while. */
   private final NavigableMap<Long, Long> peakByHour = new TreeMap<>();
 
+  private final MemberProbe probe;
   private Optional<Finding> finding = Optional.empty();
+  private Instant historyAskedAt = Instant.MIN;
+  private boolean mostlyHistory;
+
+  SpaceLeft(MemberProbe probe) {
+    this.probe = probe;
+  }
 
   /** Returns whether there is something new to say. The trouble is why no space can be freed. */
   boolean note(Limits limits, Optional<String> trouble) {
@@ -95,8 +110,23 @@ final class SpaceLeft {
       size += ", grows by %d MiB a day, and will be full on %s".formatted(mebibytes(perDay), day);
     }
     boolean fragmented = limits.quota().isWorth(room.size() - inUse(fullest));
-    String advice = trouble.or(() -> defect.filter(any -> fragmented)).orElse(advice(room));
+    String advice =
+        trouble
+            .or(() -> defect.filter(any -> fragmented))
+            .orElseGet(() -> isMostlyHistory(fullest, limits.turn()) ? HISTORY : advice(room));
     return Finding.Type.SPACE_LEFT.is(false, Reason.DATABASE_FILLING, size + ". " + advice);
+  }
+
+  private boolean isMostlyHistory(Voter voter, Turn turn) {
+    Instant now = turn.observation().at();
+    if (now.isAfter(historyAskedAt.plus(HISTORY_KNOWN_FOR))) {
+      historyAskedAt = now;
+      MemberEndpoint member =
+          turn.observation().etcd().answer(voter.name()).orElseThrow().endpoint();
+      mostlyHistory =
+          probe.history(member).value().map(History::isMostOfData).orElse(mostlyHistory);
+    }
+    return mostlyHistory;
   }
 
   private static String size(String member, Room room) {
@@ -120,7 +150,7 @@ final class SpaceLeft {
         .map(claim -> claim.formerDirectories() > 0 ? ", or acknowledge the data loss." : ".")
         .map("Raise spec.storageSpec.volumeSizeRequest"::concat)
         .orElse(
-            "Delete keys, or set --auto-compaction-retention or a higher --quota-backend-bytes in spec.etcdOptions.");
+            "Delete keys, set spec.compaction, or set a higher --quota-backend-bytes in spec.etcdOptions.");
   }
 
   private static long inUse(Voter voter) {

@@ -14,7 +14,8 @@ import java.util.Optional;
  */
 final class AppliedObjects {
 
-  private final Cache<String, String> applied = CacheBuilder.newBuilder().maximumSize(4096).build();
+  private final Cache<String, String> applied =
+      CacheBuilder.newBuilder().maximumSize(16_384).build();
 
   /** Whether exactly this was applied to the live object, which nobody changed since. */
   boolean matches(HasMetadata wanted, Optional<? extends HasMetadata> live) {

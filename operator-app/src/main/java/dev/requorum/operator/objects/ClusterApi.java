@@ -58,8 +58,8 @@ public record ClusterApi(ApiServer server, EtcdCluster cluster) {
     return server.call("list the pods of " + owner, pods::list).getItems();
   }
 
-  /** The etcd of each pod that a deleted StatefulSet left. */
-  Stream<EtcdContainer> leftBehind() {
+  /** The etcd of each member's pod, even if a deleted StatefulSet left it. */
+  public Stream<EtcdContainer> members() {
     return pods(cluster.name(), new LabelSelector(List.of(), Ownership.selector(cluster))).stream()
         .map(EtcdContainer::of);
   }
@@ -90,7 +90,7 @@ public record ClusterApi(ApiServer server, EtcdCluster cluster) {
   }
 
   /** Restores a lost owner reference, and returns the object as it is then. */
-  <T extends HasMetadata> T adopt(T live) {
+  public <T extends HasMetadata> T adopt(T live) {
     if (Ownership.isOwned(cluster, live)) {
       return live;
     }

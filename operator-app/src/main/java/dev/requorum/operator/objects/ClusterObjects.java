@@ -218,7 +218,7 @@ public final class ClusterObjects {
   /** As the pods that a deleted StatefulSet left; without them as the manifest asks. */
   private static Serving serving(ClusterApi api) {
     Serving asked = api.cluster().getSpec().tls == null ? Serving.PLAIN_TEXT : Serving.TLS;
-    return api.leftBehind().map(EtcdContainer::serving).min(Serving::compareTo).orElse(asked);
+    return api.members().map(EtcdContainer::serving).min(Serving::compareTo).orElse(asked);
   }
 
   private void change(ClusterRequest request, StatefulSet found, BooleanSupplier waits) {

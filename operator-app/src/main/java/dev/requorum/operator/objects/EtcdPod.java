@@ -66,13 +66,17 @@ public record EtcdPod(ClusterRequest request, boolean inOrder, Serving serving) 
     if (isSecure()) {
       pod.addAllToVolumes(EtcdTls.volumes(request.cluster()));
     }
+    if (hasTokenKey()) {
+      pod.addToVolumes(EtcdTokens.volume(request.cluster()));
+    }
     return placing(new PodTemplateSpec(null, pod.build()));
   }
 
   /** A template that differs from this one only in how members serve. */
   PodTemplateSpec serving(PodTemplateSpec live) {
     EtcdContainer etcd = EtcdContainer.of(live.getSpec().getContainers());
-    ContainerBuilder changed = etcd.container().edit().withArgs(args(etcd.isForced()));
+    boolean tokens = hasTokenKey() && EtcdTokens.areTakenBy(etcd);
+    ContainerBuilder changed = etcd.container().edit().withArgs(args(tokens, etcd.isForced()));
     var pod = live.edit().editSpec();
     if (etcd.serving() == Serving.PLAIN_TEXT) {
       pod.addAllToVolumes(EtcdTls.volumes(request.cluster()));
@@ -112,10 +116,11 @@ public record EtcdPod(ClusterRequest request, boolean inOrder, Serving serving) 
         .withName(EtcdContainer.NAME)
         .withImage(request.image())
         .withCommand("/usr/local/bin/etcd")
-        .withArgs(args(forceFlag))
+        .withArgs(args(hasTokenKey(), forceFlag))
         .addToEnv(fieldOfPod("POD_NAME", "metadata.name"))
         .addToEnv(fieldOfPod("POD_NAMESPACE", "metadata.namespace"))
         .addAllToEnv(isSecure() ? etcdctlVariables() : List.of())
+        .addAllToEnv(hasTokenKey() ? EtcdTokens.etcdctlVariables(request.cluster()) : List.of())
         .addNewEnvFrom()
         .withNewConfigMapRef(InitialClusterData.configMapName(request.cluster().ref()), null)
         .endEnvFrom()
@@ -128,6 +133,7 @@ public record EtcdPod(ClusterRequest request, boolean inOrder, Serving serving) 
         .withSubPathExpr("$(POD_NAME)")
         .endVolumeMount()
         .addAllToVolumeMounts(isSecure() ? EtcdTls.mounts() : List.of())
+        .addAllToVolumeMounts(hasTokenKey() ? List.of(EtcdTokens.mount()) : List.of())
         .withReadinessProbe(inOrder ? null : readiness())
         .withSecurityContext(inOrder ? null : PodDefaults.containerSecurity())
         .withTerminationMessagePolicy("FallbackToLogsOnError")
@@ -135,7 +141,7 @@ public record EtcdPod(ClusterRequest request, boolean inOrder, Serving serving) 
   }
 
   /** The force flag comes last, after the options in the manifest. */
-  private List<String> args(boolean forceFlag) {
+  private List<String> args(boolean tokens, boolean forceFlag) {
     String host = host();
     String scheme = serving == Serving.TLS ? "https://" : "http://";
     List<String> args = new ArrayList<>();
@@ -146,9 +152,18 @@ public record EtcdPod(ClusterRequest request, boolean inOrder, Serving serving) 
     args.add("--initial-advertise-peer-urls=" + scheme + host + ":" + PEER_PORT);
     args.add("--advertise-client-urls=" + scheme + host + ":" + CLIENT_PORT);
     if (isSecure()) {
-      EtcdTls.clientArgs().forEach(args::add);
+      (spec().demandsCertificates()
+              ? EtcdTls.clientArgs()
+              : EtcdTls.clientArgsWithoutCertificates())
+          .forEach(args::add);
       EtcdTls.peerArgs().forEach(args::add);
       args.add("--listen-metrics-urls=http://0.0.0.0:" + METRICS_PORT);
+    }
+    if (tokens) {
+      args.add(EtcdTokens.arg());
+    }
+    if (spec().compaction != null) {
+      args.addAll(spec().compaction.options());
     }
     args.addAll(requireNonNullElse(spec().etcdOptions, List.of()));
     if (forceFlag) {
@@ -191,6 +206,11 @@ public record EtcdPod(ClusterRequest request, boolean inOrder, Serving serving) 
     return spec().storageSpec == null
         ? volume.withNewEmptyDir().endEmptyDir().build()
         : volume.withNewPersistentVolumeClaim(spec().storageSpec.pvcName, null).build();
+  }
+
+  /** On the way to TLS, a member cannot demand certificates yet. */
+  private boolean hasTokenKey() {
+    return spec().needsTokens() || (spec().auth != null && serving != Serving.TLS);
   }
 
   private boolean isSecure() {

@@ -21,7 +21,12 @@ public final class EtcdTls {
     return args("--", "server");
   }
 
-  /** The port for peers does so too. */
+  /** The port for clients asks for none. etcd would demand one as soon as it is given CAs. */
+  static Stream<String> clientArgsWithoutCertificates() {
+    return clientArgs().limit(2);
+  }
+
+  /** The port for peers always demands one. */
   static Stream<String> peerArgs() {
     return args("--peer-", "peer");
   }

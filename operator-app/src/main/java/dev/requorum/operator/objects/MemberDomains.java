@@ -40,7 +40,7 @@ public final class MemberDomains implements Function<EtcdCluster, String> {
   private String read(ClusterApi api) {
     return api.statefulSet()
         .map(live -> Stream.of(EtcdContainer.of(live)))
-        .orElseGet(api::leftBehind)
+        .orElseGet(api::members)
         .flatMap(etcd -> etcd.domain().stream())
         .findFirst()
         .orElse(ofNewClusters);

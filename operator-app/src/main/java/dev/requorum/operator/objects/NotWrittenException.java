@@ -21,7 +21,7 @@ public final class NotWrittenException extends RuntimeException {
   }
 
   /** Sends a write. Throws {@link PortFailure} if the answer says nothing about the object. */
-  static <T> T write(HasMetadata object, Supplier<T> request) {
+  public static <T> T write(HasMetadata object, Supplier<T> request) {
     try {
       return request.get();
     } catch (KubernetesClientException e) {

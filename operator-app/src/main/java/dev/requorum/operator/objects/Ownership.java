@@ -52,7 +52,7 @@ public final class Ownership {
   }
 
   /** Whether the object has the labels of the cluster but no controller. */
-  static boolean isOrphan(EtcdCluster cluster, HasMetadata object) {
+  public static boolean isOrphan(EtcdCluster cluster, HasMetadata object) {
     return Owners.controller(object).isEmpty() && isLabelled(cluster, object);
   }
 

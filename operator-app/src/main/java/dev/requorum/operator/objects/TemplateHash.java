@@ -20,8 +20,9 @@ import java.util.TreeMap;
 
 /**
  * A hash of the fields of a manifest that describe the members' pods: version, imageRegistry,
- * etcdOptions and podTemplate. The StatefulSet carries the hash that its pod template was made for.
- * So the template changes when the manifest does, and not when the operator is upgraded.
+ * etcdOptions, podTemplate, compaction, and auth if members need other options for it. The
+ * StatefulSet carries the hash that its pod template was made for. So the template changes when the
+ * manifest does, and not when the operator is upgraded.
  */
 final class TemplateHash {
 
@@ -38,6 +39,12 @@ final class TemplateHash {
     part.put("version", spec.version);
     part.put("imageRegistry", spec.imageRegistry);
     part.put("etcdOptions", spec.etcdOptions);
+    part.put("compaction", spec.compaction == null ? null : spec.compaction.options());
+    part.put(
+        "tokens",
+        spec.needsTokens()
+            ? "clientCertificates " + !Boolean.FALSE.equals(spec.auth.clientCertificates)
+            : null);
     part.put("podTemplate", MAPPER.convertValue(spec.podTemplate, Map.class));
     String json = Serialization.asJson(sorted(part).orElse(""));
     return Hashing.sha256().hashString(json, UTF_8).toString().substring(0, DIGITS);

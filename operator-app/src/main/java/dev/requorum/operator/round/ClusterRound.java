@@ -38,7 +38,8 @@ record ClusterRound(
     Wiring wiring,
     EtcdCluster cluster,
     Optional<ClusterRequest> request,
-    CertificateState certificates) {
+    CertificateState certificates,
+    Ensured keys) {
 
   private static final int TURNS_AT_ONCE = 10;
   private static final Duration AT_ONCE = Duration.ofMillis(100);
@@ -80,7 +81,10 @@ record ClusterRound(
         .map(round -> round.reconcile(stored, whenCalm));
   }
 
-  /** Every round renews certificates. A refused or paused cluster gets no new CA. */
+  /**
+   * Every round renews certificates, and reads the key of tokens. A refused or paused cluster gets
+   * no new CA.
+   */
   private static Optional<ClusterRound> begin(Wiring wiring, @Nullable EtcdCluster cluster) {
     if (cluster == null || cluster.isMarkedForDeletion()) {
       return Optional.empty();
@@ -88,7 +92,12 @@ record ClusterRound(
     boolean followed = wiring.specs.refusal(cluster).isEmpty() && !cluster.paused();
     CertificateState certificates = wiring.certificates.ensure(cluster, followed);
     return Optional.of(
-        new ClusterRound(wiring, cluster, wiring.specs.request(cluster), certificates));
+        new ClusterRound(
+            wiring,
+            cluster,
+            wiring.specs.request(cluster),
+            certificates,
+            wiring.access.ensureKeys(cluster)));
   }
 
   private Duration reconcile(Versioned stored, BiConsumer<Turn, RecoveryPolicy> whenCalm) {
@@ -124,6 +133,9 @@ record ClusterRound(
     }
     if (!(certificates.result() instanceof Ensured.Done)) {
       return certificates.result();
+    }
+    if (!(keys instanceof Ensured.Done)) {
+      return keys;
     }
     ClusterRequest asked = request.orElseThrow().trusting(certificates.trust());
     return wiring.objects.ensure(

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.objects.Ownership;
+import dev.requorum.ports.ClusterRef;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -30,6 +31,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -61,6 +63,7 @@ public final class ClusterWatches implements AutoCloseable {
   private final Map<Class<?>, InformerEventSource<?, EtcdCluster>> sources =
       new ConcurrentHashMap<>();
   private volatile Supplier<Stream<EtcdCluster>> clusters = Stream::empty;
+  private volatile Function<ResourceID, Optional<EtcdCluster>> byName = any -> Optional.empty();
 
   /** Watches with the address and the rights of the given client. */
   public ClusterWatches(KubernetesClient client) {
@@ -90,8 +93,13 @@ public final class ClusterWatches implements AutoCloseable {
 
   Stream<EventSource<?, EtcdCluster>> sources(EventSourceContext<EtcdCluster> context) {
     clusters = context.getPrimaryCache()::list;
+    byName = context.getPrimaryCache()::get;
     KINDS.forEach(kind -> sources.put(kind, source(kind, context)));
     return KINDS.stream().map(sources::get);
+  }
+
+  public Optional<EtcdCluster> cluster(ClusterRef ref) {
+    return byName.apply(new ResourceID(ref.name(), ref.namespace()));
   }
 
   public List<EtcdCluster> clusters() {

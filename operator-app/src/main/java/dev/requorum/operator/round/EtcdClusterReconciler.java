@@ -67,7 +67,8 @@ public final class EtcdClusterReconciler implements Reconciler<EtcdCluster> {
   @Override
   public List<EventSource<?, EtcdCluster>> prepareEventSources(
       EventSourceContext<EtcdCluster> context) {
-    return Stream.concat(watches.sources(context), Stream.of(backups)).toList();
+    return Stream.concat(watches.sources(context), Stream.of(backups, wiring.access.rounds()))
+        .toList();
   }
 
   @Override
@@ -130,6 +131,8 @@ public final class EtcdClusterReconciler implements Reconciler<EtcdCluster> {
     boolean due =
         wiring.certificates.areDue(ref)
             || wiring.backups.isDue(cluster)
+            || wiring.access.isDue(cluster)
+            || wiring.clientServices.isDue(cluster)
             || !compareAfter.equals(last.turn().observation().goal().compareAfter());
     Optional<Turn> now = Optional.empty();
     if (!due && last.versions().equals(versions)) {

@@ -23,16 +23,19 @@ record Subjects(Wiring wiring, EtcdCluster cluster, Turn turn, StatusReport repo
     volumes();
     boolean followed = budgetsAndClaims(earlier);
     boolean backingUp = backups();
-    databases(followed && !backingUp);
+    boolean writes = earlier.filter(Refusal::leavesAlone).isEmpty();
+    databases(clientService(followed && !backingUp, writes));
+    access(writes);
     disks(!backingUp);
-    fullVolumes(earlier.filter(Refusal::leavesAlone).isEmpty());
+    fullVolumes(writes);
     events();
   }
 
-  /** Changes no object. */
+  /** Changes no object of the manifest. */
   void whilePaused() {
     boolean backingUp = backups();
-    databases(!backingUp);
+    databases(clientService(!backingUp, false));
+    access(false);
     disks(!backingUp);
     events();
   }
@@ -71,6 +74,26 @@ record Subjects(Wiring wiring, EtcdCluster cluster, Turn turn, StatusReport repo
   /** Returns whether a backup is known to be under way. */
   private boolean backups() {
     return attempt(() -> wiring.backups.reconcile(cluster, () -> Optional.of(turn), report));
+  }
+
+  /**
+   * Keeps the Service for clients, and leads them away from a member that is to be defragmented.
+   * Returns whether that may begin now.
+   */
+  private boolean clientService(boolean mayDefragment, boolean followed) {
+    Optional<String> resting = wiring.databases.resting(cluster, turn, mayDefragment);
+    boolean avoided =
+        attempt(() -> wiring.clientServices.reconcile(cluster, turn, resting, followed, report));
+    return mayDefragment && (avoided || resting.isEmpty());
+  }
+
+  /** Keeps the users, and turns authentication on or off if the manifest is followed. */
+  private void access(boolean followed) {
+    attempt(
+        () -> {
+          wiring.access.reconcile(cluster, turn, followed, report);
+          return true;
+        });
   }
 
   /** Says how much space is left, and defragments if that may begin. */

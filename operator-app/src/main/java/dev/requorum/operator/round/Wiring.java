@@ -14,9 +14,12 @@ import dev.requorum.fabric8.TaskPodMetadata;
 import dev.requorum.fabric8.objects.ApiServer;
 import dev.requorum.jetcd.EtcdChannels;
 import dev.requorum.jetcd.HttpDiskMetrics;
+import dev.requorum.jetcd.JetcdAccounts;
 import dev.requorum.jetcd.JetcdDefragmenter;
 import dev.requorum.jetcd.JetcdMemberProbe;
 import dev.requorum.jetcd.JetcdMembership;
+import dev.requorum.operator.access.AuthSecrets;
+import dev.requorum.operator.access.ClusterAccess;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.backup.BootstrapFetch;
 import dev.requorum.operator.backup.ClusterBackups;
@@ -24,6 +27,7 @@ import dev.requorum.operator.certificates.ClusterCertificates;
 import dev.requorum.operator.config.OperatorConfig;
 import dev.requorum.operator.database.Databases;
 import dev.requorum.operator.database.DiskHealth;
+import dev.requorum.operator.objects.ClientServices;
 import dev.requorum.operator.objects.ClusterObjects;
 import dev.requorum.operator.objects.MemberDomains;
 import dev.requorum.operator.objects.OperatorImage;
@@ -48,11 +52,13 @@ import java.util.function.UnaryOperator;
 public final class Wiring implements AutoCloseable {
 
   public final ClusterBackups backups;
+  public final ClusterAccess access;
   public final OperatorMetrics metrics;
   final KubernetesClient client;
   final SpecReader specs;
   final ClusterCertificates certificates;
   final ClusterObjects objects;
+  final ClientServices clientServices;
   final VolumeUpkeep volumes;
   final Databases databases;
   final DiskHealth disks;
@@ -80,12 +86,17 @@ public final class Wiring implements AutoCloseable {
     specs = new SpecReader(config.policy(), config.imageRegistry(), domains);
     certificates = new ClusterCertificates(client, clock, config.caOverlap(), domains);
 
-    channels = new EtcdChannels(certificates);
+    AuthSecrets keys = new AuthSecrets(client, clock);
+    channels = new EtcdChannels(certificates, keys);
+    access =
+        new ClusterAccess(
+            client, clock, keys, certificates, member -> new JetcdAccounts(channels, member));
+    clientServices = new ClientServices(client, clock, watched);
     disks =
         new DiskHealth(
             new HttpDiskMetrics(), new JetcdMembership(channels), config.diskInterval(), clock);
     metrics = new OperatorMetrics(clock, certificates::end, disks::speeds);
-    backups = new ClusterBackups(client, image, certificates, clock);
+    backups = new ClusterBackups(client, image, certificates, keys, clock);
     var own = new OperatorImage(image, new BootstrapFetch(new ApiServer(client), image));
     objects = new ClusterObjects(client, clock, config.caOverlap(), own, watched);
     rebuildsFirst = new RebuildsFirst(new JetcdMembership(channels));

@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class RecoverySpecReader {
 
+  /** Far above the sessions of known clients, and far below the hour of Kubernetes' Events. */
+  private static final Duration LONGEST_SESSION = Duration.ofMinutes(10);
+
   private final EtcdCluster cluster;
   private final RecoverySpec given;
   private final Objections objections;
@@ -60,7 +63,9 @@ final class RecoverySpecReader {
                 age -> objections.duration("spec.recovery.maxBackupAge", age, "1m", "365d", "2h"))
             .or(() -> BackupAsked.by(cluster).map(backup -> backup.every().multipliedBy(2)))
             .orElse(RecoveryWish.defaults().maxBackupAge()),
-        survivor());
+        survivor(),
+        Optional.of(duration("endLeasesUpTo", given.endLeasesUpTo, "0s", "24h", LONGEST_SESSION))
+            .filter(ttl -> !ttl.isZero()));
   }
 
   private Optional<Integer> survivor() {

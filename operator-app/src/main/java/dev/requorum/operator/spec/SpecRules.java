@@ -5,7 +5,9 @@ import static java.util.Objects.requireNonNullElse;
 import com.google.common.base.Strings;
 import dev.requorum.core.release.EtcdRelease;
 import dev.requorum.fabric8.spec.DestinationSpec;
+import dev.requorum.operator.api.AuthSpec;
 import dev.requorum.operator.api.BootstrapSpec;
+import dev.requorum.operator.api.CompactionSpec;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.api.EtcdClusterSpec;
 import dev.requorum.operator.api.StorageSpec;
@@ -52,6 +54,12 @@ record SpecRules(Objections objections) {
         spec.tls == null || options.stream().noneMatch(o -> o.matches("--?listen-metrics-urls.*")),
         "spec.etcdOptions must not set --listen-metrics-urls together with spec.tls: the operator"
             + " sets it to port 2381");
+    objections.require(
+        !spec.needsTokens() || options.stream().noneMatch(o -> o.matches(AuthSpec.TOKEN_OPTION)),
+        AuthSpec.NO_TOKEN_OPTION);
+    if (spec.compaction != null) {
+      compaction(spec.compaction, options);
+    }
     if (spec.storageSpec != null) {
       storage(spec.storageSpec);
     }
@@ -60,6 +68,16 @@ record SpecRules(Objections objections) {
     if (spec.bootstrap != null) {
       bootstrap(spec, spec.bootstrap);
     }
+  }
+
+  private void compaction(CompactionSpec given, List<String> options) {
+    objections.require((given.keep == null) != (given.revisions == null), CompactionSpec.ONE_OF);
+    if (given.keep != null) {
+      objections.duration("spec.compaction.keep", given.keep, "1s", "720h", "1h");
+    }
+    objections.require(
+        options.stream().noneMatch(o -> o.matches(CompactionSpec.OPTION)),
+        CompactionSpec.NO_OPTIONS);
   }
 
   private void storage(StorageSpec given) {

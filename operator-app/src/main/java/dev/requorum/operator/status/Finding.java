@@ -22,7 +22,8 @@ public record Finding(Type type, Truth truth, Reason reason, String message) {
     BACKED_UP,
     SPACE_LEFT,
     BOOTSTRAPPED,
-    DISKS_FAST;
+    DISKS_FAST,
+    AUTHENTICATION_ON;
 
     String word() {
       return CaseFormat.UPPER_UNDERSCORE.to(CaseFormat.UPPER_CAMEL, name());

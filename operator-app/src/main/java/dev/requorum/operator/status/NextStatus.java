@@ -18,6 +18,7 @@ import dev.requorum.ports.kubernetes.PodView;
 import dev.requorum.ports.kubernetes.WorkloadView;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
+import java.net.URI;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
@@ -36,14 +37,17 @@ record NextStatus(EtcdCluster cluster, StatusReport report, Instant now) {
     EtcdClusterStatus before = requireNonNullElse(cluster.getStatus(), new EtcdClusterStatus());
     boolean hasBackups = cluster.getSpec() != null && cluster.getSpec().backup != null;
     boolean hasBootstrap = cluster.getSpec() != null && cluster.getSpec().bootstrap != null;
+    boolean hasAuth = cluster.getSpec() != null && cluster.getSpec().auth != null;
     EtcdClusterStatus next = report.turn.map(NextStatus::observed).orElseGet(() -> unseen(before));
     next.observedGeneration = cluster.getMetadata().getGeneration();
     next.currentVersion = report.turn.flatMap(NextStatus::version).orElse(before.currentVersion);
+    next.clientURL = report.clientUrl(cluster).map(URI::toString).orElse(null);
     next.backup = hasBackups ? report.backup.orElse(before.backup) : withoutSchedule();
     next.conditions =
         Stream.of(Finding.Type.values())
             .filter(type -> hasBackups || type != Finding.Type.BACKED_UP)
             .filter(type -> hasBootstrap || type != Finding.Type.BOOTSTRAPPED)
+            .filter(type -> hasAuth || type != Finding.Type.AUTHENTICATION_ON)
             .map(type -> report.finding(type).map(this::condition).or(() -> stored(type)))
             .flatMap(Optional::stream)
             .toList();

@@ -7,6 +7,7 @@ import static dev.requorum.operator.status.Finding.Type.PROGRESSING;
 import dev.requorum.core.bootstrap.BootstrapStep;
 import dev.requorum.core.engine.Turn;
 import dev.requorum.fabric8.status.BackupStatus;
+import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.status.Finding.Truth;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.PortRefusal;
@@ -14,6 +15,7 @@ import dev.requorum.ports.Reason;
 import dev.requorum.ports.kubernetes.PodView;
 import dev.requorum.ports.kubernetes.WorkloadView;
 import dev.requorum.ports.record.RecordNotKept;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -31,6 +33,8 @@ public final class StatusReport {
 
   final Optional<Turn> turn;
   Optional<BackupStatus> backup = Optional.empty();
+  private boolean knowsClientUrl;
+  private Optional<URI> clientUrl = Optional.empty();
   private final Map<Finding.Type, Finding> findings = new EnumMap<>(Finding.Type.class);
   private final List<Warning> warnings = new ArrayList<>();
   private boolean busy;
@@ -126,6 +130,19 @@ public final class StatusReport {
   /** Asks for another round soon: work is under way whose end no watch reports. */
   public void busy() {
     busy = true;
+  }
+
+  /** Says at which address clients reach the cluster; empty if it has none. */
+  public void clientUrl(Optional<URI> url) {
+    knowsClientUrl = true;
+    clientUrl = url;
+  }
+
+  /** That address; the stored one if this round has not seen to it. */
+  public Optional<URI> clientUrl(EtcdCluster cluster) {
+    return knowsClientUrl
+        ? clientUrl
+        : Optional.ofNullable(cluster.getStatus()).map(status -> status.clientURL).map(URI::create);
   }
 
   public void backup(BackupStatus status) {

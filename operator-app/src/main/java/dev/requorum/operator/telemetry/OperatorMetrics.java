@@ -9,8 +9,10 @@ import dev.requorum.core.engine.TurnListener;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.telemetry.ClusterGauges.Look;
 import dev.requorum.ports.ClusterRef;
+import dev.requorum.ports.Fact;
 import dev.requorum.ports.etcd.DataHash;
 import dev.requorum.ports.etcd.EtcdView;
+import dev.requorum.ports.etcd.History;
 import dev.requorum.ports.etcd.MemberEndpoint;
 import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.ports.etcd.MemberProbe;
@@ -86,6 +88,11 @@ public final class OperatorMetrics implements TurnListener {
       @Override
       public Optional<Map<MemberId, DataHash>> hashes(List<MemberEndpoint> members) {
         return probe.hashes(members);
+      }
+
+      @Override
+      public Fact<History> history(MemberEndpoint member) {
+        return probe.history(member);
       }
     };
   }

@@ -11,6 +11,8 @@ import dev.requorum.operator.world.OperatorWorld;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceColumnDefinition;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -153,13 +155,41 @@ class CustomResourceDefinitionTest {
           storageSpec: {SHARED, pvcName: a} | storageSpec: {SHARED, pvcName: b} | pvcName is immutable
           storageSpec: {volumeSizeRequest: 1Gi} | storageSpec: {SHARED, pvcName: a} | accessModes is immutable
           tls: {provider: auto} | '' | spec.tls cannot be removed from an existing cluster
+          auth: {}                              | ''                                    | spec.auth cannot be removed from an existing cluster
           """)
-  @DisplayName("refuses to change where the data is, and to remove TLS")
+  @DisplayName("refuses to change where the data is, and to remove TLS or authentication")
   void immutable(String before, String after, String named) {
     String shared = "volumeSizeRequest: 1Gi, accessModes: ReadWriteMany";
     world.create(namespace, manifest(before.replace("SHARED", shared)));
 
     assertRefused(() -> update(after.replace("SHARED", shared)), named);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          access: []                                    | spec.access
+          access: [{prefix: a, permission: read}]       | spec.access[0].permission
+          access: [{permission: Read}]                  | spec.access[0].prefix
+          login: Token                                  | spec.login
+          clusterRef: {name: other}                     | spec.clusterRef is immutable
+          secret: {name: other}                         | spec.secret.name is immutable
+          secret: {keys: {ca: ca.pem}}                  | spec.secret.keys can rename only
+          """)
+  @DisplayName("of EtcdUser refuses an invalid change, and names the field")
+  void user(String change, String named) {
+    world.add(
+        namespace,
+        EtcdUser.class,
+        "app",
+        "spec: {clusterRef: {name: demo}, access: [{prefix: '', permission: Read}]}");
+    var user = world.admin().resources(EtcdUser.class).inNamespace(namespace).withName("app");
+    String patch =
+        Serialization.unmarshal("spec: {%s}".formatted(change), JsonNode.class).toString();
+
+    assertRefused(() -> user.patch(PatchContext.of(PatchType.JSON_MERGE), patch), named);
   }
 
   @Test
@@ -203,7 +233,11 @@ class CustomResourceDefinitionTest {
   }
 
   @ParameterizedTest(name = "deploy/base/crd/{0}")
-  @CsvSource({"crd.yaml, etcdclusters", "etcdbackups.yaml, etcdbackups"})
+  @CsvSource({
+    "crd.yaml, etcdclusters",
+    "etcdbackups.yaml, etcdbackups",
+    "etcdusers.yaml, etcdusers"
+  })
   @DisplayName("is shipped as this build generates it, except for the order of the columns")
   void checkedIn(String file, String plural) throws IOException {
     assertThat(sorted(shipped(file)))

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import dev.requorum.fabric8.objects.ApiServer;
 import dev.requorum.fabric8.status.BackupStatus;
 import dev.requorum.jetcd.TlsIdentity;
+import dev.requorum.jetcd.Tokens;
 import dev.requorum.operator.api.EtcdClusterStatus;
 import dev.requorum.operator.objects.ObjectsFixture;
 import dev.requorum.operator.status.Turns;
@@ -47,7 +48,8 @@ class BackupPodsTest extends ObjectsFixture {
   private static final TlsIdentity OWN = new TlsIdentity("certificate", "key", "ca");
 
   private final ClusterBackups backups =
-      new ClusterBackups(operator, "operator:1", any -> Optional.of(OWN), InstantSource.system());
+      new ClusterBackups(
+          operator, "operator:1", any -> Optional.of(OWN), Tokens.none(), InstantSource.system());
 
   @Test
   @DisplayName("get the text of spec.backup as it is, and not the value of a variable in it")

@@ -55,6 +55,28 @@ class EtcdPodTest {
     assertThat(etcd("").getEnv()).extracting("name").containsExactly("POD_NAME", "POD_NAMESPACE");
   }
 
+  @Test
+  @Tag("A05")
+  @DisplayName("compacts as the manifest asks")
+  void compaction() {
+    assertThat(etcd("compaction: {keep: 1h}").getArgs())
+        .endsWith("--auto-compaction-mode=periodic", "--auto-compaction-retention=1h");
+    assertThat(etcd("compaction: {revisions: 9}").getArgs())
+        .endsWith("--auto-compaction-mode=revision", "--auto-compaction-retention=9");
+  }
+
+  @Test
+  @Tag("A03")
+  @DisplayName(
+      "takes the operator's tokens only if it asks clients for no certificate. Peers always need one")
+  void tokens() {
+    assertThat(etcd("tls: {}, auth: {}")).isEqualTo(etcd("tls: {}"));
+    assertThat(etcd("auth: {}").getArgs()).contains(EtcdTokens.arg());
+    assertThat(etcd("tls: {}, auth: {clientCertificates: false}").getArgs())
+        .contains(EtcdTokens.arg(), "--peer-client-cert-auth")
+        .noneMatch(option -> option.matches("--(client-cert-auth|trusted-ca-file).*"));
+  }
+
   /** Columns: the manifest; a field of the pod, with ETCD for its container; its value, if any. */
   @ParameterizedTest
   @CsvSource(

@@ -5,6 +5,7 @@ import static dev.requorum.operator.world.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.jetcd.TlsIdentities;
+import dev.requorum.jetcd.Tokens;
 import dev.requorum.operator.TestOperator;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.backup.ClusterBackups;
@@ -237,7 +238,8 @@ class BackupsGoOnTest {
   /** Returns the warnings of an operator whose clock is so far ahead. */
   private List<StatusReport.Warning> tendAfter(Duration time) {
     StatusReport report = Turns.healthy().report();
-    new ClusterBackups(client, "operator", TlsIdentities.none(), () -> Instant.now().plus(time))
+    new ClusterBackups(
+            client, "operator", TlsIdentities.none(), Tokens.none(), () -> Instant.now().plus(time))
         .reconcile(cluster.get(), () -> Optional.of(Turns.healthy().turn()), report);
     return report.warnings();
   }

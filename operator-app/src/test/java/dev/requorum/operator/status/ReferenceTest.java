@@ -3,8 +3,12 @@ package dev.requorum.operator.status;
 import static dev.requorum.operator.world.OperatorWorld.read;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.requorum.operator.api.AuthSpec;
+import dev.requorum.operator.api.ClientServiceSpec;
+import dev.requorum.operator.api.CompactionSpec;
 import dev.requorum.operator.api.EtcdBackup;
 import dev.requorum.operator.api.EtcdClusterSpec;
+import dev.requorum.operator.api.EtcdUserSpec;
 import dev.requorum.operator.api.PodTemplate;
 import dev.requorum.operator.api.RecoverySpec;
 import dev.requorum.operator.api.StorageSpec;
@@ -50,6 +54,10 @@ class ReferenceTest {
       classes = {
         EtcdBackup.Spec.class,
         EtcdClusterSpec.class,
+        EtcdUserSpec.class,
+        AuthSpec.class,
+        ClientServiceSpec.class,
+        CompactionSpec.class,
         StorageSpec.class,
         UpkeepSpec.class,
         RecoverySpec.class,

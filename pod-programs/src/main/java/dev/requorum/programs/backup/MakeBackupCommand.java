@@ -7,7 +7,6 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import dev.requorum.core.backup.BackupName;
 import dev.requorum.jetcd.EtcdChannels;
 import dev.requorum.jetcd.MemberContent;
-import dev.requorum.jetcd.TlsIdentity;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.etcd.MemberEndpoint;
 import dev.requorum.ports.task.BackupDescription;
@@ -22,7 +21,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
-import java.util.Optional;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
 
@@ -40,9 +38,9 @@ record MakeBackupCommand(StoreOrder order) {
   private static final Duration PAUSE = Duration.ofMillis(200);
 
   void run(PodFiles place) throws IOException {
-    Optional<TlsIdentity> identity = place.identity();
+
     try (Bucket bucket = new Bucket(order.destination());
-        EtcdChannels channels = new EtcdChannels(any -> identity)) {
+        EtcdChannels channels = place.channels()) {
       String directory = Catalog.directory(order.cluster(), order.uid());
       bucket.list(directory); // soon says what is wrong; a large upload may take longer
       var voters =
@@ -82,7 +80,7 @@ record MakeBackupCommand(StoreOrder order) {
     Instant end = Instant.now().plus(START);
     while (true) {
       try {
-        voters.content().revision(restored);
+        voters.content().requireServing(restored);
         return;
       } catch (PortFailure e) {
         if (Instant.now().isAfter(end)) {

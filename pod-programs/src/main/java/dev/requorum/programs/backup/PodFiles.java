@@ -1,5 +1,6 @@
 package dev.requorum.programs.backup;
 
+import dev.requorum.jetcd.EtcdChannels;
 import dev.requorum.jetcd.TlsIdentity;
 import dev.requorum.ports.task.TaskPaths;
 import java.io.IOException;
@@ -12,7 +13,8 @@ import java.util.Optional;
  *
  * @param scratch a directory with room for the data
  * @param certificates the directory with which members are asked over TLS: {@code tls.crt}, {@code
- *     tls.key} and {@code ca.crt}. It does not exist if they serve in plain text
+ *     tls.key} and {@code ca.crt}. It may have a token, too. It does not exist if members need
+ *     neither
  * @param message what becomes the termination message of the container
  */
 public record PodFiles(Path scratch, Path certificates, Path message) {
@@ -33,8 +35,17 @@ public record PodFiles(Path scratch, Path certificates, Path message) {
     return scratch.resolve("proof.json");
   }
 
-  Optional<TlsIdentity> identity() throws IOException {
-    return Files.isDirectory(certificates)
+  /** Opens the way to the members, with the certificate and the token that the pod has. */
+  EtcdChannels channels() throws IOException {
+    Optional<TlsIdentity> identity = identity();
+    Path file = certificates.resolve(TaskPaths.TOKEN_FILE);
+    Optional<String> token =
+        Files.exists(file) ? Optional.of(Files.readString(file)) : Optional.empty();
+    return new EtcdChannels(any -> identity, any -> token);
+  }
+
+  private Optional<TlsIdentity> identity() throws IOException {
+    return Files.exists(certificates.resolve("tls.crt"))
         ? Optional.of(
             new TlsIdentity(
                 Files.readString(certificates.resolve("tls.crt")),

@@ -2,7 +2,6 @@ package dev.requorum.programs.backup;
 
 import dev.requorum.jetcd.EtcdChannels;
 import dev.requorum.jetcd.MemberContent;
-import dev.requorum.jetcd.TlsIdentity;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.etcd.MemberEndpoint;
 import dev.requorum.ports.task.SaveOrder;
@@ -11,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -27,8 +25,8 @@ record SaveSnapshotCommand(SaveOrder order) {
   private static final int TRIES = 4;
 
   void run(PodFiles place) throws IOException {
-    Optional<TlsIdentity> identity = place.identity();
-    try (EtcdChannels channels = new EtcdChannels(any -> identity)) {
+
+    try (EtcdChannels channels = place.channels()) {
       var all =
           new Voters(
               new MemberContent(channels),

@@ -10,25 +10,31 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
- * The commands that read and drain a member's data directory. None writes to the original.
+ * The commands that read and drain a member's data directory, and end the sessions in a new one.
+ * None writes to the original.
  *
  * @param message the file for the container's termination message
  */
 public record DiskCommands(Path message, PrintStream out, PrintStream err) {
-  private static final Map<String, String> USAGE =
+  /** What a command takes, and a pattern for its last word. */
+  private record Usage(String words, String last) {}
+
+  private static final Map<String, Usage> USAGE =
       Map.of(
-          TaskCommands.READ_DISK, "DIRECTORY thorough|quick",
-          TaskCommands.PREPARE_DRAIN, "DIRECTORY COPY",
-          TaskCommands.FINISH_DRAIN, "COPY DATABASE");
+          TaskCommands.READ_DISK, new Usage("DIRECTORY thorough|quick", "thorough|quick"),
+          TaskCommands.PREPARE_DRAIN, new Usage("DIRECTORY COPY", ".+"),
+          TaskCommands.FINISH_DRAIN, new Usage("COPY DATABASE", ".+"),
+          TaskCommands.END_SESSIONS, new Usage("DIRECTORY SECONDS", "[0-9]{1,18}"));
 
   /** Runs the command that the first word names, and returns its exit code. */
   public int run(List<String> words) {
     String name = words.get(0);
-    boolean reads = name.equals(TaskCommands.READ_DISK);
-    if (words.size() != 3 || (reads && !words.get(2).matches("thorough|quick"))) {
-      err.printf("usage: %s %s%n", name, USAGE.get(name));
+    Usage usage = Optional.ofNullable(USAGE.get(name)).orElseThrow();
+    if (words.size() != 3 || !words.get(2).matches(usage.last())) {
+      err.printf("usage: %s %s%n", name, usage.words());
       return 2;
     }
     Path directory = Path.of(words.get(1));
@@ -36,13 +42,25 @@ public record DiskCommands(Path message, PrintStream out, PrintStream err) {
       switch (name) {
         case TaskCommands.READ_DISK ->
             report(DataDirectory.read(directory, words.get(2).equals("thorough")));
+        case TaskCommands.END_SESSIONS -> endSessions(directory, Long.parseLong(words.get(2)));
         case TaskCommands.PREPARE_DRAIN -> Drain.prepare(directory, Path.of(words.get(2)));
         default -> Drain.finish(directory, Path.of(words.get(2)), Drain.PATIENCE);
       }
       return 0;
     } catch (IOException e) {
       err.println(e instanceof FileSystemException ? e.toString() : e.getMessage());
-      return reads ? 1 : TaskCommands.NOT_DRAINED;
+      return name.endsWith("-drain") ? TaskCommands.NOT_DRAINED : 1;
+    }
+  }
+
+  /** The files of a future etcd must not keep its cluster from being rebuilt. */
+  private void endSessions(Path directory, long seconds) throws IOException {
+    try {
+      int ended = Leases.revokeUpTo(directory, seconds);
+      out.printf("revoked %d leases with a TTL of up to %d s%n", ended, seconds);
+      Files.writeString(message, Integer.toString(ended));
+    } catch (NotUnderstood e) {
+      err.println("revoked no lease: " + e.getMessage());
     }
   }
 

@@ -7,10 +7,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * A protobuf message with numbers and bytes in fields 1 to 7, as in etcd's WAL. Others are skipped.
+ * A protobuf message with numbers and bytes in fields 1 to 9, as in etcd's WAL. Others are skipped.
  */
 final class Message {
-  private static final int FIELDS = 8;
+  private static final int FIELDS = 10;
   private static final int NUMBER = 0;
   private static final int BYTES = 2;
 
@@ -74,10 +74,17 @@ final class Message {
       write(fields.get(i), out);
     }
     if (last.length > 0) {
-      write((fields.size() + 1L) << 3 | BYTES, out);
-      write(last.length, out);
-      out.writeBytes(last);
+      out.writeBytes(field(fields.size() + 1, last));
     }
+    return out.toByteArray();
+  }
+
+  /** Encodes one field. A message is its fields, one after the other. */
+  static byte[] field(int number, byte[] value) {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    write((long) number << 3 | BYTES, out);
+    write(value.length, out);
+    out.writeBytes(value);
     return out.toByteArray();
   }
 

@@ -10,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -17,6 +18,7 @@ import java.util.stream.Stream;
 
 /** What a member's WAL says as a whole. It keeps no entries. */
 final class Wal {
+  static final long REQUEST = 0;
   static final long CHANGE_OF_MEMBERSHIP = 1;
 
   private static final long LAST_ENTRY_TYPE = 2;
@@ -162,17 +164,28 @@ final class Wal {
     return reachesBackTo <= index;
   }
 
+  /** The index up to which its entries are marked as committed. */
+  long commit() {
+    return commit;
+  }
+
   /** Adds entries of this type to a whole WAL, and marks all entries as committed. */
   void commitAll(long type, List<byte[]> entries) throws IOException {
-    WalRecords.End at = end.orElseThrow();
+    commitAfter(last.index(), type, entries);
+  }
+
+  /** The same, in place of the entries after this index. */
+  void commitAfter(long kept, long type, List<byte[]> entries) throws IOException {
     long latestTerm = Math.max(term, last.term());
-    long index = last.index();
+    long index = kept;
+    List<byte[]> records = new ArrayList<>();
     for (byte[] entry : entries) {
-      at =
-          WalRecords.append(
-              at, WalRecords.ENTRY, Message.encode(List.of(type, latestTerm, ++index), entry));
+      records.add(Message.encode(List.of(type, latestTerm, ++index), entry));
     }
+    WalRecords.End at = WalRecords.append(end.orElseThrow(), WalRecords.ENTRY, records);
     WalRecords.append(
-        at, WalRecords.HARD_STATE, Message.encode(List.of(latestTerm, vote, index), new byte[0]));
+        at,
+        WalRecords.HARD_STATE,
+        List.of(Message.encode(List.of(latestTerm, vote, index), new byte[0])));
   }
 }

@@ -2,6 +2,7 @@ package dev.requorum.programs.disk;
 
 import dev.requorum.programs.bolt.DamagedFile;
 import java.io.BufferedInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.RandomAccessFile;
@@ -132,24 +133,30 @@ final class WalRecords {
     return false;
   }
 
-  /** Cuts the file off at this end, and adds a record. Returns the new end. */
-  static End append(End end, long type, byte[] data) throws IOException {
+  /** Cuts the file off at this end, and adds records of one type. Returns the new end. */
+  static End append(End end, long type, List<byte[]> records) throws IOException {
     CRC32C next = continuing(end.checksum());
-    next.update(data);
-    byte[] record = Message.encode(List.of(type, next.getValue()), data);
-    int padding = -record.length & 7;
-    ByteBuffer framed =
-        ByteBuffer.allocate(Long.BYTES + record.length + padding).order(ByteOrder.LITTLE_ENDIAN);
-    framed
-        .putLong(record.length | (padding == 0 ? 0 : (PADDED | padding) << LENGTH_BITS))
-        .put(record);
+    ByteArrayOutputStream all = new ByteArrayOutputStream();
+    for (byte[] data : records) {
+      next.update(data);
+      all.writeBytes(framed(Message.encode(List.of(type, next.getValue()), data)));
+    }
     try (RandomAccessFile file = new RandomAccessFile(end.file().toFile(), "rw")) {
       file.setLength(end.offset());
       file.seek(end.offset());
-      file.write(framed.array());
+      file.write(all.toByteArray());
       file.getFD().sync();
     }
-    return new End(end.file(), end.offset() + framed.capacity(), (int) next.getValue());
+    return new End(end.file(), end.offset() + all.size(), (int) next.getValue());
+  }
+
+  private static byte[] framed(byte[] record) {
+    int padding = -record.length & 7;
+    return ByteBuffer.allocate(Long.BYTES + record.length + padding)
+        .order(ByteOrder.LITTLE_ENDIAN)
+        .putLong(record.length | (padding == 0 ? 0 : (PADDED | padding) << LENGTH_BITS))
+        .put(record)
+        .array();
   }
 
   /**

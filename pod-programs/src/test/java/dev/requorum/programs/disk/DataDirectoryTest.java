@@ -198,7 +198,7 @@ class DataDirectoryTest {
           WalRecords.append(
               end,
               WalRecords.ENTRY,
-              Message.encode(List.of(0L, last.term(), index), new byte[1 << 20]));
+              List.of(Message.encode(List.of(0L, last.term(), index), new byte[1 << 20])));
     }
 
     Process java =
@@ -226,7 +226,8 @@ class DataDirectoryTest {
   }
 
   private void append(long type, Long... fields) throws IOException {
-    WalRecords.append(Samples.end(directory), type, Message.encode(List.of(fields), new byte[0]));
+    WalRecords.append(
+        Samples.end(directory), type, List.of(Message.encode(List.of(fields), new byte[0])));
   }
 
   private LogPosition last() throws IOException {

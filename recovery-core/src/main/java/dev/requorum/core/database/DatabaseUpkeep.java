@@ -42,6 +42,15 @@ public final class DatabaseUpkeep {
     return Defragmentation.decide(goal, turn, record).isPresent();
   }
 
+  /** The member that is being defragmented, or with which {@link #advance} would begin. */
+  public Optional<String> resting(UpkeepGoal goal, Turn turn, boolean mayBegin) {
+    return running
+        .map(Running::step)
+        .or(() -> Defragmentation.decide(goal, turn, record).filter(any -> mayBegin))
+        .filter(UpkeepStep.Defragment.class::isInstance)
+        .flatMap(UpkeepStep::tried);
+  }
+
   /** Whether a step has begun, and was not seen to end. */
   public boolean isBusy() {
     return running.isPresent();

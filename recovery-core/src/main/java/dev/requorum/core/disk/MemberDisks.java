@@ -2,6 +2,7 @@ package dev.requorum.core.disk;
 
 import dev.requorum.core.Observation;
 import dev.requorum.core.internal.Sha256;
+import dev.requorum.core.internal.quorum.QuorumRule;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.core.quorum.Voter;
 import dev.requorum.ports.Fact;
@@ -173,5 +174,27 @@ public record MemberDisks(Observation seen, RecoveryRecord record) {
     return found(member)
         .map(disk -> DiskWords.of(disk, isOwn(disk, member.id())))
         .orElseGet(() -> "is unknown: " + reading.result().get().why().orElse("its etcd uses it"));
+  }
+
+  /**
+   * Whether the member's disk is whole, and has the latest log of a majority of the voters. Such a
+   * log could have won an election, so it has every entry that was ever committed.
+   */
+  public boolean hasAllAcknowledged(MemberId member) {
+    return of(member)
+        .filter(own -> own.state() == DiskContent.State.WHOLE)
+        .filter(this::isBestOfMajority)
+        .isPresent();
+  }
+
+  private boolean isBestOfMajority(DiskContent own) {
+    DiskContent.Log log = own.log().orElseThrow();
+    List<MemberId> voters = own.database().orElseThrow().voters();
+    long noLater =
+        voters.stream()
+            .flatMap(id -> of(id).flatMap(DiskContent::log).stream())
+            .filter(other -> other.last().compareTo(log.last()) <= 0)
+            .count();
+    return !log.changesMembership() && noLater >= QuorumRule.majority(voters.size());
   }
 }

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("The upkeep of a cluster")
@@ -45,6 +46,18 @@ class DatabaseUpkeepTest {
             calls.add("defragment " + member.name());
             return () -> end;
           });
+
+  @Test
+  @Tag("A02")
+  @DisplayName("names the member that clients should avoid, before and while it is defragmented")
+  void resting() {
+    assertThat(upkeep.resting(GOAL, look.turn(), false)).isEmpty();
+    assertThat(upkeep.resting(GOAL, look.turn(), true)).contains("demo-1");
+
+    advance();
+
+    assertThat(upkeep.resting(GOAL, allOf(COMPACT).turn(), false)).contains("demo-1");
+  }
 
   @Test
   @DisplayName("begins no second member before the first has ended")

@@ -117,6 +117,11 @@ final class AuditedRecords implements RecoveryRecords, Announcer {
             certain ->
                 world.durability.mustHaveKept(
                     certain, incident.newDirectory().orElseThrow(), epoch));
+    boolean sessionsLive =
+        world.longestSession.isPresent()
+            && incident.newDirectory().filter(world.durability.withoutSessions::contains).isEmpty();
+    world.forbid(
+        epoch.lostWrites > 0 && sessionsLive, "%s lost writes, and kept the sessions", epoch);
     long kept = told.retainedRevision();
     long began = epoch.origin.orElseThrow().retained();
     boolean exact = incident.plan().flatMap(RecoveryPlan::backup).isPresent();

@@ -325,8 +325,14 @@ final class Catalogue {
         new PlantedBug(
             "one disk is proof",
             "the log of one disk is said to have every acknowledged write",
-            "internal.rebuild.WholeLog",
+            "disk.MemberDisks",
             "noLater >= QuorumRule.majority(voters.size())",
-            "noLater >= 1"));
+            "noLater >= 1"),
+        new PlantedBug(
+            "sessions kept",
+            "a rebuild that loses writes keeps the leases of sessions",
+            "internal.rebuild.Sessions",
+            "recovery().longestSession();",
+            "recovery().longestSession().filter(Duration::isZero);"));
   }
 }

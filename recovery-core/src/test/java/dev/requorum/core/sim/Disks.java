@@ -111,6 +111,9 @@ final class Disks {
             ? copy
             : newCluster(copy, order.drains() ? from.revision : from.flushedRevision, order));
     world.durability.offered(order.directory(), from);
+    if (order.longestSession().isPresent()) {
+      world.durability.withoutSessions.add(to);
+    }
     return Optional.empty();
   }
 

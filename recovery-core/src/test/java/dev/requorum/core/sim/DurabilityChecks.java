@@ -4,9 +4,11 @@ import dev.requorum.ports.record.Kept;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Checks what clients were promised. Only a rebuild may lose an acknowledged write, and no former
@@ -16,6 +18,9 @@ final class DurabilityChecks {
 
   /** The newest life that ever had a leader. */
   Epoch newest = new Epoch(0, Optional.empty());
+
+  /** The new directories in which the sessions were ended. */
+  final Set<String> withoutSessions = new HashSet<>();
 
   private final List<Epoch> epochs = new ArrayList<>(List.of(newest));
   private final Map<String, DataDir> originals = new HashMap<>();

@@ -5,9 +5,13 @@ import dev.requorum.ports.kubernetes.RestoreView;
 import dev.requorum.ports.kubernetes.RestoreView.Cause;
 import dev.requorum.ports.kubernetes.RestoreView.State;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /** The pod of a restore: it runs once. */
 final class RestorePod extends Pod {
+
+  /** So many clients hold a session at any time. */
+  private static final int SESSIONS = 2;
 
   final RestoreOrder order;
   int deletions;
@@ -39,6 +43,9 @@ final class RestorePod extends Pod {
         detail,
         cause,
         Optional.empty(),
-        order.drains());
+        order.drains(),
+        state == State.SUCCEEDED && order.longestSession().isPresent()
+            ? OptionalInt.of(SESSIONS)
+            : OptionalInt.empty());
   }
 }

@@ -390,4 +390,9 @@ public final class Sandbox {
             .filter(kept -> kept.incident().equals(incident))
             .anyMatch(kept -> claim.data(kept.directory()).isPresent());
   }
+
+  /** The owner asks that a rebuild keeps all leases. */
+  public void keepAllLeases() {
+    world.longestSession = Optional.empty();
+  }
 }

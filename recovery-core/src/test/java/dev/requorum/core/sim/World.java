@@ -76,6 +76,7 @@ final class World {
   Optional<String> acknowledged = Optional.empty();
   Optional<String> approved = Optional.empty();
   Optional<Integer> chosen = Optional.empty();
+  Optional<Duration> longestSession = Optional.of(Duration.ofMinutes(10));
   Optional<Instant> compareAfter = Optional.empty();
 
   private final SplittableRandom chance;
@@ -108,7 +109,12 @@ final class World {
   ClusterGoal goal() {
     RecoveryWish wish =
         new RecoveryWish(
-            mode, Optional.of(strategy), approved, RecoveryWish.defaults().maxBackupAge(), chosen);
+            mode,
+            Optional.of(strategy),
+            approved,
+            RecoveryWish.defaults().maxBackupAge(),
+            chosen,
+            longestSession);
     return new ClusterGoal(CLUSTER, size, ClusterGoal.Scheme.HTTP, acknowledged, wish)
         .comparingAfter(compareAfter);
   }

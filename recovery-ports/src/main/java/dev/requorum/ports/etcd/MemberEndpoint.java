@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param clientUrl a URL with a literal address if possible: the JVM caches a failed DNS look-up
  *     for 10 s
  * @param peerUrl where it listens for other members; empty to skip that port
- * @param cluster whose certificates are used over TLS; empty for a member in plain text
+ * @param cluster whose certificates and tokens are used; empty for a member that needs neither
  */
 public record MemberEndpoint(
     String name, URI clientUrl, Optional<URI> peerUrl, Optional<ClusterRef> cluster) {

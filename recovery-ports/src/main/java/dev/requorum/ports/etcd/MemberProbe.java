@@ -1,5 +1,6 @@
 package dev.requorum.ports.etcd;
 
+import dev.requorum.ports.Fact;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,5 +42,10 @@ public interface MemberProbe {
    */
   default Optional<Map<MemberId, DataHash>> hashes(List<MemberEndpoint> members) {
     return Optional.empty();
+  }
+
+  /** Asks a member how much history it keeps. That is unknown in the default implementation. */
+  default Fact<History> history(MemberEndpoint member) {
+    return Fact.unknown("this adapter does not count revisions");
   }
 }

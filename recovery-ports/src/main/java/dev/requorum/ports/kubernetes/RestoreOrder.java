@@ -1,6 +1,7 @@
 package dev.requorum.ports.kubernetes;
 
 import java.net.URI;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -14,6 +15,8 @@ import java.util.Optional;
  * @param backup the name of the backup to restore; empty to use the member's data
  * @param drains whether the entries that only the member's log has are kept, too. {@link
  *     RestoreView#drains} says whether that is done
+ * @param longestSession leases with a TTL up to this end before the member serves from the new
+ *     directory. {@link RestoreView#endedSessions} says whether that is done
  */
 public record RestoreOrder(
     String survivor,
@@ -22,7 +25,21 @@ public record RestoreOrder(
     String directory,
     Optional<NewCluster> newCluster,
     Optional<String> backup,
-    boolean drains) {
+    boolean drains,
+    Optional<Duration> longestSession) {
+
+  /** Creates an order that keeps all leases. */
+  public RestoreOrder(
+      String survivor,
+      String volumeUid,
+      Optional<String> from,
+      String directory,
+      Optional<NewCluster> newCluster,
+      Optional<String> backup,
+      boolean drains) {
+    this(survivor, volumeUid, from, directory, newCluster, backup, drains, Optional.empty());
+  }
+
   /** Creates an order that does not drain. */
   public RestoreOrder(
       String survivor,
@@ -68,5 +85,14 @@ public record RestoreOrder(
     if (from.equals(Optional.of(directory))) {
       throw new IllegalArgumentException("nothing is restored into itself: " + directory);
     }
+  }
+
+  public RestoreOrder withoutDraining() {
+    return new RestoreOrder(
+        survivor, volumeUid, from, directory, newCluster, backup, false, longestSession);
+  }
+
+  public RestoreOrder keepingLeases() {
+    return new RestoreOrder(survivor, volumeUid, from, directory, newCluster, backup, drains);
   }
 }

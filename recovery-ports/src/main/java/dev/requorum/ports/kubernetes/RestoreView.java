@@ -2,6 +2,7 @@ package dev.requorum.ports.kubernetes;
 
 import java.time.Instant;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * The pod that restores a survivor's database, as the API server knows it. It runs once and is
@@ -14,6 +15,8 @@ import java.util.Optional;
  * @param stuckSince when it was created, if none of its containers has started and Kubernetes
  *     reports an obstacle, such as a volume that cannot be mounted
  * @param drains whether it keeps the entries that only the member's log has
+ * @param endedSessions how many leases it has ended; empty until it has succeeded, and if it has
+ *     left the leases as they were
  */
 public record RestoreView(
     String pod,
@@ -25,7 +28,35 @@ public record RestoreView(
     String detail,
     Cause cause,
     Optional<Instant> stuckSince,
-    boolean drains) {
+    boolean drains,
+    OptionalInt endedSessions) {
+
+  /** Creates a view of a pod that keeps all leases. */
+  public RestoreView(
+      String pod,
+      String uid,
+      String directory,
+      State state,
+      Optional<String> node,
+      boolean terminating,
+      String detail,
+      Cause cause,
+      Optional<Instant> stuckSince,
+      boolean drains) {
+    this(
+        pod,
+        uid,
+        directory,
+        state,
+        node,
+        terminating,
+        detail,
+        cause,
+        stuckSince,
+        drains,
+        OptionalInt.empty());
+  }
+
   /** Creates a view of a pod that does not drain. */
   public RestoreView(
       String pod,

@@ -18,6 +18,8 @@ import java.util.OptionalLong;
  *     hash, so it applies to no other plan
  * @param drains whether the survivor's log has entries that its database lacks
  * @param unusableVolumes the uids of the voters' claims whose database was found damaged or missing
+ * @param complete whether the disks show that the survivor has every acknowledged write. That is
+ *     checked again when no member can run
  */
 public record RecoveryPlan(
     Strategy strategy,
@@ -29,7 +31,35 @@ public record RecoveryPlan(
     Optional<Backup> backup,
     String hash,
     boolean drains,
-    List<String> unusableVolumes) {
+    List<String> unusableVolumes,
+    boolean complete) {
+
+  /** Creates a plan that may lose writes. */
+  public RecoveryPlan(
+      Strategy strategy,
+      String why,
+      Survivor survivor,
+      long revisionBump,
+      List<PassedOver> passedOver,
+      OptionalLong databaseBytes,
+      Optional<Backup> backup,
+      String hash,
+      boolean drains,
+      List<String> unusableVolumes) {
+    this(
+        strategy,
+        why,
+        survivor,
+        revisionBump,
+        passedOver,
+        databaseBytes,
+        backup,
+        hash,
+        drains,
+        unusableVolumes,
+        false);
+  }
+
   /** Creates a plan for which no disk was read. */
   public RecoveryPlan(
       Strategy strategy,

@@ -2,6 +2,7 @@ package dev.requorum.ports.record;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /**
@@ -18,6 +19,8 @@ import java.util.OptionalLong;
  * @param whyNotDrained why such entries are not kept
  * @param kept what the directory is certain to have; empty if nothing is, and before the point of
  *     no return
+ * @param endedSessions how many leases end before the survivor serves; empty if the leases were
+ *     left as they were, and before the point of no return
  */
 public record RestoreTry(
     int number,
@@ -26,7 +29,29 @@ public record RestoreTry(
     List<String> unusableFiles,
     boolean drains,
     Optional<String> whyNotDrained,
-    Optional<Kept> kept) {
+    Optional<Kept> kept,
+    OptionalInt endedSessions) {
+
+  /** Creates a try that has ended no sessions. */
+  public RestoreTry(
+      int number,
+      OptionalLong capacity,
+      boolean unusable,
+      List<String> unusableFiles,
+      boolean drains,
+      Optional<String> whyNotDrained,
+      Optional<Kept> kept) {
+    this(
+        number,
+        capacity,
+        unusable,
+        unusableFiles,
+        drains,
+        whyNotDrained,
+        kept,
+        OptionalInt.empty());
+  }
+
   /** Creates a try that does not drain. */
   public RestoreTry(
       int number, OptionalLong capacity, boolean unusable, List<String> unusableFiles) {
@@ -46,11 +71,13 @@ public record RestoreTry(
   }
 
   public RestoreTry asUnusable() {
-    return new RestoreTry(number, capacity, true, unusableFiles, drains, whyNotDrained, kept);
+    return new RestoreTry(
+        number, capacity, true, unusableFiles, drains, whyNotDrained, kept, endedSessions);
   }
 
   public RestoreTry withUnusableFiles(List<String> names) {
-    return new RestoreTry(number, capacity, unusable, names, drains, whyNotDrained, kept);
+    return new RestoreTry(
+        number, capacity, unusable, names, drains, whyNotDrained, kept, endedSessions);
   }
 
   /** The try after this one, on a volume of this capacity. */
@@ -60,15 +87,22 @@ public record RestoreTry(
   }
 
   public RestoreTry draining() {
-    return new RestoreTry(number, capacity, unusable, unusableFiles, true, Optional.empty(), kept);
+    return new RestoreTry(
+        number, capacity, unusable, unusableFiles, true, Optional.empty(), kept, endedSessions);
   }
 
   public RestoreTry notDraining(String why) {
-    return new RestoreTry(number, capacity, unusable, unusableFiles, false, Optional.of(why), kept);
+    return new RestoreTry(
+        number, capacity, unusable, unusableFiles, false, Optional.of(why), kept, endedSessions);
   }
 
   public RestoreTry keeping(Optional<Kept> certain) {
     return new RestoreTry(
-        number, capacity, unusable, unusableFiles, drains, whyNotDrained, certain);
+        number, capacity, unusable, unusableFiles, drains, whyNotDrained, certain, endedSessions);
+  }
+
+  public RestoreTry ending(OptionalInt sessions) {
+    return new RestoreTry(
+        number, capacity, unusable, unusableFiles, drains, whyNotDrained, kept, sessions);
   }
 }

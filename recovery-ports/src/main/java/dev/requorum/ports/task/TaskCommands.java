@@ -44,6 +44,13 @@ public final class TaskCommands {
    */
   public static final String COPY_AND_COMMIT = "copy-and-commit";
 
+  /**
+   * Takes a data directory on which no etcd has run, and a number of seconds. Revokes the leases
+   * with a TTL up to that. Its termination message is their number, or nothing if it does not
+   * understand the files.
+   */
+  public static final String END_SESSIONS = "end-sessions";
+
   /** The exit code of {@value #CHECK_DATA} if the data is a copy of another cluster's. */
   public static final int COPIED = 3;
 

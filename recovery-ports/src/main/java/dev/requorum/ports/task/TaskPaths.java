@@ -22,5 +22,8 @@ public final class TaskPaths {
    */
   public static final String TLS_PROXY = "http://127.0.0.1:2378";
 
+  /** Beside the certificates, if the members take a token. */
+  public static final String TOKEN_FILE = "token";
+
   private TaskPaths() {}
 }

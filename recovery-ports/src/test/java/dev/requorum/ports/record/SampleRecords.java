@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /** Records that between them have each field present once and absent once. */
@@ -32,7 +33,8 @@ public final class SampleRecords {
         completed(),
         fromBackup(),
         fromEarlierBackup(),
-        fromDisks());
+        fromDisks(),
+        withoutSessions());
   }
 
   /** A cluster that comes back from a backup, since all of its volumes are lost. */
@@ -49,6 +51,23 @@ public final class SampleRecords {
     var unusable = List.of(new UnusableBackup(newest, "it was damaged after it was stored"));
     Incident incident = fromBackup().incident().orElseThrow();
     return rebuilding().withIncident(Optional.of(Copy.with(incident, "unusableBackups", unusable)));
+  }
+
+  /** A rebuild that was planned as complete, and had to end the sessions after all. */
+  public static RecoveryRecord withoutSessions() {
+    Incident incident = fromDisks().incident().orElseThrow();
+    RecoveryPlan plan = Copy.with(incident.plan().orElseThrow(), "complete", true);
+    RestoreTry tried =
+        incident.restore().orElseThrow().keeping(Optional.empty()).ending(OptionalInt.of(3));
+    Commitment commitment =
+        Copy.with(incident.commitment().orElseThrow(), "restore", Optional.of(tried));
+    return fromDisks()
+        .withIncident(
+            Optional.of(
+                Copy.with(
+                    Copy.with(incident, "plan", Optional.of(plan)),
+                    "commitment",
+                    Optional.of(commitment))));
   }
 
   /**

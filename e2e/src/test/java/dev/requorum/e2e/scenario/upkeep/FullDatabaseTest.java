@@ -5,15 +5,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.requorum.e2e.stage.EtcdHttpClient;
 import dev.requorum.e2e.stage.Scenario;
 import java.io.UncheckedIOException;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag(Scenario.ASSURANCE)
-@DisplayName("A full database with passwords")
+@DisplayName("A full database")
 class FullDatabaseTest extends Scenario {
+
+  private static final String POD_NAME = "statefulset.kubernetes.io/pod-name";
+
   @Test
-  @DisplayName("accepts writes again after a compaction, as soon as spec.upkeep allows it")
+  @DisplayName(
+      "with passwords accepts writes again after a compaction, as soon as spec.upkeep allows it")
   void heals() {
     // It does not compact by itself, or it would not fill up.
     start("etcdOptions: [--quota-backend-bytes=16000000], upkeep: {enabled: false}");
@@ -25,13 +33,40 @@ class FullDatabaseTest extends Scenario {
     applications.of(cluster).requirePasswords("requorum", "demo");
 
     member(0).etcdctl("compact", "--physical", String.valueOf(member(0).status().revision()));
+    Set<String> onlyTargets = ConcurrentHashMap.newKeySet();
+    var service = client.services().withName("demo-client");
     cluster.change("upkeep: null");
 
-    cluster.awaitHealthy();
+    cluster.await(
+        "all members are healthy again",
+        () -> {
+          Optional.ofNullable(service.require().getSpec().getSelector().get(POD_NAME))
+              .ifPresent(onlyTargets::add);
+          return cluster.isHealthy();
+        });
+    assertThat(onlyTargets).as("the leader, and its successor").hasSizeGreaterThan(1);
+    cluster.await(
+        "clients come to all members",
+        () -> !service.require().getSpec().getSelector().containsKey(POD_NAME));
     assertThat(cluster.condition("SpaceLeft").getStatus()).isEqualTo("True");
     applications.awaitWrites();
     member(0).put("after", "the alarm");
     assertThat(member(2).has(keys)).isTrue();
+  }
+
+  @Test
+  @Tag("A05")
+  @DisplayName("says that history fills it, and is healed by spec.compaction")
+  void history() {
+    start("etcdOptions: [--quota-backend-bytes=16000000]");
+    EtcdHttpClient writer = EtcdHttpClient.of(cluster);
+    IntStream.range(0, 100).forEach(version -> writer.put(member(0), "large", "x".repeat(128_000)));
+    cluster.awaitMessage("SpaceLeft", "Most of its values are history: set spec.compaction");
+
+    cluster.change("compaction: {keep: 2s}");
+
+    cluster.awaitCondition("SpaceLeft", "True");
+    applications.awaitWrites();
   }
 
   /** Overwrites some keys, and says whether the database is full. */

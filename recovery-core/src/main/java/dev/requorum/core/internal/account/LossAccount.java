@@ -24,6 +24,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -80,7 +81,20 @@ public final class LossAccount {
         Optional.of(now.clusterId()),
         plan.revisionBump(),
         original(record, seen.workload()),
-        message);
+        message + sessions(seen, tried, kept));
+  }
+
+  private static String sessions(
+      Observation seen, Optional<RestoreTry> tried, Optional<Kept> kept) {
+    OptionalInt ended = tried.map(RestoreTry::endedSessions).orElse(OptionalInt.empty());
+    if (ended.isPresent()) {
+      return "; %d %s ended"
+          .formatted(ended.getAsInt(), ended.getAsInt() == 1 ? "session was" : "sessions were");
+    }
+    return seen.goal().recovery().longestSession().isPresent()
+            && !kept.equals(Optional.of(Kept.ALL_ACKNOWLEDGED))
+        ? "; sessions could not be ended"
+        : "";
   }
 
   private static String message(

@@ -52,7 +52,8 @@ public record PlanDraft(RecoveryPolicy policy, String incident) {
         disks.of(plan.survivor().id()).filter(DiskContent::hasUnappliedEntries).isPresent(),
         now.assessment().voters().stream()
             .flatMap(voter -> disks.unusableVolume(voter).stream())
-            .toList());
+            .toList(),
+        plan.backup().isEmpty() && disks.hasAllAcknowledged(plan.survivor().id()));
   }
 
   RecoveryPlan ofBackup(Situation now, StrategyChoice choice) {

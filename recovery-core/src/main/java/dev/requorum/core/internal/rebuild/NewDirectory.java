@@ -80,7 +80,8 @@ record NewDirectory(RebuildContext context) {
             directory,
             copies ? Optional.empty() : Optional.of(newCluster(directory)),
             context.backupFile(tried),
-            tried.drains());
+            tried.drains(),
+            Sessions.toEnd(context, tried));
     String message =
         "%s the data of %s into directory %s"
             .formatted(copies ? "Copying" : "Restoring", context.plan.source(), directory);

@@ -2,10 +2,8 @@ package dev.requorum.core.internal.rebuild;
 
 import dev.requorum.core.Decision;
 import dev.requorum.core.Messages;
-import dev.requorum.core.internal.quorum.QuorumRule;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.disk.DiskContent;
-import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.ports.kubernetes.RestoreView;
 import dev.requorum.ports.record.Kept;
 import dev.requorum.ports.record.RestoreTry;
@@ -25,7 +23,8 @@ record WholeLog(RebuildContext context, RestoreView pod, RestoreTry tried) {
   private static final Duration PATIENCE_FOR_BACKUP = Duration.ofMinutes(2);
 
   /**
-   * Waits for the readings, and has the try repeated if it left entries behind that can be kept.
+   * Waits for the readings. Has the try repeated if it left entries behind that can be kept, or if
+   * it kept the sessions although writes may be lost.
    */
   Optional<Decision> check() {
     List<String> unread = context.now.disks().beingRead();
@@ -41,15 +40,26 @@ record WholeLog(RebuildContext context, RestoreView pod, RestoreTry tried) {
           "Reading the disks of %s, now that no member can run".formatted(Messages.names(unread)));
     }
     boolean untried = !tried.drains() && tried.whyNotDrained().isEmpty();
-    return untried && disk().filter(DiskContent::hasUnappliedEntries).isPresent()
-        ? context
-            .noting(draft -> draft.restoring(tried.asUnusable().draining()))
-            .discard(pod, Reason.RESTORING, "the log of the survivor has later entries")
+    if (untried && disk().filter(DiskContent::hasUnappliedEntries).isPresent()) {
+      return repeat(tried.draining(), "the log of the survivor has later entries");
+    }
+    return Sessions.wereKeptWrongly(context, result())
+        ? repeat(tried, "writes may be lost, so sessions have to end")
         : Optional.empty();
+  }
+
+  private Optional<Decision> repeat(RestoreTry next, String why) {
+    return context
+        .noting(draft -> draft.restoring(next.asUnusable()))
+        .discard(pod, Reason.RESTORING, why);
   }
 
   /** The try as it is recorded with the point of no return. */
   RestoreTry result() {
+    return withLog().ending(pod.endedSessions());
+  }
+
+  private RestoreTry withLog() {
     Optional<DiskContent> disk = disk();
     if (disk.filter(own -> own.state() == DiskContent.State.WAL_DAMAGED).isPresent()
         && !pod.drains()) {
@@ -61,19 +71,11 @@ record WholeLog(RebuildContext context, RestoreView pod, RestoreTry tried) {
     return tried.keeping(
         disk.filter(own -> own.state() == DiskContent.State.WHOLE)
             .filter(own -> pod.drains() || !own.hasUnappliedEntries())
-            .map(own -> isBestOfMajority(own) ? Kept.ALL_ACKNOWLEDGED : Kept.ALL_OF_ITS_DISK));
-  }
-
-  /** Such a log could have won an election, so it has every entry that was ever committed. */
-  private boolean isBestOfMajority(DiskContent own) {
-    DiskContent.Log log = own.log().orElseThrow();
-    List<MemberId> voters = own.database().orElseThrow().voters();
-    long noLater =
-        voters.stream()
-            .flatMap(id -> context.now.disks().of(id).flatMap(DiskContent::log).stream())
-            .filter(other -> other.last().compareTo(log.last()) <= 0)
-            .count();
-    return !log.changesMembership() && noLater >= QuorumRule.majority(voters.size());
+            .map(
+                own ->
+                    context.now.disks().hasAllAcknowledged(context.survivor.id())
+                        ? Kept.ALL_ACKNOWLEDGED
+                        : Kept.ALL_OF_ITS_DISK));
   }
 
   private Optional<DiskContent> disk() {

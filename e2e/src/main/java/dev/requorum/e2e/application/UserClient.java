@@ -1,0 +1,108 @@
+package dev.requorum.e2e.application;
+
+import com.google.protobuf.ByteString;
+import dev.requorum.e2e.fixture.TestCluster;
+import dev.requorum.e2e.fixture.TestUser;
+import dev.requorum.jetcd.TlsIdentity;
+import io.etcd.jetcd.api.KVGrpc;
+import io.etcd.jetcd.api.LeaseGrantRequest;
+import io.etcd.jetcd.api.LeaseGrpc;
+import io.etcd.jetcd.api.LeaseKeepAliveRequest;
+import io.etcd.jetcd.api.PutRequest;
+import io.etcd.jetcd.api.RangeRequest;
+import io.grpc.MethodDescriptor;
+import io.grpc.StatusRuntimeException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A client that knows only the files of an EtcdUser's Secret. It logs in for each request, at the
+ * first member that runs. A request that is refused throws {@link io.grpc.StatusRuntimeException}.
+ */
+public record UserClient(TestCluster cluster, Map<String, String> files) {
+
+  /** With the files as they are now. */
+  public UserClient(TestUser user) {
+    this(user.cluster(), user.files());
+  }
+
+  public void put(String key, String value) {
+    put(key, value, 0);
+  }
+
+  /** Writes a key with a new lease, and returns that. */
+  public long putLeased(String key, Duration ttl) {
+    long lease =
+        ask(
+                LeaseGrpc.getLeaseGrantMethod(),
+                LeaseGrantRequest.newBuilder().setTTL(ttl.toSeconds()).build())
+            .getID();
+    put(key, "leased", lease);
+    return lease;
+  }
+
+  private void put(String key, String value, long lease) {
+    ask(
+        KVGrpc.getPutMethod(),
+        PutRequest.newBuilder()
+            .setKey(ByteString.copyFromUtf8(key))
+            .setValue(ByteString.copyFromUtf8(value))
+            .setLease(lease)
+            .build());
+  }
+
+  /** Returns whether the lease still exists. */
+  public boolean renew(long lease) {
+    return ask(
+                LeaseGrpc.getLeaseKeepAliveMethod(),
+                LeaseKeepAliveRequest.newBuilder().setID(lease).build())
+            .getTTL()
+        > 0;
+  }
+
+  public Optional<String> get(String key) {
+    return ask(
+            KVGrpc.getRangeMethod(),
+            RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).build())
+        .getKvsList()
+        .stream()
+        .map(found -> found.getValue().toStringUtf8())
+        .findFirst();
+  }
+
+  /** False if etcd says that the user does not exist or lacks the right. */
+  public boolean mayRead(String key) {
+    try {
+      var unused = get(key);
+      return true;
+    } catch (StatusRuntimeException e) {
+      if (e.getMessage().contains("permission denied")
+          || e.getMessage().contains("authentication failed")) {
+        return false;
+      }
+      throw e;
+    }
+  }
+
+  private <Q, A> A ask(MethodDescriptor<Q, A> method, Q request) {
+    Endpoint member = Endpoint.of(cluster).get(0);
+    var own =
+        member
+            .tls()
+            .map(
+                any ->
+                    new TlsIdentity(
+                        files.getOrDefault("tls.crt", ""),
+                        files.getOrDefault("tls.key", ""),
+                        files.get("ca.crt")));
+    String host = URI.create(files.get("endpoint")).getHost();
+    try (Connection connection = new Connection(new Endpoint(member.url(), host, own))) {
+      if (files.containsKey("password")) {
+        connection.logIn(files.get("username"), files.get("password"));
+      }
+      return connection.ask(method, request);
+    }
+  }
+}

@@ -1,0 +1,2 @@
+/** Authentication, the users of applications, and their sessions. */
+package dev.requorum.e2e.scenario.access;

@@ -1,0 +1,240 @@
+package dev.requorum.operator.access;
+
+import static dev.requorum.operator.status.Finding.Type.AUTHENTICATION_ON;
+
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
+import com.google.common.collect.Comparators;
+import dev.requorum.core.access.AccessEngine;
+import dev.requorum.core.access.Authentication;
+import dev.requorum.core.engine.Turn;
+import dev.requorum.fabric8.objects.ApiServer;
+import dev.requorum.fabric8.objects.EtcdContainer;
+import dev.requorum.operator.api.EtcdCluster;
+import dev.requorum.operator.api.EtcdUser;
+import dev.requorum.operator.certificates.ClusterCertificates;
+import dev.requorum.operator.certificates.UserCertificates;
+import dev.requorum.operator.objects.ClientServices;
+import dev.requorum.operator.objects.ClusterApi;
+import dev.requorum.operator.objects.Ensured;
+import dev.requorum.operator.objects.EtcdTokens;
+import dev.requorum.operator.status.Finding;
+import dev.requorum.operator.status.StatusReport;
+import dev.requorum.ports.ClusterRef;
+import dev.requorum.ports.Reason;
+import dev.requorum.ports.access.Accounts;
+import dev.requorum.ports.etcd.MemberAnswer;
+import dev.requorum.ports.etcd.MemberEndpoint;
+import dev.requorum.ports.record.Phase;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
+import io.javaoperatorsdk.operator.processing.event.source.EventSource;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Connects the {@link AccessEngine} with {@code spec.auth} and the EtcdUsers of all clusters. It
+ * leaves the users of a cluster without {@code spec.auth} alone.
+ *
+ * <p>RBAC: that of {@link AuthSecrets}; {@code etcdusers} list, watch; {@code etcdusers/status}
+ * patch.
+ */
+public final class ClusterAccess {
+
+  /** Nothing tells of a change that somebody made by hand. */
+  private static final Duration LOOK_AGAIN = Duration.ofHours(1);
+
+  /**
+   * What the last round left of a cluster.
+   *
+   * @param users their versions
+   * @param administered for what the administrators were last made
+   */
+  private record Known(Optional<Set<String>> users, Instant next, List<Object> administered) {}
+
+  private final ApiServer api;
+  private final InstantSource clock;
+  private final AuthSecrets keys;
+  private final ClusterCertificates certificates;
+  private final Function<MemberEndpoint, Accounts> accounts;
+  private final UserWatch users;
+  private final Cache<String, Known> byUid =
+      CacheBuilder.newBuilder().expireAfterAccess(LOOK_AGAIN).build();
+
+  /**
+   * @param accounts speaks to a cluster through this member
+   */
+  public ClusterAccess(
+      KubernetesClient client,
+      InstantSource clock,
+      AuthSecrets keys,
+      ClusterCertificates certificates,
+      Function<MemberEndpoint, Accounts> accounts) {
+    this.api = new ApiServer(client);
+    this.clock = clock;
+    this.keys = keys;
+    this.certificates = certificates;
+    this.accounts = accounts;
+    this.users = new UserWatch(api, clock);
+  }
+
+  static boolean asksForAuthentication(EtcdCluster cluster) {
+    return hasAuth(cluster) && !Boolean.FALSE.equals(cluster.getSpec().auth.enabled);
+  }
+
+  private static boolean hasAuth(EtcdCluster cluster) {
+    return cluster.getSpec() != null && cluster.getSpec().auth != null;
+  }
+
+  /** For the controller of EtcdUsers, which finds clusters in the watch. */
+  public Reconciler<EtcdUser> reconciler(Function<ClusterRef, Optional<EtcdCluster>> clusters) {
+    users.findClustersWith(clusters);
+    return users;
+  }
+
+  /** Call it when that controller has started. No user is made or removed before. */
+  public void usersAreKnown() {
+    users.hasAll();
+  }
+
+  /** Starts a round of each cluster that a new EtcdUser names. */
+  public EventSource<?, EtcdCluster> rounds() {
+    return users.rounds;
+  }
+
+  /**
+   * Reads or makes the Secret that members and the operator need. Call it before members are asked.
+   *
+   * @throws PortFailure if the API server could not be asked
+   */
+  public Ensured ensureKeys(EtcdCluster cluster) {
+    return keys.ensure(cluster);
+  }
+
+  /**
+   * Whether {@link #reconcile} should be called, though no object of the cluster has changed. Makes
+   * no request.
+   */
+  public boolean isDue(EtcdCluster cluster) {
+    Known known = byUid.getIfPresent(cluster.uid());
+    return known != null
+        && (!clock.instant().isBefore(known.next())
+            || !known.users().equals(versions(users.of(cluster.ref()))));
+  }
+
+  /**
+   * Turns authentication on or off, keeps the users, and reports it. Does nothing without a leader.
+   *
+   * @param followed whether the manifest is. If not, only the users are kept
+   * @throws PortFailure if a request failed
+   */
+  public void reconcile(EtcdCluster cluster, Turn turn, boolean followed, StatusReport report) {
+    Optional<MemberEndpoint> leader =
+        turn.assessment()
+            .leader()
+            .flatMap(turn.assessment()::voter)
+            .flatMap(voter -> turn.observation().etcd().answer(voter.name()))
+            .map(MemberAnswer::endpoint);
+    if (!hasAuth(cluster) || leader.isEmpty() || isRebuilding(turn)) {
+      return;
+    }
+    Optional<List<EtcdUser>> all = users.of(cluster.ref());
+    Optional<UserCertificates> tls = certificates.ofUsers(cluster);
+    AccessEngine engine = new AccessEngine(accounts.apply(leader.get()));
+    Optional<Authentication> wanted =
+        keys.administrator(cluster.ref())
+            .filter(any -> followed)
+            .map(
+                password ->
+                    new Authentication(
+                        asksForAuthentication(cluster),
+                        tls.map(UserCertificates::operators).orElse(Set.of()),
+                        tls.map(UserCertificates::shared),
+                        password));
+    List<Object> administered =
+        List.of(
+            wanted,
+            turn.record().lastKnown().dataDirectory(),
+            clock.instant().truncatedTo(ChronoUnit.HOURS));
+    Known before = byUid.getIfPresent(cluster.uid());
+    boolean settled =
+        engine.wasOn() == asksForAuthentication(cluster)
+            && before != null
+            && before.administered().equals(administered);
+    boolean on =
+        wanted
+            .filter(any -> !settled)
+            .map(one -> engine.follow(one, () -> knowOperator(cluster)))
+            .orElse(engine.wasOn());
+    report.set(finding(cluster, on));
+    if (on && all.isPresent() && asksForAuthentication(cluster)) {
+      URI url = ClientServices.url(cluster, turn, report);
+      if (!new UserRound(api, engine, Offer.of(cluster, turn, url, tls), clock).run(all.get())) {
+        report.busy();
+      }
+    }
+    byUid.put(
+        cluster.uid(),
+        new Known(versions(all), next(on ? all.orElse(List.of()) : List.of()), administered));
+  }
+
+  /**
+   * Until the survivor is recorded with its new directory, it is not known which data a member
+   * serves.
+   */
+  private static boolean isRebuilding(Turn turn) {
+    return turn.record()
+        .ongoing()
+        .filter(incident -> incident.phase() == Phase.REBUILDING)
+        .isPresent();
+  }
+
+  /** Those that run, and those that will be started. */
+  private boolean knowOperator(EtcdCluster cluster) {
+    ClusterApi objects = new ClusterApi(api, cluster);
+    return objects
+            .statefulSet()
+            .map(EtcdContainer::of)
+            .filter(EtcdTokens::knowsOperator)
+            .isPresent()
+        && objects.members().allMatch(EtcdTokens::knowsOperator);
+  }
+
+  private Instant next(List<EtcdUser> kept) {
+    Instant now = clock.instant();
+    return kept.stream()
+        .flatMap(user -> new UserStatus(user).nextLook().stream())
+        .reduce(now.plus(LOOK_AGAIN), Comparators::min);
+  }
+
+  private static Optional<Set<String>> versions(Optional<List<EtcdUser>> users) {
+    return users.map(
+        all ->
+            all.stream()
+                .map(user -> user.getMetadata().getResourceVersion())
+                .collect(Collectors.toSet()));
+  }
+
+  private static Finding finding(EtcdCluster cluster, boolean on) {
+    if (on) {
+      return AUTHENTICATION_ON.is(true, Reason.AUTHENTICATION_ON, "Clients have to log in.");
+    }
+    return asksForAuthentication(cluster)
+        ? AUTHENTICATION_ON.is(
+            false,
+            Reason.AUTHENTICATION_AWAITED,
+            "Authentication is turned on when all members have restarted with the options for it.")
+        : AUTHENTICATION_ON.is(
+            false,
+            Reason.AUTHENTICATION_OFF,
+            "Every client that reaches a member may use all keys.");
+  }
+}

@@ -1,0 +1,162 @@
+package dev.requorum.operator.access;
+
+import dev.requorum.fabric8.objects.ApiFailure;
+import dev.requorum.fabric8.objects.ApiServer;
+import dev.requorum.fabric8.objects.JsonPatch;
+import dev.requorum.fabric8.objects.Owners;
+import dev.requorum.jetcd.TlsIdentity;
+import dev.requorum.operator.api.EtcdUser;
+import dev.requorum.operator.certificates.UserCertificates;
+import dev.requorum.operator.objects.NotWrittenException;
+import dev.requorum.ports.PortFailure;
+import dev.requorum.ports.Reason;
+import dev.requorum.ports.access.Password;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * The Secret of one user. Kubernetes deletes it with the EtcdUser. A Secret of another owner is
+ * neither used nor changed.
+ *
+ * <p>RBAC: {@code secrets} get, create, patch.
+ */
+final class UserSecret {
+
+  private static final String PASSWORD = "password";
+  private static final String CERTIFICATE = "tls.crt";
+  private static final String KEY = "tls.key";
+
+  /** Why a Secret is not as it should be. */
+  record Trouble(Reason reason, String why) {}
+
+  /**
+   * @param due when to write it again, if that is before the daily look
+   */
+  record Written(Optional<Trouble> trouble, Optional<Instant> due) {}
+
+  private final ApiServer api;
+  private final EtcdUser user;
+  private Optional<Secret> live;
+
+  UserSecret(ApiServer api, EtcdUser user) {
+    this.api = api;
+    this.user = user;
+    this.live = api.find(Secret.class, user.namespace(), user.secretName());
+  }
+
+  /** Whether the user could log in with what is stored now. */
+  boolean hasLogin() {
+    return user.logsInByCertificate() ? stored(KEY).isPresent() : password().isPresent();
+  }
+
+  Optional<Password> password() {
+    return stored(PASSWORD).filter(any -> !user.logsInByCertificate()).map(Password::new);
+  }
+
+  /**
+   * Writes what differs. A password stays, and so does a certificate until it is due.
+   *
+   * @throws PortFailure if a request failed, and was not refused
+   */
+  Written write(Offer offer) {
+    if (live.filter(found -> !isOwn(found)).isPresent()) {
+      return refused(
+          Reason.NAME_TAKEN,
+          "Secret %s has another owner. Delete it, or create the EtcdUser with another spec.secret.name"
+              .formatted(user.secretName()));
+    }
+    try {
+      Optional<TlsIdentity> has =
+          stored(CERTIFICATE).flatMap(pem -> stored(KEY).map(key -> new TlsIdentity(pem, key, "")));
+      Optional<UserCertificates.Issued> issued =
+          offer
+              .issuer()
+              .map(issuer -> issuer.issue(Offer.nameOf(user), user.logsInByCertificate(), has));
+      Optional<TlsIdentity> pair = issued.flatMap(UserCertificates.Issued::pair);
+      if (issued.isEmpty() || pair.isPresent()) {
+        Map<String, String> files = files(offer, pair);
+        if (files.keySet().stream().map(user::secretKey).distinct().count() < files.size()) {
+          return refused(
+              Reason.INVALID_SPEC, "spec.secret.keys must not give two keys the same name");
+        }
+        store(
+            SecretText.encode(
+                files.entrySet().stream()
+                    .collect(
+                        Collectors.toMap(
+                            one -> user.secretKey(one.getKey()), Map.Entry::getValue))));
+      }
+      return new Written(
+          issued
+              .flatMap(UserCertificates.Issued::trouble)
+              .map(why -> new Trouble(Reason.CERTIFICATE_NOT_ISSUED, why)),
+          issued.map(UserCertificates.Issued::due));
+    } catch (NotWrittenException e) {
+      return e.result
+          .refusal()
+          .map(one -> refused(one.reason(), one.why()))
+          .orElseThrow(
+              () ->
+                  new PortFailure("write Secret " + user.secretName(), "it was changed meanwhile"));
+    } catch (KubernetesClientException e) {
+      return refused(
+          Reason.CERTIFICATE_NOT_ISSUED, "No certificate can be issued: " + ApiFailure.inWords(e));
+    }
+  }
+
+  private static Written refused(Reason reason, String why) {
+    return new Written(Optional.of(new Trouble(reason, why)), Optional.empty());
+  }
+
+  /** By the usual names of the keys. */
+  private Map<String, String> files(Offer offer, Optional<TlsIdentity> pair) {
+    Map<String, String> files = new TreeMap<>();
+    files.put("endpoint", offer.url().toString());
+    files.put("address", offer.url().getAuthority());
+    files.put("username", Offer.nameOf(user));
+    files.put("rebuild", offer.rebuild());
+    if (!user.logsInByCertificate()) {
+      files.put(PASSWORD, stored(PASSWORD).orElseGet(SecretText::random));
+    }
+    offer.certificates().ifPresent(tls -> files.put("ca.crt", tls.trusted()));
+    pair.ifPresent(own -> files.putAll(Map.of(CERTIFICATE, own.certificate(), KEY, own.key())));
+    return files;
+  }
+
+  private void store(Map<String, String> data) {
+    if (live.isEmpty()) {
+      Secret wanted =
+          new SecretBuilder()
+              .withNewMetadata()
+              .withNamespace(user.namespace())
+              .withName(user.secretName())
+              .withOwnerReferences(Owners.controlledBy(user))
+              .endMetadata()
+              .withData(data)
+              .build();
+      live =
+          Optional.of(
+              NotWrittenException.write(wanted, ApiServer.resource(api.client(), wanted)::create));
+    } else if (!data.equals(live.get().getData())) {
+      Secret before = live.get();
+      live =
+          Optional.of(
+              NotWrittenException.write(
+                  before, () -> new JsonPatch().set("/data", data).applyTo(api.client(), before)));
+    }
+  }
+
+  private Optional<String> stored(String key) {
+    return live.filter(this::isOwn).flatMap(secret -> SecretText.of(secret, user.secretKey(key)));
+  }
+
+  private boolean isOwn(Secret secret) {
+    return Owners.isControlledBy(user.getMetadata().getUid(), secret);
+  }
+}
