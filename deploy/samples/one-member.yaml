@@ -9,6 +9,8 @@ spec:
   storageSpec:
     volumeSizeRequest: 1Gi
     volumeRetention: Delete
+  compaction:
+    keep: 5m
   etcdOptions:
     # 100 MB, so that the database fits on the volume with its WAL and a copy.
     - --quota-backend-bytes=100000000

@@ -29,8 +29,26 @@ spec:
   etcdOptions:
     # The largest size of the database. The volume needs twice that and 1 GiB, for the WAL and a rebuild.
     - --quota-backend-bytes=8589934592
-    - --auto-compaction-mode=periodic
-    - --auto-compaction-retention=1h
+  # How much history etcd keeps. Or a number, such as revisions: 10000.
+  compaction:
+    keep: 1h
+  # The Service demo-client.
+  clientService:
+    type: ClusterIP
+    labels:
+      team: storage
+    annotations:
+      service.kubernetes.io/topology-mode: Auto
+  # Clients have to log in. You can add it later, and turn it off, but not remove it.
+  auth:
+    enabled: true
+    # With false, clients use TLS without a certificate, and log in with a password.
+    clientCertificates: true
+    # Who may have EtcdUsers, besides the namespace of the cluster.
+    namespaces:
+      - name: databases
+        prefixes:
+          - /service/
   podTemplate:
     metadata:
       labels:
@@ -124,5 +142,7 @@ spec:
     coolDown: 1m
     # How old a backup may be if all volumes are lost, so that nobody has to approve it.
     maxBackupAge: 2h
+    # A rebuild that may lose writes revokes the leases with a TTL up to this, so that no lock has two holders.
+    endLeasesUpTo: 10m
     # More than the cluster writes while a member is out of date.
     revisionBump: 1000000000

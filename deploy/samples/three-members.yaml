@@ -10,3 +10,9 @@ spec:
   storageSpec:
     # Room for the default quota of 2 GiB and the WAL, and for a copy of both in a rebuild.
     volumeSizeRequest: 5Gi
+  # Without this, etcd keeps every former value until its database is full.
+  compaction:
+    keep: 1h
+  # Without this, every pod that reaches the members may use all keys.
+  tls:
+    provider: auto

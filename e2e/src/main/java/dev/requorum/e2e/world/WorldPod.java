@@ -122,6 +122,16 @@ public record WorldPod(World world, Party party) {
       command.add("--cert=" + tls.get().resolve("tls.crt"));
       command.add("--key=" + tls.get().resolve("tls.key"));
     }
+    sandbox()
+        .volumes
+        .directory("token-key")
+        .ifPresent(
+            login ->
+                command.add(
+                    "--user=%s:%s"
+                        .formatted(
+                            Layout.read(login.resolve("username")),
+                            Layout.read(login.resolve("password")))));
     command.addAll(List.of(arguments));
     return Command.run(command);
   }

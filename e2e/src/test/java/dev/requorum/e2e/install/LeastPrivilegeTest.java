@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Lists;
 import com.google.common.collect.Sets;
+import dev.requorum.e2e.application.UserClient;
 import dev.requorum.e2e.fixture.BackupOnDemand;
 import dev.requorum.e2e.fixture.ShippedManifest;
+import dev.requorum.e2e.fixture.TestUser;
 import dev.requorum.e2e.fixture.Yaml;
 import dev.requorum.e2e.stage.CertManager;
 import dev.requorum.e2e.stage.Scenario;
@@ -30,6 +32,7 @@ class LeastPrivilegeTest extends Scenario {
       Set.of(
           // by the admission plugin OwnerReferencesPermissionEnforcement, if it is enabled
           "update operator.etcd.io/etcdclusters/finalizers",
+          "update operator.etcd.io/etcdusers/finalizers",
           // before a cluster without volumes is restored from a backup (BackupTest)
           "list /persistentvolumes",
           // by the API server, if a server-side apply creates the object
@@ -51,6 +54,7 @@ class LeastPrivilegeTest extends Scenario {
     recover();
     loseVolumeWithItsNode();
     changeEverything();
+    new TestUser(another("none"), "lost").apply().awaitReason("NoClusterForUser");
     if (CertManager.isBuilt()) {
       haveCertificatesIssued();
     } else {
@@ -118,6 +122,15 @@ class LeastPrivilegeTest extends Scenario {
             .withName("issued-server-tls");
     issued.await(
         "it asks again", () -> "another".equals(certificate.require().get("spec", "commonName")));
+    issued.change("auth: {}");
+    TestUser user = new TestUser(issued, "shop").apply("login: Certificate").awaitReady();
+    new UserClient(user).put("shop/order", "1");
+    var certificates = client.genericKubernetesResources("cert-manager.io/v1", "Certificate");
+    int withUser = certificates.list().getItems().size();
+    user.resource().delete();
+    issued.await(
+        "the Certificate of the user is deleted",
+        () -> certificates.list().getItems().size() < withUser);
   }
 
   private Set<String> granted() {

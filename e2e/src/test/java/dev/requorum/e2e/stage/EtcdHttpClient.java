@@ -80,30 +80,32 @@ public final class EtcdHttpClient {
     assertThat(cluster.member(2).read("hello")).containsValue("world");
   }
 
-  /**
-   * Asserts that a user logs in at the HTTP gateway with its password, and that the peer port
-   * refuses its certificate.
-   */
-  public static void assertOpensOnlyTheGateway(TestUser user) {
+  /** Asserts that the user can log in at the HTTP gateway, and that nobody can do without that. */
+  public void assertGatewayNeedsLogin(TestUser user) {
     TestMember member = user.cluster().member(0);
-    Map<String, String> files = user.files();
-    EtcdHttpClient client =
-        of(
-            user.cluster(),
-            Optional.of(user.secret().require()).filter(any -> files.containsKey("tls.crt")));
     String login =
         Serialization.asJson(
-            Map.of("name", files.get("username"), "password", files.get("password")));
+            Map.of("name", user.files().get("username"), "password", user.files().get("password")));
     assertThat(
-            client.send(
-                client
-                    .request(member, ":2379/v3/auth/authenticate")
+            send(
+                request(member, ":2379/v3/auth/authenticate")
                     .POST(HttpRequest.BodyPublishers.ofString(login))))
         .contains("token");
-    assertThatThrownBy(() -> client.put(member, user.name() + "/key", "without a login"))
+    assertThatThrownBy(() -> put(member, user.name() + "/key", "without a login"))
         .hasMessageContaining("user name is empty");
-    assertThat(of(user.cluster()).peers(member)).contains(member.name());
-    assertThatThrownBy(() -> client.peers(member)).hasCauseInstanceOf(IOException.class);
+  }
+
+  /** With the certificate in the Secret of this user, if that has one. */
+  public static EtcdHttpClient of(TestUser user) {
+    return of(
+        user.cluster(),
+        Optional.of(user.secret().require()).filter(any -> user.files().containsKey("tls.crt")));
+  }
+
+  /** Asserts that the peer port serves the cluster's own certificate, but not this client. */
+  public void assertRefusedAtPeerPort(TestMember member) {
+    assertThat(of(member.cluster()).peers(member)).contains(member.name());
+    assertThatThrownBy(() -> peers(member)).hasCauseInstanceOf(IOException.class);
   }
 
   private static InputStream file(Secret secret, String key) {

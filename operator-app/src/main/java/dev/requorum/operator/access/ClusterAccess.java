@@ -25,6 +25,7 @@ import dev.requorum.ports.Reason;
 import dev.requorum.ports.access.Accounts;
 import dev.requorum.ports.etcd.MemberAnswer;
 import dev.requorum.ports.etcd.MemberEndpoint;
+import dev.requorum.ports.kubernetes.Serving;
 import dev.requorum.ports.record.Phase;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
@@ -149,16 +150,7 @@ public final class ClusterAccess {
     Optional<List<EtcdUser>> all = users.of(cluster.ref());
     Optional<UserCertificates> tls = certificates.ofUsers(cluster);
     AccessEngine engine = new AccessEngine(accounts.apply(leader.get()));
-    Optional<Authentication> wanted =
-        keys.administrator(cluster.ref())
-            .filter(any -> followed)
-            .map(
-                password ->
-                    new Authentication(
-                        asksForAuthentication(cluster),
-                        tls.map(UserCertificates::operators).orElse(Set.of()),
-                        tls.map(UserCertificates::shared),
-                        password));
+    Optional<Authentication> wanted = followed ? wanted(cluster, turn, tls) : Optional.empty();
     List<Object> administered =
         List.of(
             wanted,
@@ -184,6 +176,29 @@ public final class ClusterAccess {
     byUid.put(
         cluster.uid(),
         new Known(versions(all), next(on ? all.orElse(List.of()) : List.of()), administered));
+  }
+
+  /**
+   * A member calls itself with the shared name for requests to its HTTP gateway. So that user is
+   * made only when no stranger can reach the gateway in plain text.
+   */
+  private Optional<Authentication> wanted(
+      EtcdCluster cluster, Turn turn, Optional<UserCertificates> tls) {
+    boolean onlyTls =
+        turn.observation()
+            .workload()
+            .pods()
+            .value()
+            .filter(pods -> pods.stream().allMatch(pod -> pod.serving() == Serving.TLS))
+            .isPresent();
+    Optional<String> shared =
+        tls.filter(any -> onlyTls && cluster.getSpec().demandsCertificates())
+            .map(UserCertificates::shared);
+    Set<String> operators = tls.map(UserCertificates::operators).orElse(Set.of());
+    return keys.administrator(cluster.ref())
+        .map(
+            password ->
+                new Authentication(asksForAuthentication(cluster), operators, shared, password));
   }
 
   /**

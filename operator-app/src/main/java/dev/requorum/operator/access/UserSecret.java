@@ -75,9 +75,7 @@ final class UserSecret {
       Optional<TlsIdentity> has =
           stored(CERTIFICATE).flatMap(pem -> stored(KEY).map(key -> new TlsIdentity(pem, key, "")));
       Optional<UserCertificates.Issued> issued =
-          offer
-              .issuer()
-              .map(issuer -> issuer.issue(Offer.nameOf(user), user.logsInByCertificate(), has));
+          offer.issuer().map(issuer -> issuer.issue(Offer.nameOf(user), has));
       Optional<TlsIdentity> pair = issued.flatMap(UserCertificates.Issued::pair);
       if (issued.isEmpty() || pair.isPresent()) {
         Map<String, String> files = files(offer, pair);

@@ -71,10 +71,8 @@ record CertManagerObjects(TlsRound round) {
   private Map<String, Object> spec(
       CertificateProfile profile, String secret, boolean isCa, Issuer issuer) {
     Map<String, Object> spec = new TreeMap<>();
-    if (!profile.commonName().isEmpty()) {
-      // with the escapes of RFC 2253: without them, an existing cluster would get another user name
-      spec.put("commonName", IETFUtils.valueToString(new DERUTF8String(profile.commonName())));
-    }
+    // with the escapes of RFC 2253: without them, an existing cluster would get another user name
+    spec.put("commonName", IETFUtils.valueToString(new DERUTF8String(profile.commonName())));
     spec.put("duration", inGo(profile.validity()));
     spec.put("renewBefore", inGo(profile.validity().dividedBy(3)));
     spec.put("secretName", secret);

@@ -70,8 +70,9 @@ record CertificateProfile(
    * For one application. At its peer port, etcd refuses a certificate with addresses unless the
    * client has one of them. No client has this one, so a user cannot speak as a member.
    *
-   * @param commonName empty text for a user with a password: etcd's HTTP gateway takes no other
-   *     certificate
+   * <p>It always has a common name. etcd's HTTP gateway takes only certificates without one, and
+   * then may treat their requests as its own.
+   *
    * @param ca names the CA that is to sign it, so that cert-manager issues it again for another one
    */
   static CertificateProfile ofUser(String commonName, String ca, Duration validity) {
@@ -86,7 +87,7 @@ record CertificateProfile(
   X500Name subject() {
     X500NameBuilder subject = new X500NameBuilder(BCStyle.INSTANCE);
     organizations.forEach(name -> subject.addRDN(BCStyle.O, name));
-    return commonName.isEmpty() ? subject.build() : subject.addRDN(BCStyle.CN, commonName).build();
+    return subject.addRDN(BCStyle.CN, commonName).build();
   }
 
   GeneralNames altNames() {

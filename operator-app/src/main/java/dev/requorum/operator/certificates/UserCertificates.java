@@ -78,14 +78,9 @@ public final class UserCertificates {
     return round.asked().commonName();
   }
 
-  /**
-   * Returns the certificate that the user has if it is still good, and otherwise a new one.
-   *
-   * @param named whether the certificate logs the user in. If not, it only opens the port
-   */
-  public Issued issue(String user, boolean named, Optional<TlsIdentity> has) {
-    CertificateProfile profile =
-        CertificateProfile.ofUser(named ? user : "", ca(), round.asked().validity());
+  /** Returns the certificate that the user has if it is still good, and otherwise a new one. */
+  public Issued issue(String user, Optional<TlsIdentity> has) {
+    CertificateProfile profile = CertificateProfile.ofUser(user, ca(), round.asked().validity());
     Optional<X509Certificate> good =
         has.flatMap(KeyedCertificate::parse)
             .map(KeyedCertificate::certificate)

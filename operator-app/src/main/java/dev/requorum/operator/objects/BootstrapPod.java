@@ -7,6 +7,7 @@ import dev.requorum.core.bootstrap.BootstrapTry;
 import dev.requorum.fabric8.objects.ClaimAnnotations;
 import dev.requorum.fabric8.objects.Owners;
 import dev.requorum.fabric8.task.RestorePod;
+import dev.requorum.fabric8.task.SessionEnd;
 import dev.requorum.fabric8.task.TaskPod;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.api.EtcdClusterSpec;
@@ -31,7 +32,8 @@ import java.util.Optional;
 
 /**
  * Builds the pod that restores what {@code spec.bootstrap} names on the claim of one member. It
- * first removes what earlier tries wrote, so that they do not fill the claim.
+ * first removes what earlier tries wrote, so that they do not fill the claim. A backup lacks the
+ * last writes of its cluster, so its sessions are ended.
  *
  * @param ordinal of that member
  */
@@ -83,6 +85,14 @@ record BootstrapPod(
     PodSpec restore =
         attempt.number() == 1 ? pod.getSpec() : removingEarlierTries(pod.getSpec(), order);
     pod.setSpec(image.firstData().addTo(restore, cluster, room));
+    request
+        .goal()
+        .recovery()
+        .longestSession()
+        .filter(any -> cluster.getSpec().bootstrap.backup != null)
+        .ifPresent(
+            ttl ->
+                pod.setSpec(SessionEnd.addTo(pod.getSpec(), image.name(), order.directory(), ttl)));
     TaskPodsAsked.by(cluster).metadata().addTo(pod.getMetadata(), pod.getSpec());
     return pod;
   }

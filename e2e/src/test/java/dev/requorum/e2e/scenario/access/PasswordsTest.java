@@ -1,7 +1,6 @@
 package dev.requorum.e2e.scenario.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.requorum.e2e.application.UserClient;
 import dev.requorum.e2e.fixture.BackupOnDemand;
@@ -13,8 +12,8 @@ import dev.requorum.e2e.stage.EtcdHttpClient;
 import dev.requorum.e2e.stage.InOrder;
 import dev.requorum.e2e.stage.Scenario;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
@@ -32,7 +31,7 @@ class PasswordsTest extends Scenario {
 
   @BeforeAll
   void startCluster() {
-    useOperator(Map.of("CA_OVERLAP", "5s"));
+
     start(
         PLAIN_TEXT,
         "recovery: {coolDown: 1s}",
@@ -54,8 +53,7 @@ class PasswordsTest extends Scenario {
     applications.of(cluster).logInWith(user.awaitReady());
     applications.awaitWrites();
     assertThat(new UserClient(user).mayRead("six/key-1")).isFalse();
-    assertThatThrownBy(() -> EtcdHttpClient.inPlainText().put(member(0), "key", "of a stranger"))
-        .hasMessageContaining("user name is empty");
+    EtcdHttpClient.inPlainText().assertGatewayNeedsLogin(user);
     cluster.awaitHealthy();
     assertThat(new BackupOnDemand(cluster).makeOnClaim()).isPositive();
   }
@@ -108,6 +106,15 @@ class PasswordsTest extends Scenario {
   @DisplayName("moves to TLS with its users")
   void movesToTls() {
     cluster.change(TLS);
+    cluster.awaitMessage("CertificatesValid", "http:// and https:// URLs until");
+    EtcdHttpClient.inPlainText().assertGatewayNeedsLogin(user);
+    cluster
+        .statefulSet()
+        .accept(
+            set ->
+                set.getMetadata()
+                    .getAnnotations()
+                    .put("operator.etcd.io/plain-text-until", Instant.now().toString()));
 
     cluster.await(
         "the members demand certificates",
@@ -119,7 +126,7 @@ class PasswordsTest extends Scenario {
                                 .anyMatch(arg -> arg.startsWith("--advertise-client-urls=https")))
                 && cluster.isHealthy());
     assertThat(user.files().get("endpoint")).startsWith("https://");
-    EtcdHttpClient.assertOpensOnlyTheGateway(user);
+    assertThat(new UserClient(user).mayRead("application/key")).isTrue();
     applications.awaitWrites();
   }
 

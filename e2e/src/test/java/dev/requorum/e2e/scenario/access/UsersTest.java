@@ -32,7 +32,7 @@ class UsersTest extends Scenario {
 
   private String apps;
   private TestUser shop;
-  private TestUser gateway;
+  private TestUser portal;
 
   @BeforeAll
   void startCluster() {
@@ -46,7 +46,7 @@ class UsersTest extends Scenario {
     useOperator(Map.of("WATCH_NAMESPACES", namespace + "," + apps, "CA_OVERLAP", "5s"));
     start("recovery: {coolDown: 1s}");
     shop = new TestUser(cluster, apps, "shop");
-    gateway = new TestUser(cluster, "gateway");
+    portal = new TestUser(cluster, "portal");
   }
 
   @AfterAll
@@ -61,7 +61,7 @@ class UsersTest extends Scenario {
       "turns authentication on without a restart. Clients with the shared certificate go on")
   void turnsOn() {
     String before = cluster.identity();
-    assertThat(gateway.apply().awaitReason("NoClusterForUser")).contains("spec.auth");
+    assertThat(portal.apply().awaitReason("NoClusterForUser")).contains("spec.auth");
 
     cluster.change("auth: {}");
 
@@ -99,9 +99,14 @@ class UsersTest extends Scenario {
 
   @Test
   @Order(3)
-  @DisplayName("lets a user with a password use the HTTP gateway, but not the peer port")
+  @DisplayName(
+      "gives a user with a password a certificate that opens neither the peer port nor the HTTP gateway")
   void password() {
-    EtcdHttpClient.assertOpensOnlyTheGateway(gateway.awaitReady());
+    new UserClient(portal.awaitReady()).put("portal/key", "1");
+
+    EtcdHttpClient.of(portal).assertRefusedAtPeerPort(member(0));
+    assertThatThrownBy(() -> EtcdHttpClient.of(portal).put(member(0), "shop/order", "2"))
+        .hasMessageContaining("CommonName");
   }
 
   @Test
@@ -131,9 +136,9 @@ class UsersTest extends Scenario {
   void restored() {
     TestUser former = new TestUser(cluster, "former").apply();
     UserClient formerClient = new UserClient(former.awaitReady());
-    UserClient holder = new UserClient(gateway);
-    long session = holder.putLeased("gateway/lock", Duration.ofMinutes(10));
-    long event = holder.putLeased("gateway/event", Duration.ofHours(1));
+    UserClient holder = new UserClient(portal);
+    long session = holder.putLeased("portal/lock", Duration.ofMinutes(10));
+    long event = holder.putLeased("portal/event", Duration.ofHours(1));
     new BackupOnDemand(cluster).makeOnClaim();
     former.resource().delete();
     cluster.await("the access has ended", () -> !formerClient.mayRead("former/key"));
@@ -143,15 +148,15 @@ class UsersTest extends Scenario {
 
     cluster.awaitCompleted();
     assertThat(holder.renew(session)).isFalse();
-    assertThat(holder.get("gateway/lock")).isEmpty();
+    assertThat(holder.get("portal/lock")).isEmpty();
     assertThat(holder.renew(event)).isTrue();
-    assertThat(holder.get("gateway/event")).isPresent();
+    assertThat(holder.get("portal/event")).isPresent();
     assertThat(cluster.recovery().restore.endedSessions).isPositive();
     assertThat(cluster.recovery().dataLoss.message)
         .containsPattern("[0-9]+ sessions? (was|were) ended");
     cluster.await(
         "the Secret tells of it",
-        () -> !gateway.files().get("rebuild").equals(holder.files().get("rebuild")));
+        () -> !portal.files().get("rebuild").equals(holder.files().get("rebuild")));
     cluster.await("the later user is back", () -> later.mayRead("later/key"));
     assertThat(formerClient.mayRead("former/key")).isFalse();
     applications.awaitWrites();
@@ -192,8 +197,9 @@ class UsersTest extends Scenario {
     cluster.await(
         "all members have restarted",
         () -> Collections.disjoint(pods, cluster.each(TestMember::podUid)) && cluster.isHealthy());
-    assertThat(gateway.files()).containsKey("ca.crt").doesNotContainKey("tls.crt");
-    EtcdHttpClient.assertOpensOnlyTheGateway(gateway);
+    assertThat(portal.files()).containsKey("ca.crt").doesNotContainKey("tls.crt");
+    EtcdHttpClient.of(portal).assertGatewayNeedsLogin(portal);
+    EtcdHttpClient.of(portal).assertRefusedAtPeerPort(member(0));
     assertThat(shop.awaitReason("UserNotAllowed")).contains("spec.login must be Password");
     applications.awaitWrites();
     cluster.client().resources(EtcdBackup.class).delete();
