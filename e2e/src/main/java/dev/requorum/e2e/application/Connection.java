@@ -33,8 +33,14 @@ final class Connection implements AutoCloseable {
 
   private final Metadata headers = new Metadata();
   private final ManagedChannel channel;
+  private final Duration patience;
 
   Connection(Endpoint endpoint) {
+    this(endpoint, PATIENCE);
+  }
+
+  Connection(Endpoint endpoint, Duration patience) {
+    this.patience = patience;
     var address = new InetSocketAddress(endpoint.url().getHost(), endpoint.url().getPort());
     var builder = NettyChannelBuilder.forAddress(address).directExecutor().disableRetry();
     endpoint
@@ -73,7 +79,7 @@ final class Connection implements AutoCloseable {
 
   /** Throws {@link io.grpc.StatusRuntimeException} if it is refused, or not answered in time. */
   <Q, A> A ask(MethodDescriptor<Q, A> method, Q request) {
-    CallOptions inTime = CallOptions.DEFAULT.withDeadlineAfter(PATIENCE);
+    CallOptions inTime = CallOptions.DEFAULT.withDeadlineAfter(patience);
     return ClientCalls.blockingUnaryCall(channel(), method, inTime, request);
   }
 

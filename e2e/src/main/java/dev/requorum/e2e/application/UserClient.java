@@ -98,7 +98,8 @@ public record UserClient(TestCluster cluster, Map<String, String> files) {
                         files.getOrDefault("tls.key", ""),
                         files.get("ca.crt")));
     String host = URI.create(files.get("endpoint")).getHost();
-    try (Connection connection = new Connection(new Endpoint(member.url(), host, own))) {
+    try (Connection connection =
+        new Connection(new Endpoint(member.url(), host, own), TestCluster.LIMIT)) {
       if (files.containsKey("password")) {
         connection.logIn(files.get("username"), files.get("password"));
       }

@@ -6,6 +6,7 @@ import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import com.google.common.hash.Hashing;
 import dev.requorum.core.access.Authentication;
+import dev.requorum.fabric8.objects.ApiFailure;
 import dev.requorum.fabric8.objects.ApiServer;
 import dev.requorum.fabric8.objects.JsonPatch;
 import dev.requorum.jetcd.Tokens;
@@ -16,10 +17,14 @@ import dev.requorum.operator.objects.EtcdTokens;
 import dev.requorum.operator.objects.NotWrittenException;
 import dev.requorum.operator.objects.Ownership;
 import dev.requorum.ports.ClusterRef;
+import dev.requorum.ports.PortFailure;
+import dev.requorum.ports.Reason;
 import dev.requorum.ports.access.Password;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Base64;
@@ -120,6 +125,15 @@ public final class AuthSecrets implements Tokens {
       return new Ensured.Done();
     } catch (NotWrittenException e) {
       return e.result;
+    } catch (PortFailure e) {
+      if (e.getCause() instanceof KubernetesClientException why
+          && why.getCode() == HttpURLConnection.HTTP_FORBIDDEN) {
+        return new Ensured.Refusal(
+            Reason.INVALID_SPEC,
+            "spec.auth needs the right to get Secrets: %s. Grant it as docs/install.md says"
+                .formatted(ApiFailure.inWords(why)));
+      }
+      throw e;
     }
   }
 

@@ -5,7 +5,7 @@ import dev.requorum.core.access.User;
 import dev.requorum.fabric8.objects.ApiFailure;
 import dev.requorum.fabric8.objects.ApiServer;
 import dev.requorum.operator.api.EtcdUser;
-import dev.requorum.ports.PortRefusal;
+import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.Reason;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
@@ -33,6 +33,7 @@ record UserRound(ApiServer api, AccessEngine engine, Offer offer, InstantSource 
   private static final Duration LOOK_AGAIN = Duration.ofDays(1);
 
   private static final Duration AFTER_TROUBLE = Duration.ofMinutes(1);
+  private static final Duration AFTER_FAILURE = Duration.ofSeconds(10);
 
   /**
    * Removes users first, and then takes those that have waited longest. Returns whether all are
@@ -89,13 +90,12 @@ record UserRound(ApiServer api, AccessEngine engine, Offer offer, InstantSource 
     UserSecret.Written written;
     try {
       written = write(user);
-    } catch (PortRefusal e) {
+    } catch (PortFailure e) { // what one user is refused must not hold up the others
       written =
-          new UserSecret.Written(
-              Optional.of(
-                  new UserSecret.Trouble(Reason.ACT_REFUSED, String.valueOf(e.getMessage()))),
-              Optional.empty());
-      engine.remove(Offer.nameOf(user));
+          UserSecret.Written.not(
+              Reason.PORT_FAILED,
+              String.valueOf(e.getMessage()),
+              Optional.of(clock.instant().plus(AFTER_FAILURE)));
     }
     Instant latest =
         clock.instant().plus(written.trouble().isPresent() ? AFTER_TROUBLE : LOOK_AGAIN);
@@ -110,16 +110,14 @@ record UserRound(ApiServer api, AccessEngine engine, Offer offer, InstantSource 
   }
 
   /**
-   * The Secret comes first, because only it remembers the password. The rights follow the resource
-   * even if it is refused.
+   * The Secret comes first, because only it remembers the password. The rights of a user that
+   * exists follow the resource even without it.
    */
   private UserSecret.Written write(EtcdUser user) {
     UserSecret secret = new UserSecret(api, user);
     UserSecret.Written written = secret.write(offer);
-    if (secret.hasLogin()) {
+    if (secret.hasLogin() || engine.had(Offer.nameOf(user))) {
       engine.keep(new User(Offer.nameOf(user), secret.password(), Offer.permissionsOf(user)));
-    } else {
-      engine.remove(Offer.nameOf(user));
     }
     return written;
   }

@@ -38,7 +38,12 @@ final class UserSecret {
   /**
    * @param due when to write it again, if that is before the daily look
    */
-  record Written(Optional<Trouble> trouble, Optional<Instant> due) {}
+  record Written(Optional<Trouble> trouble, Optional<Instant> due) {
+
+    static Written not(Reason reason, String why, Optional<Instant> due) {
+      return new Written(Optional.of(new Trouble(reason, why)), due);
+    }
+  }
 
   private final ApiServer api;
   private final EtcdUser user;
@@ -109,7 +114,7 @@ final class UserSecret {
   }
 
   private static Written refused(Reason reason, String why) {
-    return new Written(Optional.of(new Trouble(reason, why)), Optional.empty());
+    return Written.not(reason, why, Optional.empty());
   }
 
   /** By the usual names of the keys. */

@@ -31,6 +31,7 @@ import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+import org.bouncycastle.util.encoders.DecoderException;
 import org.bouncycastle.util.io.pem.PemObject;
 import org.bouncycastle.util.io.pem.PemReader;
 import org.jspecify.annotations.Nullable;
@@ -55,7 +56,7 @@ record KeyedCertificate(X509Certificate certificate, PrivateKey key) {
       KeyFactory keys = KeyFactory.getInstance(chain.get(0).getPublicKey().getAlgorithm());
       PrivateKey parsed = keys.generatePrivate(new PKCS8EncodedKeySpec(key.getContent()));
       return Optional.of(new KeyedCertificate(chain.get(0), parsed));
-    } catch (IOException | GeneralSecurityException e) {
+    } catch (IOException | GeneralSecurityException | DecoderException e) {
       return Optional.empty();
     }
   }

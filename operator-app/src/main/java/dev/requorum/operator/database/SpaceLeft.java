@@ -113,7 +113,11 @@ final class SpaceLeft {
     String advice =
         trouble
             .or(() -> defect.filter(any -> fragmented))
-            .orElseGet(() -> isMostlyHistory(fullest, limits.turn()) ? HISTORY : advice(room));
+            .orElseGet(
+                () ->
+                    room.limit() > 0 && isMostlyHistory(fullest, limits.turn())
+                        ? HISTORY
+                        : advice(room));
     return Finding.Type.SPACE_LEFT.is(false, Reason.DATABASE_FILLING, size + ". " + advice);
   }
 

@@ -16,8 +16,9 @@ import java.util.stream.Stream;
  * less, and keep their passwords, so what people set up by hand goes on working.
  *
  * @param operators the users that the operator is. They always get the role root
- * @param shared the user of the certificate that all clients share. It gets the role root when it
- *     is made, and its owner may take that away by giving it another role instead
+ * @param shared the user of the certificate that all clients share. Unless it has a role, it gets
+ *     root before authentication is turned on, so that those clients go on. Later it is never given
+ *     more
  * @param password of {@link #ADMINISTRATOR}
  */
 public record Authentication(
@@ -42,11 +43,12 @@ public record Authentication(
 
   /** Those that it makes, the operator's first. */
   public List<String> users() {
-    return Stream.of(
-            operators.stream().sorted(), Stream.of(Accounts.ROOT, ADMINISTRATOR), shared.stream())
-        .flatMap(names -> names)
-        .distinct()
-        .toList();
+    return Stream.concat(administrators(), shared.stream()).distinct().toList();
+  }
+
+  private Stream<String> administrators() {
+    return Stream.concat(operators.stream().sorted(), Stream.of(Accounts.ROOT, ADMINISTRATOR))
+        .distinct();
   }
 
   /** In their order; none if all is as wanted, or only has to wait for the members. */
@@ -55,14 +57,15 @@ public record Authentication(
       return stored.on() ? List.of(new AccountChange.TurnAuthentication(false)) : List.of();
     }
     List<AccountChange> changes = new ArrayList<>();
-    for (String user : users()) {
+    for (String user : stored.on() ? administrators().toList() : users()) {
       Set<String> roles = stored.roles().getOrDefault(user, Set.of());
       if (!stored.roles().containsKey(user)) {
         changes.add(
             new AccountChange.AddUser(
                 user, Optional.of(password).filter(any -> user.equals(ADMINISTRATOR))));
       }
-      if (roles.isEmpty() || (needsRoot(user) && !roles.contains(Accounts.ROOT))) {
+      if (roles.isEmpty()
+          || (administrators().anyMatch(user::equals) && !roles.contains(Accounts.ROOT))) {
         changes.add(new AccountChange.GrantRole(user, Accounts.ROOT));
       }
     }
@@ -76,9 +79,5 @@ public record Authentication(
       changes.add(new AccountChange.TurnAuthentication(true));
     }
     return changes;
-  }
-
-  private boolean needsRoot(String user) {
-    return operators.contains(user) || user.equals(Accounts.ROOT) || user.equals(ADMINISTRATOR);
   }
 }

@@ -88,6 +88,16 @@ class AccessProperties {
 
   @Example
   @Tag("A03")
+  @Label("If authentication is on already, the shared certificate gets no rights")
+  void sharedStaysOut() {
+    engine()
+        .follow(new Authentication(true, ON.operators(), Optional.empty(), PASSWORD), () -> true);
+
+    assertChangesNothing(engine -> engine.follow(ON, () -> true));
+  }
+
+  @Example
+  @Tag("A03")
   @Label(
       "While it waits for the members, or authentication is to be off, the operator changes nothing more")
   void waitsOrOff() {

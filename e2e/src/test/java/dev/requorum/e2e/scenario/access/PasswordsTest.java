@@ -2,6 +2,7 @@ package dev.requorum.e2e.scenario.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.requorum.e2e.application.Application;
 import dev.requorum.e2e.application.UserClient;
 import dev.requorum.e2e.fixture.BackupOnDemand;
 import dev.requorum.e2e.fixture.Site;
@@ -35,6 +36,7 @@ class PasswordsTest extends Scenario {
     start(
         PLAIN_TEXT,
         "recovery: {coolDown: 1s}",
+        Application.compacting("--bcrypt-cost=4"),
         "version: " + Site.setting("ETCD_VERSION").orElse(TestCluster.VERSION));
     user = new TestUser(cluster, "application");
   }

@@ -3,11 +3,13 @@ package dev.requorum.e2e.scenario.access;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.requorum.e2e.application.Application;
 import dev.requorum.e2e.application.UserClient;
 import dev.requorum.e2e.fixture.BackupOnDemand;
 import dev.requorum.e2e.fixture.ShippedManifest;
 import dev.requorum.e2e.fixture.TestMember;
 import dev.requorum.e2e.fixture.TestUser;
+import dev.requorum.e2e.fixture.Yaml;
 import dev.requorum.e2e.stage.EtcdHttpClient;
 import dev.requorum.e2e.stage.InOrder;
 import dev.requorum.e2e.stage.Scenario;
@@ -44,7 +46,7 @@ class UsersTest extends Scenario {
         .withName("requorum-clusters")
         .accept(binding -> binding.getSubjects().get(0).setNamespace(namespace));
     useOperator(Map.of("WATCH_NAMESPACES", namespace + "," + apps, "CA_OVERLAP", "5s"));
-    start("recovery: {coolDown: 1s}");
+    start("recovery: {coolDown: 1s}", Application.compacting("--bcrypt-cost=4"));
     shop = new TestUser(cluster, apps, "shop");
     portal = new TestUser(cluster, "portal");
   }
@@ -130,6 +132,29 @@ class UsersTest extends Scenario {
 
   @Test
   @Order(5)
+  @DisplayName("writes a Secret again that was damaged or deleted, when the EtcdUser is annotated")
+  void rewritten() {
+    TestUser user = new TestUser(cluster, "careless").apply();
+    UserClient before = new UserClient(user.awaitReady());
+    user.secret()
+        .accept(
+            secret ->
+                secret.setStringData(
+                    Map.of(
+                        "tls.key", "-----BEGIN PRIVATE KEY-----\n%\n-----END PRIVATE KEY-----\n")));
+    Yaml.patch(user.resource(), "metadata: {annotations: {look: once}}");
+    cluster.await("it has a new key", () -> new UserClient(user).mayRead("careless/key"));
+    assertThat(user.files()).containsEntry("password", before.files().get("password"));
+
+    user.secret().delete();
+    Yaml.patch(user.resource(), "metadata: {annotations: {look: again}}");
+
+    cluster.await("it has a new password", () -> new UserClient(user).mayRead("careless/key"));
+    assertThat(before.mayRead("careless/key")).isFalse();
+  }
+
+  @Test
+  @Order(6)
   @Tag("A01")
   @DisplayName(
       "is restored from a backup without its sessions, and with the users that the resources name by then")
@@ -163,7 +188,7 @@ class UsersTest extends Scenario {
   }
 
   @Test
-  @Order(6)
+  @Order(7)
   @Tag(ASSURANCE)
   @DisplayName("gives its users certificates of a new CA")
   void newAuthority() {
@@ -184,7 +209,7 @@ class UsersTest extends Scenario {
   }
 
   @Test
-  @Order(7)
+  @Order(8)
   @Tag(ASSURANCE)
   @Tag("A03")
   @DisplayName("stops asking clients for certificates, and still asks peers for them")
