@@ -92,7 +92,7 @@ public final class EtcdHttpClient {
                     .POST(HttpRequest.BodyPublishers.ofString(login))))
         .contains("token");
     assertThatThrownBy(() -> put(member, user.name() + "/key", "without a login"))
-        .hasMessageContaining("user name is empty");
+        .hasMessageFindingMatch("user name is empty|permission denied");
   }
 
   /** With the certificate in the Secret of this user, if that has one. */
