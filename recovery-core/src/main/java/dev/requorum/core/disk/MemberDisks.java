@@ -18,7 +18,6 @@ import dev.requorum.ports.record.Missing;
 import dev.requorum.ports.record.Phase;
 import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.RecoveryRecord;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 
@@ -68,7 +67,7 @@ public record MemberDisks(Observation seen, RecoveryRecord record) {
     String facts =
         String.join(
             "\n", member, record.lastKnown().dataDirectory().orElse(""), volume, pod, answer);
-    return HexFormat.of().formatHex(Sha256.of(facts)).substring(0, STAMP_DIGITS);
+    return Sha256.shortened(facts, STAMP_DIGITS);
   }
 
   /** The reading that counts, under way or finished. */

@@ -3,8 +3,9 @@ package dev.requorum.core.internal;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
 
-/** The digest that identifies plans and spreads schedules. */
+/** The digest that identifies plans and readings, and spreads schedules. */
 public final class Sha256 {
 
   private Sha256() {}
@@ -15,5 +16,10 @@ public final class Sha256 {
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("every Java platform has SHA-256", e);
     }
+  }
+
+  /** The first digits of the digest, in lower-case hexadecimal. */
+  public static String shortened(String text, int digits) {
+    return HexFormat.of().formatHex(of(text)).substring(0, digits);
   }
 }

@@ -15,7 +15,6 @@ import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.Replacement;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -124,9 +123,7 @@ record Replacing(GrowthContext context, Member member, Reason waiting, String fi
   private Optional<NextStep> notAllowed(VolumeView claim) {
     ClusterGoal goal = context.seen.goal();
     String hash =
-        HexFormat.of()
-            .formatHex(Sha256.of("replace %s on %s".formatted(member.id(), claim.uid())))
-            .substring(0, HASH_DIGITS);
+        Sha256.shortened("replace %s on %s".formatted(member.id(), claim.uid()), HASH_DIGITS);
     return switch (goal.recovery().mode()) {
       case AUTOMATIC -> Optional.empty();
       case NEVER ->

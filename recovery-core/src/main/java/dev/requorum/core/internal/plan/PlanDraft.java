@@ -13,7 +13,6 @@ import dev.requorum.ports.record.PassedOver;
 import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.Strategy;
 import dev.requorum.ports.record.Survivor;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -123,6 +122,6 @@ public record PlanDraft(RecoveryPolicy policy, String incident) {
   }
 
   private static String hash(String evidence) {
-    return HexFormat.of().formatHex(Sha256.of(evidence)).substring(0, HASH_DIGITS);
+    return Sha256.shortened(evidence, HASH_DIGITS);
   }
 }
