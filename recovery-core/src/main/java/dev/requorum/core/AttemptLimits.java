@@ -1,6 +1,10 @@
 package dev.requorum.core;
 
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * Limits how often a cluster is rebuilt automatically.
@@ -29,5 +33,18 @@ public record AttemptLimits(int maxAttempts, Duration window, Duration coolDown)
   /** Allows three rebuilds per hour, a minute apart. */
   public static AttemptLimits defaults() {
     return new AttemptLimits(3, Duration.ofHours(1), Duration.ofMinutes(1));
+  }
+
+  /**
+   * When {@code maxAttempts} allows another attempt after those that began at these times; empty if
+   * it does now. The cool-down is not considered.
+   */
+  public Optional<Instant> exhaustedUntil(List<Instant> begun, Instant now) {
+    return begun.stream()
+        .sorted(Comparator.reverseOrder())
+        .skip(maxAttempts - 1L)
+        .findFirst()
+        .map(start -> start.plus(window))
+        .filter(now::isBefore);
   }
 }

@@ -1,7 +1,6 @@
 package dev.requorum.core.internal.growth;
 
 import dev.requorum.core.Action;
-import dev.requorum.core.AttemptLimits;
 import dev.requorum.core.internal.NextStep;
 import dev.requorum.core.internal.Sha256;
 import dev.requorum.core.quorum.Voter;
@@ -141,22 +140,22 @@ record Replacing(GrowthContext context, Member member, Reason waiting, String fi
   }
 
   private Optional<NextStep> tooOften() {
-    AttemptLimits limits = context.policy.attempts();
-    List<Instant> ends =
+    List<Instant> begun =
         context.record.replacements().stream()
             .filter(earlier -> !earlier.id().equals(member.id()))
-            .map(earlier -> earlier.at().plus(limits.window()))
-            .filter(context.seen.at()::isBefore)
-            .sorted()
+            .map(Replacement::at)
             .toList();
-    return ends.size() < limits.maxAttempts()
-        ? Optional.empty()
-        : block(
-            Reason.ATTEMPTS_EXHAUSTED,
-            "%smaxAttempts allows the next replacement at %s"
-                .formatted(
-                    context.seen.goal().vocabulary().settings(),
-                    ends.get(ends.size() - limits.maxAttempts()).truncatedTo(ChronoUnit.SECONDS)));
+    String settings = context.seen.goal().vocabulary().settings();
+    return context
+        .policy
+        .attempts()
+        .exhaustedUntil(begun, context.seen.at())
+        .flatMap(
+            next ->
+                block(
+                    Reason.ATTEMPTS_EXHAUSTED,
+                    "%smaxAttempts allows the next replacement at %s"
+                        .formatted(settings, next.truncatedTo(ChronoUnit.SECONDS))));
   }
 
   private Optional<NextStep> giveUpLead() {

@@ -109,13 +109,12 @@ record Clearance(RecoveryPlan plan, Situation now) {
   /** Enforces the attempt limit and the cool-down. */
   private Optional<NextStep> tooOften(AttemptLimits limits, String settings) {
     List<Instant> counted = Incidents.begunWithin(limits.window(), now.record(), now.seen().at());
-    int tooMany = counted.size() - limits.maxAttempts();
-    if (tooMany >= 0) {
-      Instant next = counted.get(tooMany).plus(limits.window());
+    Optional<Instant> allowed = limits.exhaustedUntil(counted, now.seen().at());
+    if (allowed.isPresent()) {
       return Plan.blocked(
           Reason.ATTEMPTS_EXHAUSTED,
           "%d rebuilds began since %s, and %smaxAttempts allows the next one at %s. Find out why the quorum is lost again and again"
-              .formatted(counted.size(), counted.get(0), settings, next));
+              .formatted(counted.size(), counted.get(0), settings, allowed.get()));
     }
     return Incidents.begunWithin(limits.coolDown(), now.record(), now.seen().at()).stream()
         .max(Instant::compareTo)
