@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,8 +31,7 @@ public final class DiskHealth {
   private static final class Disks {
     private final DiskWatch watch;
     private volatile Map<String, DiskSpeed> byMember = Map.of();
-    private List<String> reportedSlow = List.of();
-    private boolean reported;
+    private Optional<List<String>> reportedSlow = Optional.empty();
 
     Disks(DiskWatch watch) {
       this.watch = watch;
@@ -78,8 +78,7 @@ public final class DiskHealth {
   public boolean isDue(EtcdCluster cluster, Turn glance) {
     Disks disks = byUid.getUnchecked(cluster.uid());
     return disks.measure(glance).successor(glance).isPresent()
-        || (!disks.byMember.isEmpty()
-            && !(disks.reported && disks.slow().equals(disks.reportedSlow)));
+        || (!disks.byMember.isEmpty() && !disks.reportedSlow.equals(Optional.of(disks.slow())));
   }
 
   /**
@@ -92,9 +91,9 @@ public final class DiskHealth {
     Disks disks = byUid.getUnchecked(cluster.uid());
     disks.measure(turn);
     if (!disks.byMember.isEmpty()) {
-      disks.reported = true;
-      disks.reportedSlow = disks.slow();
-      report.set(finding(disks.reportedSlow));
+      List<String> slow = disks.slow();
+      disks.reportedSlow = Optional.of(slow);
+      report.set(finding(slow));
     }
     if (mayMove) {
       disks
@@ -124,8 +123,15 @@ public final class DiskHealth {
         : Finding.Type.DISKS_FAST.is(
             false,
             Reason.DISK_SLOW,
-            "The disk of %s is slow: a tenth of the writes take over 128 ms, or a tenth of the commits over 256 ms."
-                .formatted(Messages.names(slow)));
+            "The disk of %s is slow: a tenth of the writes take over %d ms, or a tenth of the commits over %d ms."
+                .formatted(
+                    Messages.names(slow),
+                    millis(DiskSpeed.SLOW.fsync()),
+                    millis(DiskSpeed.SLOW.commit())));
+  }
+
+  private static long millis(double seconds) {
+    return Math.round(seconds * 1000);
   }
 
   /** The last speeds that were measured, by the names of the members. */

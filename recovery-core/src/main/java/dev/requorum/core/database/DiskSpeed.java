@@ -11,8 +11,11 @@ public record DiskSpeed(double fsync, double commit) {
   /** Fewer writes say little, and one that stalls would decide. */
   private static final long LEAST_WRITES = 20;
 
-  /** Longer than etcd's heartbeat of 100 ms. Both are bounds of etcd's histograms. */
-  private static final DiskSpeed SLOW = new DiskSpeed(0.128, 0.256);
+  /**
+   * From where on a disk is slow: longer than etcd's heartbeat of 100 ms. Both are bounds of etcd's
+   * histograms.
+   */
+  public static final DiskSpeed SLOW = new DiskSpeed(0.128, 0.256);
 
   private static final DiskSpeed NOT_FAST = new DiskSpeed(0.032, 0.064);
 
