@@ -1,39 +1,61 @@
 package dev.requorum.jetcd;
 
-import static dev.requorum.ports.etcd.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.requorum.ports.disk.DiskTimes;
-import java.util.Collections;
+import dev.requorum.ports.disk.DiskMetrics;
+import dev.requorum.ports.disk.DiskMetricsContract;
+import dev.requorum.ports.etcd.MemberEndpoint;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("D07")
-@DisplayName("The disk's figures of a real etcd")
-class HttpDiskMetricsTest {
+@DisplayName("The reader of a real etcd's metrics")
+class HttpDiskMetricsTest extends DiskMetricsContract {
+  private static final String MEMBER = "m0";
+
+  @AutoClose private final LocalCluster cluster = new LocalCluster(1, "--unsafe-no-fsync=false");
+
   @Test
-  @DisplayName("count its commits, and are unknown once the member is down")
-  void counts() {
-    try (LocalCluster cluster = new LocalCluster(1)) {
-      HttpDiskMetrics metrics = new HttpDiskMetrics();
-      DiskTimes before = metrics.times(cluster.endpoint("m0")).value().orElseThrow();
+  @DisplayName("names the address that it could not read")
+  void address() {
+    kill();
 
-      cluster.put("key", "value");
-
-      eventually(
-          "a commit",
-          LocalCluster.WAIT_MAX,
-          () -> metrics.times(cluster.endpoint("m0")).value().orElseThrow(),
-          now -> all(now.commit()) > all(before.commit()));
-      assertThat(all(before.fsync())).isPositive();
-
-      cluster.kill("m0");
-      assertThat(metrics.times(cluster.endpoint("m0")).why()).get().asString().contains("/metrics");
-    }
+    assertThat(metrics().times(member()).why())
+        .get()
+        .asString()
+        .contains(member().clientUrl() + "/metrics");
   }
 
-  private static long all(DiskTimes.Histogram times) {
-    return Collections.max(times.atMost().values());
+  @Override
+  protected DiskMetrics metrics() {
+    return new HttpDiskMetrics();
+  }
+
+  @Override
+  protected MemberEndpoint member() {
+    return cluster.endpoint(MEMBER);
+  }
+
+  @Override
+  protected void write() {
+    cluster.put("key", "value");
+  }
+
+  @Override
+  protected void kill() {
+    cluster.kill(MEMBER);
+  }
+
+  @Override
+  protected void hang() {
+    cluster.hang(MEMBER);
+  }
+
+  @Override
+  protected void start() {
+    cluster.start(MEMBER);
+    cluster.awaitQuorum(MEMBER);
   }
 }

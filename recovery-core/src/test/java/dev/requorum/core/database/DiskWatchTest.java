@@ -6,19 +6,11 @@ import dev.requorum.core.engine.Turn;
 import dev.requorum.core.model.Operator;
 import dev.requorum.core.quorum.Voter;
 import dev.requorum.core.sim.Sandbox;
-import dev.requorum.ports.Fact;
-import dev.requorum.ports.disk.DiskTimes;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -31,13 +23,10 @@ class DiskWatchTest {
   private static final double FAST = 0.004;
   private static final double NEITHER = 0.04;
   private static final double SLOW = 0.2;
-  private static final List<Double> BOUNDS =
-      List.of(0.008, 0.016, 0.032, 0.064, 0.128, 0.256, 0.512, Double.POSITIVE_INFINITY);
 
   private final Sandbox world = Sandbox.of(3);
   private final Operator operator = new Operator(world);
-  private final Map<String, List<Double>> fsyncs = new HashMap<>();
-  private final List<Double> commits = new ArrayList<>();
+  private final CountingDisks disks = new CountingDisks();
   private DiskWatch watch;
   private List<String> leaderFirst;
 
@@ -47,14 +36,7 @@ class DiskWatchTest {
     Turn turn = operator.step();
     watch =
         new DiskWatch(
-            member ->
-                Fact.known(
-                    new DiskTimes(
-                        histogram(fsyncs.getOrDefault(member.name(), List.of())),
-                        histogram(commits))),
-            world.ports().membership(),
-            Duration.ofMinutes(2),
-            turn.observation().at());
+            disks, world.ports().membership(), Duration.ofMinutes(2), turn.observation().at());
     leaderFirst =
         turn.assessment().voters().stream()
             .sorted(Comparator.comparing(voter -> !voter.status().orElseThrow().leadsItself()))
@@ -74,10 +56,10 @@ class DiskWatchTest {
     write(0, 11, SLOW);
     assertThat(measure()).containsExactly(new DiskSpeed(0.128, 0)).allMatch(DiskSpeed::isSlow);
     write(0, 20, FAST);
-    commits.addAll(Collections.nCopies(19, 0.3));
+    disks.commit(leaderFirst.get(0), 19, 0.3);
     assertThat(measure()).singleElement().matches(DiskSpeed::isFast);
     write(0, 20, FAST);
-    commits.addAll(Collections.nCopies(20, 0.3));
+    disks.commit(leaderFirst.get(0), 20, 0.3);
     assertThat(measure()).singleElement().matches(DiskSpeed::isSlow);
   }
 
@@ -90,7 +72,7 @@ class DiskWatchTest {
     assertThat(measure()).singleElement().matches(DiskSpeed::isFast);
     write(0, 1, SLOW);
     assertThat(measure()).singleElement().matches(DiskSpeed::isSlow);
-    fsyncs.clear();
+    disks.restart(leaderFirst.get(0));
     write(0, 20, FAST);
     assertThat(measure()).singleElement().matches(DiskSpeed::isFast);
   }
@@ -135,20 +117,11 @@ class DiskWatchTest {
   }
 
   private void write(int member, int times, double seconds) {
-    fsyncs
-        .computeIfAbsent(leaderFirst.get(member), any -> new ArrayList<>())
-        .addAll(Collections.nCopies(times, seconds));
+    disks.write(leaderFirst.get(member), times, seconds);
   }
 
   private Collection<DiskSpeed> measure() {
     world.advance(Duration.ofMinutes(2));
     return watch.measure(operator.step()).speeds().values();
-  }
-
-  private static DiskTimes.Histogram histogram(List<Double> seconds) {
-    SortedMap<Double, Long> counts = new TreeMap<>();
-    BOUNDS.forEach(
-        bound -> counts.put(bound, seconds.stream().filter(one -> one <= bound).count()));
-    return new DiskTimes.Histogram(counts);
   }
 }
