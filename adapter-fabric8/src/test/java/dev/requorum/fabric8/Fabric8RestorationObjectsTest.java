@@ -3,6 +3,7 @@ package dev.requorum.fabric8;
 import static dev.requorum.fabric8.controlplane.Kubectl.patch;
 import static dev.requorum.fabric8.controlplane.Manifests.parse;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.requorum.fabric8.controlplane.ControlPlane;
 import dev.requorum.fabric8.controlplane.ControlPlaneRestorationWorld;
@@ -10,7 +11,9 @@ import dev.requorum.fabric8.controlplane.Kubectl;
 import dev.requorum.fabric8.objects.ClaimAnnotations;
 import dev.requorum.fabric8.objects.StatefulSets;
 import dev.requorum.ports.ClusterRef;
+import dev.requorum.ports.Copy;
 import dev.requorum.ports.Outcome;
+import dev.requorum.ports.PortRefusal;
 import dev.requorum.ports.kubernetes.OrdinalWindow;
 import dev.requorum.ports.kubernetes.Restoration;
 import dev.requorum.ports.kubernetes.RestoreOrder;
@@ -25,6 +28,8 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.ResourceQuota;
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import java.net.URI;
 import java.util.List;
@@ -35,6 +40,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("S23")
@@ -89,16 +95,7 @@ class Fabric8RestorationObjectsTest {
   @DisplayName(
       "A log is drained by an etcd that has neither the claim nor a way to its peers, and a failure says why")
   void drained() {
-    var order =
-        new RestoreOrder(
-            "demo-1",
-            claim.get().getMetadata().getUid(),
-            Optional.empty(),
-            "i-1",
-            ANEW,
-            Optional.empty(),
-            true);
-    assertThat(restoration.restore(cluster, set(), order).isDone()).isTrue();
+    assertThat(restoreDraining().isDone()).isTrue();
 
     List<Container> steps = pod().getSpec().getInitContainers();
     assertThat(steps)
@@ -120,6 +117,34 @@ class Fabric8RestorationObjectsTest {
     assertThat(restoration.find(cluster).value().orElseThrow().orElseThrow())
         .extracting(RestoreView::cause, RestoreView::detail)
         .containsExactly(RestoreView.Cause.DRAIN_FAILED, "etcd applied too little");
+  }
+
+  @ParameterizedTest(name = "room for {0}: {1}")
+  @CsvSource({"2Gi, true", "1Gi, false"})
+  @Tag("D05")
+  @DisplayName("The log is drained only if a quota has room for twice the member's 1Gi")
+  void drainedWithinQuota(String room, boolean drains) {
+    limitMemory("1Gi", room);
+
+    assertThat(restoreDraining().isDone()).isTrue();
+
+    assertThat(restoration.find(cluster).value().orElseThrow().orElseThrow())
+        .extracting(RestoreView::directory, RestoreView::drains)
+        .containsExactly("i-1", drains);
+    assertThat(pod().getSpec().getContainers().get(0).getArgs())
+        .contains(drains ? "/drain/db" : "/var/lib/etcd/member/snap/db");
+  }
+
+  @Test
+  @Tag("D05")
+  @DisplayName("If a quota has no room for a pod that does not drain either, its refusal is told")
+  void noRoomInQuota() {
+    limitMemory("1Gi", "512Mi");
+
+    assertThatThrownBy(this::restoreDraining)
+        .isInstanceOf(PortRefusal.class)
+        .hasMessageContainingAll("exceeded quota", "requested: limits.memory=1Gi");
+    assertThat(restoration.find(cluster).value().orElseThrow()).isEmpty();
   }
 
   @Test
@@ -211,6 +236,28 @@ class Fabric8RestorationObjectsTest {
     VolumeMarks marks = new VolumeMarks(Optional.of("i-2"), Optional.empty(), List.of());
     String uid = claim.get().getMetadata().getUid();
     return port.mark(cluster, List.of(new VolumeMark("demo-1", uid, marks)));
+  }
+
+  private void limitMemory(String ofMember, String ofNamespace) {
+    var limits = parse(ResourceRequirements.class, "limits: {memory: %s}", ofMember);
+    kubectl
+        .set()
+        .unlock()
+        .accept(
+            set ->
+                set.getSpec().getTemplate().getSpec().getContainers().get(0).setResources(limits));
+    String hard = "hard: {limits.memory: %s}".formatted(ofNamespace);
+    var quota = kubectl.draft(ResourceQuota.class, "team", "spec: {%s}", hard);
+    quota.create();
+    patch(quota, "status: {%s, used: {limits.memory: 0}}", hard);
+    String large = "spec: {containers: [{name: a, image: a, resources: {limits: {memory: 1Ti}}}]}";
+    Kubectl.awaitRefusal(kubectl.draft(Pod.class, "large", large), "exceeded quota");
+  }
+
+  private Outcome restoreDraining() {
+    String uid = claim.get().getMetadata().getUid();
+    var order = new RestoreOrder("demo-1", uid, Optional.empty(), "i-1", ANEW);
+    return restoration.restore(cluster, set(), Copy.with(order, "drains", true));
   }
 
   private Outcome restoreTop() {
