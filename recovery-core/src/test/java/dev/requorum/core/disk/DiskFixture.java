@@ -1,11 +1,15 @@
 package dev.requorum.core.disk;
 
+import dev.requorum.core.Observation;
 import dev.requorum.core.model.Look;
 import dev.requorum.ports.Fact;
 import dev.requorum.ports.disk.DiskContent;
 import dev.requorum.ports.disk.DiskReading;
 import dev.requorum.ports.disk.LogPosition;
+import dev.requorum.ports.record.RecoveryRecord;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -49,6 +53,17 @@ public final class DiskFixture {
     look.disks =
         look.disks.map(others -> Stream.concat(others.stream(), Stream.of(reading)).toList());
     return look;
+  }
+
+  /** Adds readings, by ordinal, that were ordered when the members were as they are seen. */
+  public static Observation withReadings(
+      Observation seen, RecoveryRecord record, Map<Integer, Optional<Fact<DiskContent>>> results) {
+    MemberDisks disks = new MemberDisks(seen, record);
+    List<DiskReading> all = new ArrayList<>(seen.disks().value().orElseThrow());
+    results.forEach(
+        (ordinal, result) ->
+            all.add(new DiskReading(Look.name(ordinal), disks.stamp(Look.name(ordinal)), result)));
+    return seen.withDisks(Fact.known(all));
   }
 
   static MemberDisks disks(Look look) {

@@ -66,6 +66,8 @@ public final class Expected {
       return discard.member() + " " + discard.uid();
     } else if (action instanceof Action.ReplaceVolume replace) {
       return replace.member() + " " + replace.uid();
+    } else if (action instanceof Action.SetAside aside) {
+      return aside.seen().name() + " " + aside.uid();
     } else if (action instanceof Action.Restore restore) {
       return restore.order().directory();
     } else if (action instanceof Action.WriteInitialCluster write) {

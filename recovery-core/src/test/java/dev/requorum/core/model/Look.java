@@ -5,6 +5,7 @@ import static dev.requorum.ports.Copy.with;
 import dev.requorum.core.Decision;
 import dev.requorum.core.Observation;
 import dev.requorum.core.RecoveryPolicy;
+import dev.requorum.core.disk.DiskFixture;
 import dev.requorum.core.engine.Turn;
 import dev.requorum.core.internal.NextStep;
 import dev.requorum.core.internal.growth.Growth;
@@ -18,8 +19,10 @@ import dev.requorum.ports.ClusterGoal;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Fact;
 import dev.requorum.ports.Reason;
+import dev.requorum.ports.disk.DiskContent;
 import dev.requorum.ports.disk.DiskReading;
 import dev.requorum.ports.etcd.ClusterId;
+import dev.requorum.ports.etcd.DataHash;
 import dev.requorum.ports.etcd.EtcdView;
 import dev.requorum.ports.etcd.Member;
 import dev.requorum.ports.etcd.MemberAnswer;
@@ -72,6 +75,8 @@ public final class Look {
   final Map<Integer, VolumeView> volumes = new TreeMap<>();
   final Map<Integer, NodeView> nodes = new TreeMap<>();
   final Map<String, String> causes = new TreeMap<>();
+  final Map<Integer, Optional<Fact<DiskContent>>> readings = new TreeMap<>();
+  final Map<MemberId, DataHash> hashes = new TreeMap<>();
   final Set<WorkloadPart> unreadable = EnumSet.noneOf(WorkloadPart.class);
   Instant at = AT;
   ClusterGoal goal;
@@ -199,8 +204,11 @@ public final class Look {
   // The outcome.
 
   public Observation seen() {
-    return new Observation(at, goal, workload(), etcd(), restore, refusal, remains)
-        .withDisks(disks);
+    Observation seen =
+        new Observation(at, goal, workload(), etcd(), restore, refusal, remains)
+            .withDisks(disks)
+            .withHashes(hashes.isEmpty() ? Optional.empty() : Optional.of(Map.copyOf(hashes)));
+    return readings.isEmpty() ? seen : DiskFixture.withReadings(seen, record, readings);
   }
 
   /** The record without an incident. Phrases change it only if they speak of the record. */
@@ -242,6 +250,10 @@ public final class Look {
   public NextStep growth() {
     return Growth.next(seen(), assess(), record, RecoveryPolicy.defaults())
         .orElse(NextStep.hold(Reason.AS_DESIRED, "nothing left"));
+  }
+
+  List<MemberId> voters() {
+    return members.values().stream().filter(one -> !one.learner()).map(Member::id).toList();
   }
 
   /** What would be known had a quorum confirmed the members listed now. */

@@ -170,7 +170,7 @@ record MemberPhrases(Look look, int member, Phrases.Phrase phrase) {
         is("new volume");
         bound("name", "pvc-claim-" + member);
       }
-      default -> throw new IllegalArgumentException("no phrase: " + phrase);
+      default -> new DataPhrases(look, member, phrase).apply();
     }
   }
 

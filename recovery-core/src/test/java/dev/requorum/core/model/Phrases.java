@@ -12,6 +12,7 @@ import dev.requorum.ports.kubernetes.RestoreView.State;
 import dev.requorum.ports.kubernetes.Serving;
 import dev.requorum.ports.kubernetes.Storage;
 import dev.requorum.ports.kubernetes.WorkloadPart;
+import dev.requorum.ports.record.HashCheck;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.Strategy;
@@ -26,7 +27,7 @@ import java.util.stream.Stream;
 /**
  * What can be said of a {@link Look}. Below, {@code #} stands for a number in a phrase, and a colon
  * for the text after it. A phrase that begins with ordinals is about these members: {@code 0 1
- * gone}. {@link MemberPhrases} has those.
+ * gone}. {@link MemberPhrases} and {@link DataPhrases} have those.
  */
 final class Phrases {
 
@@ -144,6 +145,8 @@ final class Phrases {
       case "restore failed" -> restore(look.but("restoring"), "state", State.FAILED);
       case "into:" -> restore(look, "directory", phrase.text());
       case "it says:" -> restore(look, "detail", phrase.text());
+      case "it drains" -> restore(look, "drains", true);
+      case "cause:" -> restore(look, "cause", RestoreView.Cause.valueOf(phrase.text()));
       case "restore pod ends" -> restore(look, "terminating", true);
       case "restore unknown" -> look.restore = Fact.unknown("timed out");
       case "backup # min old" ->
@@ -151,6 +154,7 @@ final class Phrases {
       case "left:" -> remains(look, "volumes", Map.of(phrase.text(), "pv-1"));
       case "left, used since:" ->
           remains(look.but("left: " + phrase.text()), "usedSince", Set.of(phrase.text()));
+      case "readings unknown" -> look.disks = Fact.unknown("timed out");
       case "remains unknown" -> look.remains = Fact.unknown("timed out");
       default -> ofGoalAndRecord(look, phrase);
     }
@@ -162,6 +166,17 @@ final class Phrases {
       case "mode:" -> wish(look, "mode", RecoveryWish.Mode.valueOf(phrase.text()));
       case "by force" -> wish(look, "strategy", Optional.of(Strategy.FORCE_NEW_CLUSTER));
       case "approved:" -> wish(look, "approvedPlan", Optional.of(phrase.text()));
+      case "survivor #" -> wish(look, "survivor", Optional.of(phrase.number()));
+      case "choice # spent" ->
+          look.record = look.record.withSpentChoice(Optional.of(phrase.number()));
+      case "compare after # s" ->
+          look.goal =
+              with(look.goal, "compareAfter", Optional.of(Look.AT.plusSeconds(phrase.number())));
+      case "all agreed" ->
+          look.record = look.record.with(new HashCheck(Look.AT, true, look.voters(), List.of(), 1));
+      case "then not all compared" ->
+          look.record =
+              look.record.with(with(look.record.hashCheck().orElseThrow(), "complete", false));
       case "acknowledged:" ->
           look.goal = with(look.goal, "acknowledgedIncident", Optional.of(phrase.text()));
       // A quorum confirmed what was said so far.

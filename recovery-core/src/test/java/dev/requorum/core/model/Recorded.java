@@ -22,6 +22,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.UnaryOperator;
 
 /** Records of a cluster that a {@link Look} shows, with an incident in some phase. */
 public final class Recorded {
@@ -72,6 +73,12 @@ public final class Recorded {
   /** The same record, with another value in its incident. */
   public static RecoveryRecord but(RecoveryRecord record, String component, Object value) {
     return record.withIncident(record.incident().map(incident -> with(incident, component, value)));
+  }
+
+  /** The same record, with a change to its try. */
+  public static RecoveryRecord trying(RecoveryRecord record, UnaryOperator<RestoreTry> change) {
+    Commitment was = record.incident().flatMap(Incident::commitment).orElseThrow();
+    return but(record, "commitment", Optional.of(with(was, "restore", was.restore().map(change))));
   }
 
   public static RecoveryPlan plan(Strategy strategy, int ordinal) {
