@@ -13,10 +13,12 @@ import dev.requorum.ports.etcd.MemberStatus;
 import dev.requorum.ports.record.Backup;
 import dev.requorum.ports.record.DataLoss;
 import dev.requorum.ports.record.Incident;
+import dev.requorum.ports.record.Kept;
 import dev.requorum.ports.record.LastSeen;
 import dev.requorum.ports.record.PassedOver;
 import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.RecoveryRecord;
+import dev.requorum.ports.record.RestoreTry;
 import dev.requorum.ports.record.Step;
 import dev.requorum.ports.record.Strategy;
 import dev.requorum.ports.record.Survivor;
@@ -24,6 +26,7 @@ import dev.requorum.ports.record.UnusableBackup;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -77,6 +80,47 @@ class LossAccountTest {
     assertThat(loss.raftIndex()).isZero();
     assertThat(loss.lostAtLeast()).isEqualTo(lost);
     assertThat(loss.message()).contains("everything up to revision " + upTo);
+  }
+
+  /** The columns: the look, what the try did and kept, the revision once it serves. */
+  @Table(
+      """
+      3 voters                | true  | ALL_ACKNOWLEDGED | 1042 | 40 | 0 | ...from demo-0, the best of a majority of the disks. No acknowledged write is lost
+      3 voters                | false | ALL_OF_ITS_DISK  | 1040 | 40 | 0 | ...has everything that this disk held, up to revision 40. Later writes may be lost...
+      # a drained log raises only the upper bound
+      3 voters                | true  | ALL_OF_ITS_DISK  | 1047 | 40 | 0 | ...up to revision 40, perhaps up to 47...
+      1 at 3/50/45; on record | true  | ALL_OF_ITS_DISK  | 1042 | 40 | 3 | ...at least 3 revisions are lost
+      # a member was seen with more than the disks prove
+      1 at 3/50/45; on record | true  | ALL_ACKNOWLEDGED | 1044 | 40 | 1 | ...at least 1 revision is lost
+      """)
+  @Tag("D05")
+  @DisplayName("it says what the disks prove, whether the survivor answered or was read")
+  void proven(
+      Look look, boolean drained, Kept kept, int revision, long has, long lost, String message) {
+    Survivor read = with(RESTORE.survivor(), "basis", Survivor.Basis.LAST_SEEN);
+    for (RecoveryPlan plan : List.of(RESTORE, with(RESTORE, "survivor", read))) {
+      DataLoss loss =
+          account(
+              look,
+              plan,
+              revision,
+              tried -> (drained ? tried.draining() : tried).keeping(Optional.of(kept)));
+
+      assertThat(loss.retainedRevision()).isEqualTo(has);
+      assertThat(loss.lostAtLeast()).isEqualTo(lost);
+      assertSays(loss.message(), message);
+    }
+  }
+
+  @Test
+  @Tag("D05")
+  @DisplayName("it says if the log was not kept")
+  void withoutLog() {
+    DataLoss loss =
+        account(Look.of("3 voters"), RESTORE, 1040, tried -> tried.notDraining("it is damaged"));
+
+    assertSays(
+        loss.message(), "...from demo-0 without its log, and has everything up to revision 40...");
   }
 
   @Test
@@ -187,6 +231,13 @@ class LossAccountTest {
 
     assertThat(account(look, RESTORE, 1040, 4).lastSeen().get(0).volume()).isPresent();
     assertThat(account(look, ofBackup, 1040, 4).lastSeen().get(0).volume()).isEmpty();
+    assertThat(
+            account(look, with(ofBackup, "unusableVolumes", List.of("claim-0")), 1040, 4)
+                .lastSeen()
+                .get(0)
+                .volume())
+        .as("unless it has kept damaged data")
+        .isPresent();
   }
 
   @Test
@@ -203,6 +254,14 @@ class LossAccountTest {
 
   private static DataLoss account(String given, RecoveryPlan plan) {
     return account(Look.of(given), plan, 1040, 4);
+  }
+
+  private static DataLoss account(
+      Look look, RecoveryPlan plan, int revision, UnaryOperator<RestoreTry> change) {
+    RecoveryRecord record =
+        Recorded.trying(Recorded.rebuilding(look, Step.VERIFY, plan, 1), change);
+    Look after = Look.of("0 answers as of cluster 9; 0 at 2/4/" + revision);
+    return LossAccount.of(look.seen(), record, after.seen().etcd().status("demo-0").orElseThrow());
   }
 
   /** The survivor is at this revision and raft index after the rebuild. */

@@ -73,12 +73,15 @@ class ClearanceTest {
       """
       mode: APPROVE; 2 at 3/50/39 | AWAITING_APPROVAL | ...losing at least 1 revision. To approve...
       mode: APPROVE; 2 at 3/50/33 | AWAITING_APPROVAL | The plan waits...Restore from demo-2 at revision 33, losing at least 7 revisions
+      # the log that is drained may have those revisions
+      mode: APPROVE; 2 at 3/50/33; 2 log to 3/57 | AWAITING_APPROVAL | ...at revision 33. To approve
       # a backup is older than two hours, or was taken after the loss began, so that a member may be alive
       2 gone; backup 180 min old | AWAITING_APPROVAL  | The plan waits
       2 gone; backup 0 min old   | MEMBER_UNREACHABLE | A backup was taken at
       # the survivor may be the corrupt member, whichever one the alarm names
       2 lists 0 as corrupt | AWAITING_APPROVAL | etcd has raised the alarm CORRUPT
       2 is corrupt         | AWAITING_APPROVAL | etcd has raised the alarm CORRUPT
+      2 differed 1 times   | AWAITING_APPROVAL | The voters had different data
       # a former member has used a volume since the backup
       2 gone; backup 10 min old; left, used since: claim-9 | AWAITING_APPROVAL | PersistentVolume pv-1
       """)

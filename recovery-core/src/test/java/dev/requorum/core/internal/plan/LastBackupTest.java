@@ -10,7 +10,9 @@ import dev.requorum.core.Observation;
 import dev.requorum.core.RecoveryPolicy;
 import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.model.Look;
+import dev.requorum.core.model.Operator;
 import dev.requorum.core.model.Recorded;
+import dev.requorum.core.model.Table;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.core.quorum.Voter;
 import dev.requorum.ports.Fact;
@@ -22,6 +24,7 @@ import dev.requorum.ports.record.Phase;
 import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.Step;
+import dev.requorum.ports.record.Strategy;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +42,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class LastBackupTest {
 
   private static final String ALL_GONE = "lost; 2 gone; backup 10 min old; ";
+  private static final String DAMAGED = "1 own volume; 1 down; 1 database damaged; ";
 
   // The learner was recorded while the voters ran. Then the voters lost their volumes.
   private static final String WITH_LEARNER_2 = "0 1 runs; 2 a learner; on record; lost; ";
@@ -81,6 +85,18 @@ class LastBackupTest {
             WITH_LEARNER_2 + "2 claim never seen; 2 no pod; " + usedSinceTheBackup("claim-2"),
             Reason.AWAITING_APPROVAL),
         argumentSet(
+            "except one whose database is damaged",
+            DAMAGED + usedSinceTheBackup("claim-1"),
+            Reason.RECOVERY_STARTED),
+        argumentSet(
+            "except one whose database is damaged, and one of another voter",
+            DAMAGED + "left: claim-0",
+            Reason.FRESHER_VOLUME),
+        argumentSet(
+            "except one whose database is damaged, on a node that is silent now",
+            DAMAGED + "1 node silent",
+            Reason.MEMBER_UNREACHABLE),
+        argumentSet(
             "and etcd is too old to raise the revision", "image: v3.5.9", Reason.VERSION_UNSAFE),
         argumentSet("and the version of etcd is unknown", "image: latest", Reason.VERSION_UNSAFE));
   }
@@ -113,6 +129,38 @@ class LastBackupTest {
             .but("3 down; 3 new volume; " + usedSinceTheBackup("new"));
 
     assertThat(look.decide(Recorded.overdue(look)).reason()).isEqualTo(Reason.AWAITING_APPROVAL);
+  }
+
+  /**
+   * The columns: the look, and of an earlier rebuild: its age in seconds, survivor, try, reason.
+   */
+  @Table(
+      """
+      # it was copied from demo-1
+      sealed | 600 | 1 | 1 | SURVIVOR_LOST   | AWAITING_APPROVAL
+      sealed | 601 | 1 | 1 | SURVIVOR_LOST   | RECOVERY_STARTED
+      sealed | 600 | 2 | 1 | SURVIVOR_LOST   | RECOVERY_STARTED
+      sealed | 600 | 1 | 0 | SURVIVOR_LOST   | RECOVERY_STARTED
+      sealed | 600 | 1 | 1 | BACKUP_UNUSABLE | RECOVERY_STARTED
+      # the claim keeps former data for it
+      1 keeps data | 600 | 2 | 1 | SURVIVOR_LOST | AWAITING_APPROVAL
+      1 keeps data | 601 | 2 | 1 | SURVIVOR_LOST | RECOVERY_STARTED
+      # a volume that took the place of a lost one has no such directory
+      1 new volume; 1 reading failed; left: new | 600 | 1 | 1 | SURVIVOR_LOST | RECOVERY_STARTED
+      """)
+  @Tag("D04")
+  @DisplayName(
+      "needs approval beside a damaged disk with a directory of a rebuild since the backup")
+  void otherDirectory(String given, int age, int survivor, int tried, Reason ended, Reason reason) {
+    Look look = Look.of(ALL_GONE + DAMAGED + "left: claim-1; " + given);
+    RecoveryPlan plan = Recorded.plan(Strategy.RESTORE, survivor);
+    Incident earlier =
+        Recorded.rebuilding(look, Step.ABANDON, plan, tried).incident().orElseThrow();
+    earlier = with(with(earlier, "id", "i-0"), "detectedAt", Look.AT.minusSeconds(age));
+    earlier = with(earlier, "progress", with(earlier.progress(), "reason", ended));
+    RecoveryRecord record = Recorded.overdue(look).withHistory(List.of(earlier));
+
+    assertThat(look.decide(record, Operator.POLICY).reason()).isEqualTo(reason);
   }
 
   @Test

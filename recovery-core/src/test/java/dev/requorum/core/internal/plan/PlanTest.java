@@ -19,6 +19,7 @@ import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.Strategy;
 import java.time.Duration;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -61,6 +62,12 @@ class PlanTest {
       lost; 2 restarted; no image tag   | VERSION_UNSAFE   | ...is not an etcd release...
       lost; 2 restarted; 2 pod outdated | TEMPLATE_CHANGED | ...demo-2...
       no leader; 0 gone; 1 2 restarted  | NO_SURVIVOR      | demo-1, demo-2 cannot tell...Start more members...
+      # a rebuilt member would not start either
+      no leader; 0 gone; 1 2 down; 1 2 disk whole         | NO_SURVIVOR | No member starts, although a majority has whole disks...
+      1 voter; no leader; 0 restarted; 0 disk whole       | NO_SURVIVOR | No member starts...
+      # the choice of a human is not replaced by another member, or by a backup
+      lost; survivor 1                                    | NO_SURVIVOR | demo-1 was chosen as the survivor, but...
+      lost; 2 gone; backup 10 min old; survivor 1         | NO_SURVIVOR | demo-1 was chosen...
       """)
   @DisplayName("there is none while something stands in the way")
   void obstacle(Look look, Reason reason, String message) {
@@ -82,6 +89,16 @@ class PlanTest {
       # members that are down with later data are passed over, the latest first
       5 voters; lost; 2 gone; 3 at 3/45/35; 4 restarted                  | Restore from demo-3 at revision 35, passing over demo-4 (revision 40)
       5 voters; lost; 2 at 3/50/39; 3 4 down; 4 last seen at revision 45 | ...passing over demo-4 (revision 45), demo-3 (revision 40)
+      # unless the survivor's log is known to have all of theirs
+      no leader; 0 gone; 1 down; 2 at 3/50/39; 1 2 disk whole                  | Restore from demo-2 at revision 39
+      no leader; 0 gone; 1 down; 2 at 3/50/39; 1 disk whole                    | ...passing over demo-1 (revision 40)
+      no leader; 0 gone; 1 down; 2 at 3/50/39; 2 disk whole                    | ...passing over demo-1 (revision 40)
+      no leader; 0 gone; 1 down; 2 at 3/50/39; 2 disk whole; 1 log to 3/51; 1 database damaged | ...passing over demo-1 (revision 40)
+      # a survivor that does not run is planned by its disk, and never forced
+      lost; 2 down; 2 disk at 3/50/39                               | Restore from demo-2 at revision 39
+      lost; 2 down; 2 disk whole; by force                          | Restore from demo-2 at revision 40 | etcd does not run on the data of the survivor as it is
+      no leader; 0 gone; 1 2 down; 1 WAL damaged; 2 disk at 3/51/41 | Restore from demo-2 at revision 41
+      no leader; 0 gone; 1 down; 2 restarted; 1 2 disk whole; by force | ForceNewCluster from demo-2 at revision 40
       """)
   void planned(Look look, String words, String why) {
     RecoveryPlan plan = plan(look).plan().orElseThrow();
@@ -91,6 +108,23 @@ class PlanTest {
     assertSays(plan.why(), why == null ? "" : why);
     assertThat(plan.revisionBump())
         .isEqualTo(plan.strategy() == Strategy.RESTORE ? POLICY.revisionBump() : 0);
+  }
+
+  @Table(
+      """
+      2 reading failed                                | false
+      2 disk whole                                    | false
+      2 log to 3/51                                   | true
+      1 own volume; 1 down; 1 database damaged        | false | claim-1
+      1 own volume; 1 down; 1 WAL damaged             | false
+      """)
+  @Tag("D05")
+  @DisplayName("it says whether the log is to be drained, and which claim has no data to use")
+  void disks(String given, boolean drains, String unusable) {
+    RecoveryPlan plan = plan(Look.of("lost; " + given)).plan().orElseThrow();
+
+    assertThat(plan.drains()).isEqualTo(drains);
+    assertThat(plan.unusableVolumes()).isEqualTo(Stream.ofNullable(unusable).toList());
   }
 
   @ParameterizedTest

@@ -9,9 +9,11 @@ import dev.requorum.core.Action;
 import dev.requorum.core.Decision;
 import dev.requorum.core.model.Look;
 import dev.requorum.core.model.Recorded;
+import dev.requorum.core.model.Table;
 import dev.requorum.ports.Announcement;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.kubernetes.RestoreOrder;
+import dev.requorum.ports.kubernetes.VolumeMark;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.KnownMember;
 import dev.requorum.ports.record.Phase;
@@ -79,6 +81,7 @@ class FromBackupTest {
             "1 own volume; 1 down",
             Step.STOP,
             Reason.FRESHER_VOLUME),
+        argumentSet("a human chooses a survivor", "survivor 0", Step.STOP, Reason.SURVIVOR_LOST),
         argumentSet("a newer backup appears", "backup 9 min old", Step.STOP, Reason.FRESHER_VOLUME),
         argumentSet(
             "a member may be alive on a silent node",
@@ -212,6 +215,49 @@ class FromBackupTest {
     RecoveryRecord after = Rebuilds.next(look("0 new volume; restored"), at(Step.RESTORE)).next();
 
     assertThat(after.lastKnown().member(Look.id(0)).orElseThrow().volumeUid()).contains("new");
+  }
+
+  @Table(
+      """
+      0 1 being read; after 117 s        | wait        | READING_DISKS
+      0 1 being read; after 118 s        | MarkVolumes | ADOPTING
+      0 1 database damaged               | MarkVolumes | ADOPTING
+      0 database damaged; 1 WAL damaged  | CallOff     | FRESHER_VOLUME
+      """)
+  @Tag("D04")
+  @DisplayName("disks that were damaged are read again for up to two minutes, before it is used")
+  void damagedDisks(String given, String act, Reason reason) {
+    assertStep(besideDamagedDisks(given), act, reason, null);
+  }
+
+  @Test
+  @Tag("D04")
+  @DisplayName("the data on a damaged disk is kept, and a new volume has nothing to keep")
+  void keepsDamagedData() {
+    Action marking = besideDamagedDisks("0 1 database damaged; 2 new volume").action();
+
+    assertThat(((Action.MarkVolumes) marking).marks())
+        .filteredOn(mark -> !mark.marks().kept().isEmpty())
+        .map(VolumeMark::member)
+        .containsExactly("demo-0", "demo-1");
+  }
+
+  @Test
+  @Tag("D05")
+  @DisplayName("nothing is said to be certain by the disk that it is restored to")
+  void nothingCertain() {
+    Decision decision =
+        Rebuilds.next(look("0 new volume; restored; 0 disk whole"), at(Step.RESTORE));
+
+    assertStep(decision, "MarkVolumes", Reason.ADOPTING, null);
+    assertThat(decision.next().incident().flatMap(Incident::restore).orElseThrow().kept())
+        .isEmpty();
+  }
+
+  private static Decision besideDamagedDisks(String given) {
+    Look look = look("0 1 own volume; restored; " + given);
+    RecoveryPlan plan = with(PLAN, "unusableVolumes", List.of("claim-0", "claim-1"));
+    return Rebuilds.next(look, Recorded.rebuilding(look, Step.RESTORE, plan, 1));
   }
 
   @Test

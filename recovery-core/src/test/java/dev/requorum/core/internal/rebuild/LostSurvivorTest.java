@@ -45,6 +45,9 @@ class LostSurvivorTest {
       3 down; pods 3 to 2  | STOP  | wait   | STOP | STOPPING
       3 down; after 660 s  | FENCE | Resize | STOP | STOPPING
       3 down; after 660 s  | STOP  | Resize | STOP | STOPPING
+      # a human chooses another one
+      survivor 4 | STOP | CallOff | ABANDON | SURVIVOR_LOST
+      survivor 3 | STOP | Resize  | STOP    | STOPPING
       # it still has its data, and runs again
       new pods refused   | STOP | CallOff | ABANDON | ACT_REFUSED
       new pods not tried | STOP | block   | STOP    | EVIDENCE_INCOMPLETE

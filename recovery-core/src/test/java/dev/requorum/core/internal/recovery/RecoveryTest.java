@@ -58,6 +58,22 @@ class RecoveryTest {
       # the pods of nodes that were deleted are replaced first
       no leader; 0 1 in an empty zone; 0 1 no pod | DETECTING 598 | DETECTING  | wait | WAITING_GRACE_PERIOD
       no leader; 0 1 in an empty zone; 0 1 no pod | DETECTING 599 | REBUILDING | wait | RECOVERY_STARTED
+      # nobody waits for a damaged disk, or for a whole one that cannot bring the quorum back
+      no leader; 0 1 down; 0 1 database damaged                                      | DETECTING 59 | REBUILDING | wait | RECOVERY_STARTED
+      no leader; 0 1 down; 0 database damaged; 1 disk whole                          | DETECTING 59 | DETECTING  | wait | WAITING_GRACE_PERIOD
+      no leader; 0 gone; 1 2 down; 1 database damaged; 2 disk whole                  | DETECTING 59 | REBUILDING | wait | RECOVERY_STARTED
+      no leader; 0 gone; 1 2 down; 1 database damaged                                | DETECTING 59 | DETECTING  | wait | WAITING_GRACE_PERIOD
+      no leader; 0 gone; 1 down; 1 database damaged; 2 at 3/50/39                    | DETECTING 9  | DETECTING  | wait | WAITING_GRACE_PERIOD
+      # readings are awaited for two minutes after the window
+      lost; 2 being read | DETECTING 179     | DETECTING  | wait | READING_DISKS | Reading the disks of demo-2, to find the latest data
+      lost; 2 being read | DETECTING 179.001 | REBUILDING | wait | RECOVERY_STARTED
+      # a human who chooses the survivor skips the window
+      no leader; 0 1 down; survivor 2                 | DETECTING 0 | REBUILDING | wait | RECOVERY_STARTED
+      no leader; 0 1 down; survivor 2; choice 2 spent | DETECTING 0 | DETECTING  | wait | WAITING_GRACE_PERIOD
+      # the only member is recovered from its database, if that is whole
+      1 voter; no leader; 0 down; 0 WAL damaged      |  | DETECTING | wait  | WAITING_GRACE_PERIOD
+      1 voter; no leader; 0 down; 0 database damaged |  |           | block | SINGLE_MEMBER | The disk of demo-0, the only member, has a damaged database...
+      1 voter; no leader; 0 down; 0 disk whole       |  |           | block | SINGLE_MEMBER | ...does not run, but has its data...
       # a higher raft index proves a commit in between, but not the first that is seen
       lost | DETECTING 59 49 | DETECTING  | wait | WAITING_GRACE_PERIOD
       lost | DETECTING 59 0  | REBUILDING | wait | RECOVERY_STARTED
@@ -180,6 +196,21 @@ class RecoveryTest {
     assertThat(incident.survivor().orElseThrow().revision()).isEqualTo(44);
     assertThat(incident.evidence().missing()).hasSize(2);
     assertThat(decision.action()).isEqualTo(Action.none());
+  }
+
+  @Table(
+      """
+      survivor 2                       | 2
+      lost; survivor 2
+      lost; survivor 2; choice 2 spent | 2
+      lost; survivor 2; choice 1 spent
+      choice 2 spent
+      """)
+  @Tag("D06")
+  @DisplayName("a choice of the survivor that was seen with a quorum is spent while it stays")
+  void spentChoice(Look look, Integer spent) {
+    assertThat(look.decide(look.record()).next().spentChoice())
+        .isEqualTo(Optional.ofNullable(spent));
   }
 
   @ParameterizedTest
