@@ -52,7 +52,7 @@ public final class DiskWatch {
   public Optional<MemberId> moveLeader(Turn turn) {
     Optional<MemberId> successor = known.successor(turn);
     if (successor.isEmpty()) {
-      return successor;
+      return Optional.empty();
     }
     known = known.moved(turn.observation().at());
     MemberEndpoint leader = endpoint(turn, turn.assessment().leader().orElseThrow());

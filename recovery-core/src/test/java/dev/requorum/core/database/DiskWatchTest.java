@@ -3,7 +3,9 @@ package dev.requorum.core.database;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.core.engine.Turn;
+import dev.requorum.core.model.Look;
 import dev.requorum.core.model.Operator;
+import dev.requorum.core.model.Table;
 import dev.requorum.core.quorum.Voter;
 import dev.requorum.core.sim.Sandbox;
 import java.time.Duration;
@@ -84,6 +86,27 @@ class DiskWatchTest {
     assertThat(watch.measure(operator.step()).speeds()).isEmpty();
   }
 
+  @Table(
+      """
+      after 119999 ms     | 0
+      after 120 s         | 3
+      after -120 s        | 3
+      after 120 s; 2 down | 0
+      """)
+  @DisplayName("is asked of so many voters, two minutes after the last time, if all are there")
+  void asked(Look look, int voters) {
+    assertThat(lastAskedAtLook().measure(look.turn()).counted()).hasSize(voters);
+  }
+
+  @Test
+  @DisplayName("is not asked of further voters after one has given no answer")
+  void silent() {
+    disks.silence("demo-1");
+
+    assertThat(lastAskedAtLook().measure(Look.of("after 120 s").turn()).counted())
+        .containsOnlyKeys(Look.id(0));
+  }
+
   @Test
   @DisplayName("moves the lead from a slow member to a fast one, at most once in ten minutes")
   void moves() {
@@ -104,6 +127,10 @@ class DiskWatchTest {
     measure();
     world.breakProcess(Sandbox.CLUSTER.ordinalOf(leaderFirst.get(2)).orElseThrow());
     assertThat(watch.moveLeader(operator.step())).isEmpty();
+  }
+
+  private DiskWatch lastAskedAtLook() {
+    return new DiskWatch(disks, world.ports().membership(), Duration.ofMinutes(2), Look.AT);
   }
 
   private Optional<String> moved(double... seconds) {

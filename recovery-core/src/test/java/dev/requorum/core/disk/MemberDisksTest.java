@@ -9,12 +9,19 @@ import static dev.requorum.core.disk.DiskFixture.withoutWal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.core.model.Look;
+import dev.requorum.core.model.Recorded;
+import dev.requorum.core.model.Table;
 import dev.requorum.ports.Copy;
 import dev.requorum.ports.Fact;
 import dev.requorum.ports.disk.DiskContent;
 import dev.requorum.ports.disk.LogPosition;
 import dev.requorum.ports.etcd.ClusterId;
 import dev.requorum.ports.etcd.MemberId;
+import dev.requorum.ports.record.Phase;
+import dev.requorum.ports.record.RecoveryPlan;
+import dev.requorum.ports.record.RecoveryRecord;
+import dev.requorum.ports.record.Step;
+import dev.requorum.ports.record.Strategy;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -58,6 +65,46 @@ class MemberDisksTest {
 
     assertThat(disks(look).of(ONE)).isEmpty();
     assertThat(new Readings(disks(look), look.assess()).outdated()).hasSize(1);
+  }
+
+  @Test
+  @DisplayName("counts no longer for a member without a pod once the StatefulSet has changed")
+  void withoutPod() {
+    Look stopped = read(Look.of("1 no pod"), 1, DAMAGED);
+    assertThat(disks(stopped).isDamaged(ONE)).isTrue();
+
+    assertThat(disks(stopped.but("generation 2")).of(ONE)).isEmpty();
+  }
+
+  /** The columns: the look, and the phase of an incident whose plan found the claim unusable. */
+  @Table(
+      """
+      1 down; 1 database damaged | COMPLETED | true
+      1 down; 1 disk empty       | COMPLETED | true
+      1 down; 1 WAL damaged      | COMPLETED | false
+      1 down                     | COMPLETED | false
+      # the plan of a rebuild counts until there is a new reading, or the member runs
+      1 no pod                   | REBUILDING | true
+      1 no pod; 1 disk whole     | REBUILDING | false
+      1 no pod; 1 new volume     | REBUILDING | false
+      no leader; 1 restarted     | REBUILDING | false
+      1 runs                     | REBUILDING | false
+      1 no pod                   | SCALING_OUT | false
+      """)
+  @Tag("D04")
+  @DisplayName("is that no rebuild can use its volume, if that has no database")
+  void unusable(Look given, Phase phase, boolean unusable) {
+    RecoveryPlan plan =
+        Copy.with(Recorded.plan(Strategy.RESTORE, 0), "unusableVolumes", List.of("claim-1"));
+    RecoveryRecord record =
+        phase == Phase.REBUILDING
+            ? Recorded.rebuilding(given, Step.RESTORE, plan, 1)
+            : Recorded.but(Recorded.in(given, phase, 0), "plan", Optional.of(plan));
+
+    assertThat(
+            new MemberDisks(given.seen(), record)
+                .unusableVolume(given.assess().voter(ONE).orElseThrow()))
+        .isEqualTo(unusable ? Optional.of("claim-1") : Optional.empty());
   }
 
   @Test

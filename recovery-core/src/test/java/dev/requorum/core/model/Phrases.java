@@ -106,6 +106,7 @@ final class Phrases {
           look.set(
               "window",
               new OrdinalWindow(phrase.number(), phrase.numbers().get(1) + 1 - phrase.number()));
+      case "generation #" -> look.set("generation", phrase.number());
       case "data in the pods" -> look.set("storage", Storage.EPHEMERAL);
       case "one claim for all" -> look.set("storage", Storage.SHARED_CLAIM);
       case "over TLS" -> look.set("serving", Serving.TLS);

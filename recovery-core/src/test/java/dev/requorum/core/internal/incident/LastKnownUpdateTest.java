@@ -146,6 +146,10 @@ class LastKnownUpdateTest {
       no leader; 1 down; 1 attached to node-0                  | node-1
       no leader; 1 down; 1 attached to node-0; 0 node silent   | node-0
       no leader; 1 down; 1 attached to node-0; 0 node off      | node-1
+      # unless that is a new volume, and its former node is silent, too
+      1 down; 1 new volume; 1 attached to node-0; 0 1 node silent | node-1
+      1 down; 1 new volume; 1 attached to node-0; 0 node silent   | node-0
+      1 down; 1 attached to node-0; 0 1 node silent               | node-0
       """)
   @DisplayName("where demo-1 is or may be, with a quorum or without")
   void node(Look look, String node) {

@@ -97,6 +97,10 @@ class LastBackupTest {
             DAMAGED + "1 node silent",
             Reason.MEMBER_UNREACHABLE),
         argumentSet(
+            "except one whose database is damaged, and whose etcd is starting again",
+            DAMAGED + "1 pod runs",
+            Reason.MEMBER_UNREACHABLE),
+        argumentSet(
             "and etcd is too old to raise the revision", "image: v3.5.9", Reason.VERSION_UNSAFE),
         argumentSet("and the version of etcd is unknown", "image: latest", Reason.VERSION_UNSAFE));
   }

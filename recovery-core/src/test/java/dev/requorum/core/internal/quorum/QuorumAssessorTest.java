@@ -28,6 +28,17 @@ class QuorumAssessorTest {
 
   @Table(
       """
+      lost; 2 gone                    | true
+      lost; 2 down                    | false
+      lost; 2 gone; nothing on record | false
+      """)
+  @DisplayName("all are gone only if there are voters, and none has its volume")
+  void allGone(Look look, boolean gone) {
+    assertThat(look.assess().isAllGone()).isEqualTo(gone);
+  }
+
+  @Table(
+      """
       3 voters                         | QUORATE      | a quorum confirmed the member list
       2 gone                           | QUORATE
       member list fails                | QUORATE      | ...follows leader 100

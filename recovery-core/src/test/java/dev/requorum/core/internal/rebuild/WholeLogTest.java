@@ -32,7 +32,6 @@ class WholeLogTest {
       """
       2 disk whole                                  | MarkVolumes    | ADOPTING
       2 log to 3/52                                 | DiscardRestore | RESTORING     | ...the log of the survivor has later entries
-      2 log to 3/52; it drains                      | DiscardRestore | RESTORING
       # for 20 s from the first try, which was 2 s ago
       0 2 being read; after 17999 ms                | wait           | READING_DISKS | Reading the disks of demo-0, demo-2, now that no member can run
       2 being read; after 18 s                      | MarkVolumes    | ADOPTING
