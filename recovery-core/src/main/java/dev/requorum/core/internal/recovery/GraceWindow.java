@@ -70,15 +70,11 @@ record GraceWindow(Duration observed, Duration length) {
   private static boolean mayGain(Situation now) {
     MemberDisks disks = now.disks();
     List<Voter> voters = now.assessment().voters();
-    List<Voter> awaited =
-        now.assessment().missing(Missing.DOWN).stream()
-            .filter(voter -> !disks.isDamaged(voter.id()))
-            .toList();
     long left =
         voters.stream()
             .filter(voter -> !voter.isMissing(Missing.GONE) && !disks.isDamaged(voter.id()))
             .count();
-    return awaited.stream()
+    return now.assessment().missing(Missing.DOWN).stream()
         .anyMatch(
             voter -> left >= QuorumRule.majority(voters.size()) || disks.of(voter.id()).isEmpty());
   }
