@@ -84,12 +84,12 @@ class MemberDisksTest {
       1 down; 1 WAL damaged      | COMPLETED | false
       1 down                     | COMPLETED | false
       # the plan of a rebuild counts until there is a new reading, or the member runs
-      1 no pod                   | REBUILDING | true
-      1 no pod; 1 disk whole     | REBUILDING | false
-      1 no pod; 1 new volume     | REBUILDING | false
-      no leader; 1 restarted     | REBUILDING | false
-      1 runs                     | REBUILDING | false
-      1 no pod                   | SCALING_OUT | false
+      1 no pod               | REBUILDING  | true
+      1 no pod; 1 disk whole | REBUILDING  | false
+      1 no pod; 1 new volume | REBUILDING  | false
+      no leader; 1 restarted | REBUILDING  | false
+      1 runs                 | REBUILDING  | false
+      1 no pod               | SCALING_OUT | false
       """)
   @Tag("D04")
   @DisplayName("is that no rebuild can use its volume, if that has no database")

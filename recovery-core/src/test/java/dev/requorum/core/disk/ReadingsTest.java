@@ -27,12 +27,12 @@ class ReadingsTest {
 
   @Table(
       """
-      1 crashed once         | demo-1 on node-1 thoroughly
-      1 ImagePullBackOff     | demo-1 on node-1 thoroughly
-      1 pod waits            | none
-      1 ContainerCreating    | none
-      1 restarted            | none
-      1 no pod               | none
+      1 crashed once      | demo-1 on node-1 thoroughly
+      1 ImagePullBackOff  | demo-1 on node-1 thoroughly
+      1 pod waits         | none
+      1 ContainerCreating | none
+      1 restarted         | none
+      1 no pod            | none
       """)
   @DisplayName("with a quorum: that of demo-1, which is down, once its etcd has failed to start")
   void down(String given, String due) {
@@ -76,7 +76,7 @@ class ReadingsTest {
 
   @Table(
       """
-      lost                                      | demo-2 on node-2
+      lost                                                   | demo-2 on node-2
       no leader; 0 gone; 1 down; 1 crashed once; 2 restarted | demo-1 on node-1 thoroughly, demo-2 on node-2
       # not one that may be alive unseen, a learner, or any while the loss is not certain
       5 voters; lost; 2 gone; 3 silent; 3 pod runs | demo-4 on node-4
@@ -91,9 +91,9 @@ class ReadingsTest {
 
   @Table(
       """
-      restoring                                  | RESTORE | demo-0, demo-1, demo-2 on node-2
-      restoring; 0 pod waits; 0 node off         | RESTORE | demo-0, demo-1, demo-2 on node-2
-      restoring; 0 pod waits; 1 no volume        | RESTORE | demo-2 on node-2
+      restoring                                   | RESTORE | demo-0, demo-1, demo-2 on node-2
+      restoring; 0 pod waits; 0 node off          | RESTORE | demo-0, demo-1, demo-2 on node-2
+      restoring; 0 pod waits; 1 no volume         | RESTORE | demo-2 on node-2
       restoring; 1 a learner; on record; 1 no pod | RESTORE | demo-0, demo-2 on node-2
       # not before the restore pod, while a member may start, or after the point of no return
       sealed                 | RESTORE | none

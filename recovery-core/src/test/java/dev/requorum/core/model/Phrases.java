@@ -16,6 +16,7 @@ import dev.requorum.ports.record.HashCheck;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.Strategy;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -167,6 +168,8 @@ final class Phrases {
       case "mode:" -> wish(look, "mode", RecoveryWish.Mode.valueOf(phrase.text()));
       case "by force" -> wish(look, "strategy", Optional.of(Strategy.FORCE_NEW_CLUSTER));
       case "approved:" -> wish(look, "approvedPlan", Optional.of(phrase.text()));
+      case "sessions up to # s" ->
+          wish(look, "longestSession", Optional.of(Duration.ofSeconds(phrase.number())));
       case "survivor #" -> wish(look, "survivor", Optional.of(phrase.number()));
       case "choice # spent" ->
           look.record = look.record.withSpentChoice(Optional.of(phrase.number()));

@@ -26,6 +26,7 @@ import dev.requorum.ports.record.UnusableBackup;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -85,13 +86,13 @@ class LossAccountTest {
   /** The columns: the look, what the try did and kept, the revision once it serves. */
   @Table(
       """
-      3 voters                | true  | ALL_ACKNOWLEDGED | 1042 | 40 | 0 | ...from demo-0, the best of a majority of the disks. No acknowledged write is lost
-      3 voters                | false | ALL_OF_ITS_DISK  | 1040 | 40 | 0 | ...has everything that this disk held, up to revision 40. Later writes may be lost...
+      3 voters | true  | ALL_ACKNOWLEDGED | 1042 | 40 | 0 | ...from demo-0, the best of a majority of the disks. No acknowledged write is lost
+      3 voters | false | ALL_OF_ITS_DISK  | 1040 | 40 | 0 | ...has everything that this disk held, up to revision 40. Later writes may be lost...
       # a drained log raises only the upper bound
-      3 voters                | true  | ALL_OF_ITS_DISK  | 1047 | 40 | 0 | ...up to revision 40, perhaps up to 47...
-      1 at 3/50/45; on record | true  | ALL_OF_ITS_DISK  | 1042 | 40 | 3 | ...at least 3 revisions are lost
+      3 voters                | true | ALL_OF_ITS_DISK | 1047 | 40 | 0 | ...up to revision 40, perhaps up to 47...
+      1 at 3/50/45; on record | true | ALL_OF_ITS_DISK | 1042 | 40 | 3 | ...at least 3 revisions are lost
       # a member was seen with more than the disks prove
-      1 at 3/50/45; on record | true  | ALL_ACKNOWLEDGED | 1044 | 40 | 1 | ...at least 1 revision is lost
+      1 at 3/50/45; on record | true | ALL_ACKNOWLEDGED | 1044 | 40 | 1 | ...at least 1 revision is lost
       """)
   @Tag("D05")
   @DisplayName("it says what the disks prove, whether the survivor answered or was read")
@@ -121,6 +122,28 @@ class LossAccountTest {
 
     assertSays(
         loss.message(), "...from demo-0 without its log, and has everything up to revision 40...");
+  }
+
+  @Table(
+      """
+      1 | ALL_OF_ITS_DISK  | ...; 1 session was ended
+      2 | ALL_OF_ITS_DISK  | ...; 2 sessions were ended
+        | ALL_OF_ITS_DISK  | ...; sessions could not be ended
+        | ALL_ACKNOWLEDGED | ...No acknowledged write is lost
+      """)
+  @Tag("A01")
+  @DisplayName("it counts the sessions that were ended, or says that they should have been")
+  void sessions(Integer ended, Kept kept, String message) {
+    OptionalInt count = ended == null ? OptionalInt.empty() : OptionalInt.of(ended);
+
+    DataLoss loss =
+        account(
+            Look.of("sessions up to 60 s"),
+            RESTORE,
+            1040,
+            tried -> tried.keeping(Optional.of(kept)).ending(count));
+
+    assertSays(loss.message(), message);
   }
 
   @Test

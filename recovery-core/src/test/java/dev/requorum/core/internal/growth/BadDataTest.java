@@ -24,9 +24,9 @@ class BadDataTest {
 
   @Table(
       """
-      1 database damaged               | SetAside demo-1 claim-1 | MEMBER_REPLACED | The disk of demo-1 has a damaged database. The member is replaced, and its volume is kept
+      1 database damaged                | SetAside demo-1 claim-1 | MEMBER_REPLACED | The disk of demo-1 has a damaged database. The member is replaced, and its volume is kept
       1 WAL damaged; 1 volume MOUNTABLE | SetAside demo-1 claim-1 | MEMBER_REPLACED | ...has a damaged WAL...PersistentVolume pv-1 is kept
-      1 disk empty                     | SetAside demo-1 claim-1 | MEMBER_REPLACED | ...is empty...
+      1 disk empty                      | SetAside demo-1 claim-1 | MEMBER_REPLACED | ...is empty...
       # a crash alone is not enough
       1 disk whole     | wait | MEMBER_UNHEALTHY
       1 being read     | wait | MEMBER_UNHEALTHY
@@ -34,7 +34,7 @@ class BadDataTest {
       1 disk of 2      | wait | MEMBER_UNHEALTHY
       # a learner that never answered has an empty disk by rights
       1 a learner; on record; 1 down; 1 disk empty | SetAside demo-1 claim-1 | MEMBER_REPLACED
-      1 a learner; 1 down; on record; 1 disk empty | WriteInitialCluster | STARTING_LEARNER
+      1 a learner; 1 down; on record; 1 disk empty | WriteInitialCluster     | STARTING_LEARNER
       """)
   @Tag("D02")
   @DisplayName("demo-1 crashes, and is replaced only if its disk is shown to be damaged:")
@@ -44,18 +44,18 @@ class BadDataTest {
 
   @Table(
       """
-      one claim for all | wait | MEMBER_DAMAGED | ...It has no claim that could be set aside, so replace it by hand
-      1 no pod          | wait | MEMBER_DAMAGED | ...replace it by hand
+      one claim for all  | wait | MEMBER_DAMAGED | ...It has no claim that could be set aside, so replace it by hand
+      1 no pod           | wait | MEMBER_DAMAGED | ...replace it by hand
       1 claim never seen | wait | MEMBER_DAMAGED | ...replace it by hand
       # all others are healthy, and stay so
       2 knows no leader | wait | MEMBER_DAMAGED | ...when all other members are healthy, and demo-2 is not
       2 pod ends        | wait | MEMBER_DAMAGED | ...demo-2 is not
       2 claim doomed    | wait | MEMBER_DAMAGED | ...demo-2 is not
       # the mode; an approval is for this member on this claim, and outlives an upgrade
-      mode: NEVER                                | wait     | MEMBER_DAMAGED    | ...It is not replaced, since spec.recovery.mode is Never
-      mode: APPROVE                              | block    | AWAITING_APPROVAL | ...To replace it, ...approve-recovery=9771d9ec3fa59fed
-      mode: APPROVE; approved: 0000000000000000  | block    | AWAITING_APPROVAL
-      mode: APPROVE; approved: 9771d9ec3fa59fed              | SetAside | MEMBER_REPLACED
+      mode: NEVER                               | wait     | MEMBER_DAMAGED    | ...It is not replaced, since spec.recovery.mode is Never
+      mode: APPROVE                             | block    | AWAITING_APPROVAL | ...To replace it, ...approve-recovery=9771d9ec3fa59fed
+      mode: APPROVE; approved: 0000000000000000 | block    | AWAITING_APPROVAL
+      mode: APPROVE; approved: 9771d9ec3fa59fed | SetAside | MEMBER_REPLACED
       # three in an hour, without its own
       0 took over 3599 s ago; 2 took over 9 s ago; 0 took over 60 s ago                         | block    | ATTEMPTS_EXHAUSTED | ...spec.recovery.maxAttempts allows the next replacement at 2026-01-31T12:00:01Z
       0 took over 3599 s ago; 0 took over 3590 s ago; 2 took over 9 s ago; 0 took over 60 s ago | block    | ATTEMPTS_EXHAUSTED | ...at 2026-01-31T12:00:10Z
@@ -63,10 +63,10 @@ class BadDataTest {
       0 took over 60 s ago; 2 took over 9 s ago; 1 set aside 1 s ago                            | SetAside | MEMBER_REPLACED
       # what was begun is finished, whatever the mode is by now
       mode: NEVER; 1 set aside 1 s ago; 1 claim doomed                | SetAside demo-1 claim-1 | MEMBER_REPLACED | as recorded
-      mode: NEVER; 1 set aside 1 s ago; 1 claim doomed; 1 pod ends    | wait | MEMBER_DAMAGED | ...It is replaced when its pod has ended
-      mode: NEVER; 1 set aside 1 s ago; 1 claim doomed; 1 pod unbound | wait | MEMBER_DAMAGED | ...mode is Never
-      mode: NEVER; 1 set aside 1 s ago                                | wait | MEMBER_DAMAGED | ...mode is Never
-      mode: NEVER; 1 took over 1 s ago; 1 claim doomed                | wait | MEMBER_DAMAGED | ...mode is Never
+      mode: NEVER; 1 set aside 1 s ago; 1 claim doomed; 1 pod ends    | wait                    | MEMBER_DAMAGED  | ...It is replaced when its pod has ended
+      mode: NEVER; 1 set aside 1 s ago; 1 claim doomed; 1 pod unbound | wait                    | MEMBER_DAMAGED  | ...mode is Never
+      mode: NEVER; 1 set aside 1 s ago                                | wait                    | MEMBER_DAMAGED  | ...mode is Never
+      mode: NEVER; 1 took over 1 s ago; 1 claim doomed                | wait                    | MEMBER_DAMAGED  | ...mode is Never
       1 pod ends                                                      | SetAside demo-1 claim-1 | MEMBER_REPLACED
       """)
   @Tag("D02")
@@ -77,16 +77,16 @@ class BadDataTest {
 
   @Table(
       """
-      1 differed 2 times | SetAside demo-1 claim-1  | MEMBER_REPLACED   | The data of demo-1 differs from that of the majority. The member is replaced...
-      1 differed 1 times | wait                     | COMPARING_MEMBERS | The voters had different data, and are compared again
-      1 differed 1 times; 2 down | wait             | COMPARING_MEMBERS | ...compared again, when demo-2 answers
-      all agreed         | wait                     | AS_DESIRED
+      1 differed 2 times         | SetAside demo-1 claim-1 | MEMBER_REPLACED   | The data of demo-1 differs from that of the majority. The member is replaced...
+      1 differed 1 times         | wait                    | COMPARING_MEMBERS | The voters had different data, and are compared again
+      1 differed 1 times; 2 down | wait                    | COMPARING_MEMBERS | ...compared again, when demo-2 answers
+      all agreed                 | wait                    | AS_DESIRED
       # the lead goes to a member whose data is right
       0 differed 2 times             | MoveLeader demo-0 to 101 | MEMBER_CORRUPT | ...Moving the leadership to demo-1
       5 voters; 0 1 differed 2 times | MoveLeader demo-0 to 102 | MEMBER_CORRUPT
       # nobody is replaced or added without a majority of today's voters
-      0 1 2 differed 2 times; size 4                      | wait | NO_MAJORITY | demo-0, demo-1, demo-2 do not all have the same data, and no majority of the 3 voters...
-      1 differed 2 times; 3 a member; 3 runs; pods 0 to 3 | wait | COMPARING_MEMBERS
+      0 1 2 differed 2 times; size 4                      | wait       | NO_MAJORITY     | demo-0, demo-1, demo-2 do not all have the same data, and no majority of the 3 voters...
+      1 differed 2 times; 3 a member; 3 runs; pods 0 to 3 | wait       | COMPARING_MEMBERS
       1 differed 1 times; size 4; 3 a learner             | Remove 103 | MEMBER_REPLACED | ...it may have copied corrupt data
       """)
   @Tag("D03")

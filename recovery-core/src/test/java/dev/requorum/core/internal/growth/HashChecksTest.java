@@ -20,12 +20,12 @@ class HashChecksTest {
       """
       3 voters | false
       # once for each time that the goal names, and only with all voters
-      compare after 0 s                          | true
-      compare after 1 s                          | false
-      compare after 0 s; all agreed; after 9 s   | false
-      compare after 1 s; all agreed; after 9 s   | true
-      compare after 0 s; 2 down                  | false
-      compare after 0 s; member list fails       | false
+      compare after 0 s                        | true
+      compare after 1 s                        | false
+      compare after 0 s; all agreed; after 9 s | false
+      compare after 1 s; all agreed; after 9 s | true
+      compare after 0 s; 2 down                | false
+      compare after 0 s; member list fails     | false
       # the alarm CORRUPT, if it shows a minority
       0 is corrupt; 0 1 has hash 1; 2 has hash 2                            | true
       0 is corrupt; 0 1 has hash 1; 2 has hash 2; all agreed; after 4999 ms | false
@@ -55,13 +55,13 @@ class HashChecksTest {
   /** The columns: the look, and of the check that is recorded: complete, times, who differs. */
   @Table(
       """
-      0 1 2 compared as 1                                      | true  | 1
-      0 1 compared as 1; 2 compared as 2                       | true  | 1 | 2
-      0 compared as 1; 1 compared as 2; 2 compared as 3        | true  | 1 | 0 1 2
-      2 differed 1 times; 0 1 compared as 1; 2 compared as 2   | true  | 2 | 2
-      2 differed 2 times; 0 1 2 compared as 1                  | true  | 1
+      0 1 2 compared as 1                                    | true | 1
+      0 1 compared as 1; 2 compared as 2                     | true | 1 | 2
+      0 compared as 1; 1 compared as 2; 2 compared as 3      | true | 1 | 0 1 2
+      2 differed 1 times; 0 1 compared as 1; 2 compared as 2 | true | 2 | 2
+      2 differed 2 times; 0 1 2 compared as 1                | true | 1
       # another voter differs, or there were other voters
-      1 differed 1 times; 0 1 compared as 1; 2 compared as 2                        | true | 1 | 2
+      1 differed 1 times; 0 1 compared as 1; 2 compared as 2                             | true | 1 | 2
       2 not a member; 1 differed 1 times; 2 a member; 0 2 compared as 1; 1 compared as 2 | true | 1 | 1
       # without the hash of each voter, the last result stays
       0 compared as 1; 1 compared as 2      | false | 0

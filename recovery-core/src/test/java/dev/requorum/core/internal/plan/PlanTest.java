@@ -63,11 +63,11 @@ class PlanTest {
       lost; 2 restarted; 2 pod outdated | TEMPLATE_CHANGED | ...demo-2...
       no leader; 0 gone; 1 2 restarted  | NO_SURVIVOR      | demo-1, demo-2 cannot tell...Start more members...
       # a rebuilt member would not start either
-      no leader; 0 gone; 1 2 down; 1 2 disk whole         | NO_SURVIVOR | No member starts, although a majority has whole disks...
-      1 voter; no leader; 0 restarted; 0 disk whole       | NO_SURVIVOR | No member starts...
+      no leader; 0 gone; 1 2 down; 1 2 disk whole   | NO_SURVIVOR | No member starts, although a majority has whole disks...
+      1 voter; no leader; 0 restarted; 0 disk whole | NO_SURVIVOR | No member starts...
       # the choice of a human is not replaced by another member, or by a backup
-      lost; survivor 1                                    | NO_SURVIVOR | demo-1 was chosen as the survivor, but...
-      lost; 2 gone; backup 10 min old; survivor 1         | NO_SURVIVOR | demo-1 was chosen...
+      lost; survivor 1                            | NO_SURVIVOR | demo-1 was chosen as the survivor, but...
+      lost; 2 gone; backup 10 min old; survivor 1 | NO_SURVIVOR | demo-1 was chosen...
       """)
   @DisplayName("there is none while something stands in the way")
   void obstacle(Look look, Reason reason, String message) {
@@ -90,14 +90,14 @@ class PlanTest {
       5 voters; lost; 2 gone; 3 at 3/45/35; 4 restarted                  | Restore from demo-3 at revision 35, passing over demo-4 (revision 40)
       5 voters; lost; 2 at 3/50/39; 3 4 down; 4 last seen at revision 45 | ...passing over demo-4 (revision 45), demo-3 (revision 40)
       # unless the survivor's log is known to have all of theirs
-      no leader; 0 gone; 1 down; 2 at 3/50/39; 1 2 disk whole                  | Restore from demo-2 at revision 39
-      no leader; 0 gone; 1 down; 2 at 3/50/39; 1 disk whole                    | ...passing over demo-1 (revision 40)
-      no leader; 0 gone; 1 down; 2 at 3/50/39; 2 disk whole                    | ...passing over demo-1 (revision 40)
+      no leader; 0 gone; 1 down; 2 at 3/50/39; 1 2 disk whole                                  | Restore from demo-2 at revision 39
+      no leader; 0 gone; 1 down; 2 at 3/50/39; 1 disk whole                                    | ...passing over demo-1 (revision 40)
+      no leader; 0 gone; 1 down; 2 at 3/50/39; 2 disk whole                                    | ...passing over demo-1 (revision 40)
       no leader; 0 gone; 1 down; 2 at 3/50/39; 2 disk whole; 1 log to 3/51; 1 database damaged | ...passing over demo-1 (revision 40)
       # a survivor that does not run is planned by its disk, and never forced
-      lost; 2 down; 2 disk at 3/50/39                               | Restore from demo-2 at revision 39
-      lost; 2 down; 2 disk whole; by force                          | Restore from demo-2 at revision 40 | etcd does not run on the data of the survivor as it is
-      no leader; 0 gone; 1 2 down; 1 WAL damaged; 2 disk at 3/51/41 | Restore from demo-2 at revision 41
+      lost; 2 down; 2 disk at 3/50/39                                  | Restore from demo-2 at revision 39
+      lost; 2 down; 2 disk whole; by force                             | Restore from demo-2 at revision 40 | etcd does not run on the data of the survivor as it is
+      no leader; 0 gone; 1 2 down; 1 WAL damaged; 2 disk at 3/51/41    | Restore from demo-2 at revision 41
       no leader; 0 gone; 1 down; 2 restarted; 1 2 disk whole; by force | ForceNewCluster from demo-2 at revision 40
       """)
   void planned(Look look, String words, String why) {
@@ -112,11 +112,11 @@ class PlanTest {
 
   @Table(
       """
-      2 reading failed                                | false
-      2 disk whole                                    | false
-      2 log to 3/51                                   | true
-      1 own volume; 1 down; 1 database damaged        | false | claim-1
-      1 own volume; 1 down; 1 WAL damaged             | false
+      2 reading failed                         | false
+      2 disk whole                             | false
+      2 log to 3/51                            | true
+      1 own volume; 1 down; 1 database damaged | false | claim-1
+      1 own volume; 1 down; 1 WAL damaged      | false
       """)
   @Tag("D05")
   @DisplayName("it says whether the log is to be drained, and which claim has no data to use")
@@ -125,6 +125,20 @@ class PlanTest {
 
     assertThat(plan.drains()).isEqualTo(drains);
     assertThat(plan.unusableVolumes()).isEqualTo(Stream.ofNullable(unusable).toList());
+  }
+
+  @Table(
+      """
+      1 database damaged; 2 disk whole          | true
+      2 disk whole                              | false
+      1 database damaged; 2 down; 2 WAL damaged | false
+      """)
+  @Tag("D05")
+  @DisplayName("it is complete if the survivor's disk is whole, and the best of a majority")
+  void complete(String given, boolean complete) {
+    Look look = Look.of("no leader; 0 gone; 1 down; " + given);
+
+    assertThat(plan(look).plan().orElseThrow().complete()).isEqualTo(complete);
   }
 
   @ParameterizedTest

@@ -40,27 +40,27 @@ class SurvivorChoiceTest {
       0 has no space                          | 0
       0 differed 1 times                      | 3
       # by the last entry on the disk, whether its etcd runs or not
-      3 down; 3 log to 3/51                   | 3
-      3 down; 3 disk at 4/49/39               | 3
-      3 log to 3/51                           | 3
-      0 log to 3/52; 3 down; 3 log to 3/51    | 0
-      0 3 down; 3 disk whole                  | 3
+      3 down; 3 log to 3/51                | 3
+      3 down; 3 disk at 4/49/39            | 3
+      3 log to 3/51                        | 3
+      0 log to 3/52; 3 down; 3 log to 3/51 | 0
+      0 3 down; 3 disk whole               | 3
       # by its database if its WAL is damaged, and not at all without a database of its own
-      3 down; 3 disk at 3/51/41; 3 WAL damaged         | 3
-      3 down; 3 log to 3/51; 3 WAL damaged             | 0
-      3 down; 3 log to 3/51; 3 database damaged        | 0
+      3 down; 3 disk at 3/51/41; 3 WAL damaged  | 3
+      3 down; 3 log to 3/51; 3 WAL damaged      | 0
+      3 down; 3 log to 3/51; 3 database damaged | 0
       0 3 down; 3 disk of 1
       0 3 down; 3 disk at 0/0/1
       0 3 down; 3 disk whole; 3 new volume
       # of equal logs: one that answers, one that waits for a leader, the higher revision
-      0 down; 0 disk at 3/50/41                        | 3
-      0 down; 3 restarted; 0 3 disk whole              | 3
-      0 3 down; 0 disk whole; 3 disk at 3/50/41        | 3
+      0 down; 0 disk at 3/50/41                 | 3
+      0 down; 3 restarted; 0 3 disk whole       | 3
+      0 3 down; 0 disk whole; 3 disk at 3/50/41 | 3
       # a human chooses, unless the choice was made while there was a quorum
-      survivor 3                                       | 3
-      survivor 3; 3 restarted                          | 3
-      survivor 3; choice 3 spent                       | 0
-      survivor 3; choice 0 spent                       | 3
+      survivor 3                 | 3
+      survivor 3; 3 restarted    | 3
+      survivor 3; choice 3 spent | 0
+      survivor 3; choice 0 spent | 3
       survivor 3; 3 down
       survivor 1
       # nobody

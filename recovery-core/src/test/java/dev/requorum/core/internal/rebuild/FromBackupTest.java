@@ -219,12 +219,12 @@ class FromBackupTest {
 
   @Table(
       """
-      0 1 being read; after 117 s        | wait        | READING_DISKS
-      0 1 being read; after 118 s        | MarkVolumes | ADOPTING
-      0 1 database damaged               | MarkVolumes | ADOPTING
+      0 1 being read; after 117 s | wait        | READING_DISKS
+      0 1 being read; after 118 s | MarkVolumes | ADOPTING
+      0 1 database damaged        | MarkVolumes | ADOPTING
       # a pod that is ending starts its etcd for a moment
-      0 1 database damaged; 1 pod runs   | wait        | STOPPING
-      0 database damaged; 1 WAL damaged  | CallOff     | FRESHER_VOLUME
+      0 1 database damaged; 1 pod runs  | wait    | STOPPING
+      0 database damaged; 1 WAL damaged | CallOff | FRESHER_VOLUME
       """)
   @Tag("D04")
   @DisplayName("disks that were damaged are read again for up to two minutes, before it is used")

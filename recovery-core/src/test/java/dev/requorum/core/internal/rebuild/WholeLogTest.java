@@ -30,12 +30,12 @@ class WholeLogTest {
 
   @Table(
       """
-      2 disk whole                                  | MarkVolumes    | ADOPTING
-      2 log to 3/52                                 | DiscardRestore | RESTORING     | ...the log of the survivor has later entries
+      2 disk whole  | MarkVolumes    | ADOPTING
+      2 log to 3/52 | DiscardRestore | RESTORING | ...the log of the survivor has later entries
       # for 20 s from the first try, which was 2 s ago
-      0 2 being read; after 17999 ms                | wait           | READING_DISKS | Reading the disks of demo-0, demo-2, now that no member can run
-      2 being read; after 18 s                      | MarkVolumes    | ADOPTING
-      readings unknown                              | wait           | READING_DISKS | ...demo-0, demo-1, demo-2...
+      0 2 being read; after 17999 ms | wait        | READING_DISKS | Reading the disks of demo-0, demo-2, now that no member can run
+      2 being read; after 18 s       | MarkVolumes | ADOPTING
+      readings unknown               | wait        | READING_DISKS | ...demo-0, demo-1, demo-2...
       # its data is no longer what it was chosen for
       2 database damaged | CallOff | SURVIVOR_LOST
       2 disk of 1        | CallOff | SURVIVOR_LOST
@@ -68,13 +68,13 @@ class WholeLogTest {
   /** The columns: whether the try was to drain, the look, what is kept, why the log is not. */
   @Table(
       """
-      false | 2 disk whole                   | ALL_OF_ITS_DISK
-      true  | 2 log to 3/52; it drains       | ALL_OF_ITS_DISK
+      false | 2 disk whole             | ALL_OF_ITS_DISK
+      true  | 2 log to 3/52; it drains | ALL_OF_ITS_DISK
       # a majority of the logs is no later than its own
-      false | 1 2 disk whole                              | ALL_ACKNOWLEDGED
-      true  | 1 database damaged; 2 log to 3/52; it drains | ALL_ACKNOWLEDGED
-      false | 1 log to 3/51; 2 disk whole                 | ALL_OF_ITS_DISK
-      false | 1 WAL damaged; 2 disk whole                 | ALL_OF_ITS_DISK
+      false | 1 2 disk whole                                                | ALL_ACKNOWLEDGED
+      true  | 1 database damaged; 2 log to 3/52; it drains                  | ALL_ACKNOWLEDGED
+      false | 1 log to 3/51; 2 disk whole                                   | ALL_OF_ITS_DISK
+      false | 1 WAL damaged; 2 disk whole                                   | ALL_OF_ITS_DISK
       true  | 1 disk whole; 2 log to 3/52; 2 log changes members; it drains | ALL_OF_ITS_DISK
       # nothing is certain
       false | 2 reading failed         |  |
@@ -110,11 +110,11 @@ class WholeLogTest {
       1 | it drains; cause: DRAIN_FAILED | DiscardRestore | false
       3 | it drains; cause: DRAIN_FAILED | DiscardRestore | false
       # a pod that was killed gets one more chance
-      1 | it drains                      | DiscardRestore | true
-      2 | it drains                      | DiscardRestore | false
+      1 | it drains | DiscardRestore | true
+      2 | it drains | DiscardRestore | false
       # draining is not why it failed
-      2 | it drains; cause: VOLUME_FULL  | DiscardRestore | true
-      3 | cause: OTHER                   | block          | true
+      2 | it drains; cause: VOLUME_FULL | DiscardRestore | true
+      3 | cause: OTHER                  | block          | true
       """)
   @DisplayName("is left out of the next try if draining fails:")
   void fails(int number, String pod, String act, boolean drains) {

@@ -59,11 +59,11 @@ class RecoveryTest {
       no leader; 0 1 in an empty zone; 0 1 no pod | DETECTING 598 | DETECTING  | wait | WAITING_GRACE_PERIOD
       no leader; 0 1 in an empty zone; 0 1 no pod | DETECTING 599 | REBUILDING | wait | RECOVERY_STARTED
       # nobody waits for a damaged disk, or for a whole one that cannot bring the quorum back
-      no leader; 0 1 down; 0 1 database damaged                                      | DETECTING 59 | REBUILDING | wait | RECOVERY_STARTED
-      no leader; 0 1 down; 0 database damaged; 1 disk whole                          | DETECTING 59 | DETECTING  | wait | WAITING_GRACE_PERIOD
-      no leader; 0 gone; 1 2 down; 1 database damaged; 2 disk whole                  | DETECTING 59 | REBUILDING | wait | RECOVERY_STARTED
-      no leader; 0 gone; 1 2 down; 1 database damaged                                | DETECTING 59 | DETECTING  | wait | WAITING_GRACE_PERIOD
-      no leader; 0 gone; 1 down; 1 database damaged; 2 at 3/50/39                    | DETECTING 9  | DETECTING  | wait | WAITING_GRACE_PERIOD
+      no leader; 0 1 down; 0 1 database damaged                     | DETECTING 59 | REBUILDING | wait | RECOVERY_STARTED
+      no leader; 0 1 down; 0 database damaged; 1 disk whole         | DETECTING 59 | DETECTING  | wait | WAITING_GRACE_PERIOD
+      no leader; 0 gone; 1 2 down; 1 database damaged; 2 disk whole | DETECTING 59 | REBUILDING | wait | RECOVERY_STARTED
+      no leader; 0 gone; 1 2 down; 1 database damaged               | DETECTING 59 | DETECTING  | wait | WAITING_GRACE_PERIOD
+      no leader; 0 gone; 1 down; 1 database damaged; 2 at 3/50/39   | DETECTING 9  | DETECTING  | wait | WAITING_GRACE_PERIOD
       # readings are awaited for two minutes after the window
       lost; 2 being read | DETECTING 179     | DETECTING  | wait | READING_DISKS | Reading the disks of demo-2, to find the latest data
       lost; 2 being read | DETECTING 179.001 | REBUILDING | wait | RECOVERY_STARTED
