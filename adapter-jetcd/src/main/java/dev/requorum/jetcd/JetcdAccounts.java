@@ -1,5 +1,6 @@
 package dev.requorum.jetcd;
 
+import com.google.common.collect.ImmutableBiMap;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
 import dev.requorum.ports.Fact;
@@ -27,9 +28,11 @@ import io.etcd.jetcd.api.AuthUserListRequest;
 import io.etcd.jetcd.api.AuthUserRevokeRoleRequest;
 import io.etcd.jetcd.api.AuthenticateRequest;
 import io.etcd.jetcd.api.AuthenticateResponse;
+import io.etcd.jetcd.api.Permission.Type;
 import io.grpc.MethodDescriptor;
 import java.time.Duration;
 import java.util.HexFormat;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -53,6 +56,15 @@ public record JetcdAccounts(EtcdChannels channels, MemberEndpoint member) implem
   /** How etcd says that a user cannot log in with a password. */
   private static final Pattern NO_LOGIN =
       Pattern.compile("authentication failed|authentication is not enabled");
+
+  private static final ImmutableBiMap<Permission.Kind, Type> TYPES =
+      ImmutableBiMap.of(
+          Permission.Kind.READ,
+          Type.READ,
+          Permission.Kind.WRITE,
+          Type.WRITE,
+          Permission.Kind.READ_WRITE,
+          Type.READWRITE);
 
   private static final HexFormat HEX = HexFormat.of();
 
@@ -86,7 +98,7 @@ public record JetcdAccounts(EtcdChannels channels, MemberEndpoint member) implem
                 new Permission(
                     HEX.formatHex(one.getKey().toByteArray()),
                     HEX.formatHex(one.getRangeEnd().toByteArray()),
-                    Permission.Kind.values()[one.getPermTypeValue()]))
+                    Objects.requireNonNull(TYPES.inverse().get(one.getPermType()))))
         .collect(Collectors.toSet());
   }
 
@@ -163,7 +175,7 @@ public record JetcdAccounts(EtcdChannels channels, MemberEndpoint member) implem
           .getPermBuilder()
           .setKey(bytes(it.start()))
           .setRangeEnd(bytes(it.end()))
-          .setPermTypeValue(it.kind().ordinal());
+          .setPermType(TYPES.get(it.kind()));
       ask(AuthGrpc.getRoleGrantPermissionMethod(), request.build());
     } else {
       AccountChange.Forbid forbid = (AccountChange.Forbid) change;

@@ -3,7 +3,6 @@ package dev.requorum.core.access;
 import dev.requorum.core.internal.Sha256;
 import dev.requorum.ports.access.Password;
 import dev.requorum.ports.access.Permission;
-import java.util.HexFormat;
 import java.util.Optional;
 import java.util.Set;
 
@@ -35,7 +34,7 @@ public record User(String name, Optional<Password> password, Set<Permission> per
     String readable = resource + "." + namespace;
     return readable.substring(0, Math.min(readable.length(), LONGEST_READABLE))
         + "."
-        + HexFormat.of().formatHex(Sha256.of(uid + " " + byCertificate)).substring(0, DIGITS);
+        + Sha256.shortened(uid + " " + byCertificate, DIGITS);
   }
 
   static String roleOf(String user) {

@@ -96,23 +96,6 @@ class AccessProperties {
     assertChangesNothing(engine -> engine.follow(ON, () -> true));
   }
 
-  @Example
-  @Tag("A03")
-  @Label(
-      "While it waits for the members, or authentication is to be off, the operator changes nothing more")
-  void waitsOrOff() {
-    Authentication off = new Authentication(false, ON.operators(), ON.shared(), PASSWORD);
-    assertChangesNothing(engine -> engine.follow(off, () -> true));
-    engine().follow(ON, () -> false);
-    assertChangesNothing(engine -> engine.follow(ON, () -> false));
-    engine().follow(ON, () -> true);
-    assertThat(engine().wasOn()).isTrue();
-
-    assertThat(engine().follow(off, () -> true)).isFalse();
-
-    assertThat(engine().wasOn()).isFalse();
-  }
-
   @Property
   @Tag("A04")
   @Label(

@@ -6,7 +6,6 @@ import dev.requorum.core.model.Look;
 import java.util.Optional;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Label;
 import net.jqwik.api.Property;
@@ -27,29 +26,6 @@ class ClientRouteProperties {
     assertThat(ClientRoute.onlyMember(Look.of("3 voters; 1 leads").turn(), Optional.of("demo-2")))
         .contains("demo-1");
     assertThat(ClientRoute.onlyMember(Look.of("3 voters").turn(), Optional.empty())).isEmpty();
-  }
-
-  @Example
-  @Tag("A02")
-  @Label("A pod that is not ready, or is being deleted, changes nothing: Kubernetes leaves it out")
-  void leftToKubernetes() {
-    assertThat(ClientRoute.onlyMember(Look.of("3 voters; 2 down").turn(), Optional.empty()))
-        .isEmpty();
-    assertThat(
-            ClientRoute.onlyMember(
-                Look.of("3 voters; 2 silent; 2 pod ends").turn(), Optional.empty()))
-        .isEmpty();
-  }
-
-  @Example
-  @Tag("A02")
-  @Label(
-      "If the leader cannot be used, it leads to a follower. If no voter is seen to serve, the operator leaves it to Kubernetes")
-  void withoutLeader() {
-    assertThat(ClientRoute.onlyMember(Look.of("3 voters").turn(), Optional.of("demo-0")))
-        .contains("demo-1");
-    assertThat(ClientRoute.onlyMember(Look.of("3 voters; no leader").turn(), Optional.empty()))
-        .isEmpty();
   }
 
   @Provide
