@@ -26,6 +26,7 @@ import io.fabric8.kubernetes.api.model.ResourceQuota;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /** The world of the restoration's contract on a real control plane. */
 public final class ControlPlaneRestorationWorld
@@ -62,6 +63,11 @@ public final class ControlPlaneRestorationWorld
   @Override
   public void backUp(ClusterRef cluster, Backup backup) {
     newest = Optional.of(backup);
+  }
+
+  @Override
+  public OptionalInt sessions() {
+    return OptionalInt.of(3);
   }
 
   @Override
@@ -108,7 +114,10 @@ public final class ControlPlaneRestorationWorld
 
   @Override
   public void succeed(ClusterRef cluster) {
-    report(cluster, "Succeeded", "terminated: {exitCode: 0}");
+    report(
+        cluster,
+        "Succeeded",
+        "terminated: {exitCode: 0, message: '%d'}".formatted(sessions().orElseThrow()));
   }
 
   @Override

@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -91,6 +92,21 @@ class CaReplacementTest extends CertificatesFixture {
       assertThat(secret("demo-ca-tls").getData())
           .isEqualTo(AFTER_STEP[step + 1].secrets().get(CertificateUse.CA));
     }
+  }
+
+  @Test
+  @Tag("A02")
+  @DisplayName(
+      "is not needed for the names of the Service for clients, and no member restarts for them")
+  void namesOfClientService() {
+    restore(0, false);
+
+    assertStays(0, true);
+
+    assertThat(certificate(CertificateUse.SERVER).toString())
+        .contains(
+            "DNSName: demo-client.released.svc\n",
+            "DNSName: demo-client.released.svc.cluster.local");
   }
 
   @Test
@@ -192,10 +208,19 @@ class CaReplacementTest extends CertificatesFixture {
         .isNotEqualTo(before.trusted());
   }
 
-  /** No member restarts, and no Secret changes. */
+  /**
+   * No member restarts. Only the certificate of the servers may change, for the names of the
+   * Service for clients.
+   */
   private void assertStays(int step, boolean accepted) {
     assertThat(look(accepted).trust()).contains(AFTER_STEP[step].trust());
-    CertificateUse.MOUNTED.forEach(use -> assertThat(stored(use)).isEqualTo(released(step, use)));
+    for (CertificateUse use : List.of(CertificateUse.PEER, CertificateUse.CLIENT)) {
+      assertThat(stored(use)).isEqualTo(released(step, use));
+    }
+    TlsIdentity before = released(step, CertificateUse.SERVER);
+    assertThat(stored(CertificateUse.SERVER).trusted()).isEqualTo(before.trusted());
+    assertThat(certificate(CertificateUse.SERVER).getIssuerX500Principal())
+        .isEqualTo(X509.parse(before.certificate()).get(0).getIssuerX500Principal());
   }
 
   private CertificateState look(boolean accepted) {

@@ -36,7 +36,12 @@ class SpecReaderTest {
 
     assertThat(request.goal())
         .isEqualTo(
-            new ClusterGoal(new ClusterRef("test", "demo"), 3, Scheme.HTTP, Optional.empty()));
+            new ClusterGoal(
+                new ClusterRef("test", "demo"),
+                3,
+                Scheme.HTTP,
+                Optional.empty(),
+                RecoveryWish.defaults().endingLeasesUpTo(Duration.ofMinutes(10))));
     assertThat(request.policy()).isEqualTo(RecoveryPolicy.defaults());
     assertThat(request.image()).isEqualTo("etcd:v3.6.16");
     assertThat(request(cluster("version: v3.7.0-rc.1, imageRegistry: here/etcd")).image())
@@ -149,7 +154,9 @@ class SpecReaderTest {
   void wish(String fields, boolean valid, RecoveryWish.Mode mode, Duration age, Strategy strategy) {
     assertThat(READER.refusal(cluster(fields)).isEmpty()).isEqualTo(valid);
     assertThat(READER.request(cluster(fields)).orElseThrow().goal().recovery())
-        .isEqualTo(new RecoveryWish(mode, Optional.ofNullable(strategy), Optional.empty(), age));
+        .isEqualTo(
+            new RecoveryWish(mode, Optional.ofNullable(strategy), Optional.empty(), age)
+                .endingLeasesUpTo(Duration.ofMinutes(10)));
   }
 
   @ParameterizedTest
@@ -228,5 +235,16 @@ class SpecReaderTest {
         fields
             .replace("BUCKET", BUCKET)
             .replace("CLAIMS", "storageSpec: {volumeSizeRequest: 1Gi}"));
+  }
+
+  @Test
+  @Tag("A01")
+  @DisplayName("gives the border between sessions and other leases, and none for 0s")
+  void sessions() {
+    assertThat(
+            request(cluster("recovery: {endLeasesUpTo: 90s}")).goal().recovery().longestSession())
+        .contains(Duration.ofSeconds(90));
+    assertThat(request(cluster("recovery: {endLeasesUpTo: 0s}")).goal().recovery().longestSession())
+        .isEmpty();
   }
 }

@@ -23,6 +23,7 @@ import dev.requorum.ports.record.Backup;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
@@ -135,6 +136,11 @@ class KubePortsTest {
     @Override
     public void keepVolume(ClusterRef cluster, String member) {
       sandbox.world.member(member).keepVolume();
+    }
+
+    @Override
+    public OptionalInt sessions() {
+      return OptionalInt.of(RestorePod.SESSIONS);
     }
 
     @Override

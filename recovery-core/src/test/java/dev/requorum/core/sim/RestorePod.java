@@ -11,7 +11,7 @@ import java.util.OptionalInt;
 final class RestorePod extends Pod {
 
   /** So many clients hold a session at any time. */
-  private static final int SESSIONS = 2;
+  static final int SESSIONS = 2;
 
   final RestoreOrder order;
   int deletions;

@@ -10,11 +10,13 @@ import dev.requorum.ports.kubernetes.RestoreView.State;
 import dev.requorum.ports.kubernetes.VolumeMarks.KeptDirectory;
 import dev.requorum.ports.record.Backup;
 import dev.requorum.ports.record.Strategy;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -130,6 +132,29 @@ public abstract class RestorationContract extends WorkloadFixture {
     assertNotStarted(seen, order);
     restores.doomVolume(cluster, last);
     assertNotStarted(set(), order);
+  }
+
+  @Test
+  @Tag("A01")
+  @DisplayName(
+      "A restore says how many sessions it has ended, but only if it was ordered to and has succeeded")
+  void sessions() {
+    OptionalInt held = restores.sessions();
+    assumeTrue(held.isPresent(), "sessions is not implemented");
+    stopAll();
+    assertDone(
+        restore(Copy.with(into(DIRECTORY), "longestSession", Optional.of(Duration.ofMinutes(10)))));
+    restores.run(cluster);
+    assertThat(found().endedSessions()).isEmpty();
+    restores.succeed(cluster);
+    assertThat(found().endedSessions()).isEqualTo(held);
+
+    assertDone(restoration.discard(cluster, found().uid()));
+    world.settle(cluster);
+    assertDone(restore(into(ANOTHER)));
+    restores.run(cluster);
+    restores.succeed(cluster);
+    assertThat(found().endedSessions()).isEmpty();
   }
 
   @Test

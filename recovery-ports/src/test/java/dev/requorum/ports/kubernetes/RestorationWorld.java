@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.record.Backup;
+import java.util.OptionalInt;
 
 /** What the contract of {@link Restoration} needs around it. */
 public interface RestorationWorld {
@@ -46,6 +47,11 @@ public interface RestorationWorld {
   /** From now on this is the newest backup. */
   default void backUp(ClusterRef cluster, Backup backup) {
     abort("backUp is not implemented");
+  }
+
+  /** How many sessions a restore finds; empty if the port ends none. */
+  default OptionalInt sessions() {
+    return OptionalInt.empty();
   }
 
   /** Whether the port implements {@link Restoration#discardEmptyVolume}. */
