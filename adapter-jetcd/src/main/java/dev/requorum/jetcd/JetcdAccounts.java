@@ -28,7 +28,6 @@ import io.etcd.jetcd.api.AuthUserListRequest;
 import io.etcd.jetcd.api.AuthUserRevokeRoleRequest;
 import io.etcd.jetcd.api.AuthenticateRequest;
 import io.etcd.jetcd.api.AuthenticateResponse;
-import io.etcd.jetcd.api.Permission.Type;
 import io.grpc.MethodDescriptor;
 import java.time.Duration;
 import java.util.HexFormat;
@@ -57,14 +56,14 @@ public record JetcdAccounts(EtcdChannels channels, MemberEndpoint member) implem
   private static final Pattern NO_LOGIN =
       Pattern.compile("authentication failed|authentication is not enabled");
 
-  private static final ImmutableBiMap<Permission.Kind, Type> TYPES =
+  private static final ImmutableBiMap<Permission.Kind, io.etcd.jetcd.api.Permission.Type> TYPES =
       ImmutableBiMap.of(
           Permission.Kind.READ,
-          Type.READ,
+          io.etcd.jetcd.api.Permission.Type.READ,
           Permission.Kind.WRITE,
-          Type.WRITE,
+          io.etcd.jetcd.api.Permission.Type.WRITE,
           Permission.Kind.READ_WRITE,
-          Type.READWRITE);
+          io.etcd.jetcd.api.Permission.Type.READWRITE);
 
   private static final HexFormat HEX = HexFormat.of();
 
