@@ -16,6 +16,7 @@ import dev.requorum.operator.certificates.ClusterCertificates;
 import dev.requorum.operator.certificates.UserCertificates;
 import dev.requorum.operator.objects.ClientServices;
 import dev.requorum.operator.objects.ClusterApi;
+import dev.requorum.operator.objects.ClusterObjects;
 import dev.requorum.operator.objects.Ensured;
 import dev.requorum.operator.objects.EtcdTokens;
 import dev.requorum.operator.status.Finding;
@@ -26,7 +27,6 @@ import dev.requorum.ports.access.Accounts;
 import dev.requorum.ports.etcd.MemberAnswer;
 import dev.requorum.ports.etcd.MemberEndpoint;
 import dev.requorum.ports.kubernetes.Serving;
-import dev.requorum.ports.record.Phase;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
@@ -57,9 +57,13 @@ public final class ClusterAccess {
    * What the last round left of a cluster.
    *
    * @param users their versions
-   * @param administered for what the administrators were last made
+   * @param administered what the administrators were last checked for
    */
-  private record Known(Optional<Set<String>> users, Instant next, List<Object> administered) {}
+  private record Known(Optional<Set<String>> users, Instant next, Administered administered) {}
+
+  /** To check the administrators costs a login, so that is done only when one of these changes. */
+  private record Administered(
+      Optional<Authentication> wanted, Optional<String> directory, Instant hour) {}
 
   private final ApiServer api;
   private final InstantSource clock;
@@ -132,7 +136,8 @@ public final class ClusterAccess {
   }
 
   /**
-   * Turns authentication on or off, keeps the users, and reports it. Does nothing without a leader.
+   * Turns authentication on or off, keeps the users, and reports it. Does nothing without a leader,
+   * or in a rebuild, before the new directory is on record.
    *
    * @param followed whether the manifest is. If not, only the users are kept
    * @throws PortFailure if a request failed
@@ -144,15 +149,15 @@ public final class ClusterAccess {
             .flatMap(turn.assessment()::voter)
             .flatMap(voter -> turn.observation().etcd().answer(voter.name()))
             .map(MemberAnswer::endpoint);
-    if (!hasAuth(cluster) || leader.isEmpty() || isRebuilding(turn)) {
+    if (!hasAuth(cluster) || leader.isEmpty() || ClusterObjects.isRebuilding(turn.record())) {
       return;
     }
     Optional<List<EtcdUser>> all = users.of(cluster.ref());
     Optional<UserCertificates> tls = certificates.ofUsers(cluster);
     AccessEngine engine = new AccessEngine(accounts.apply(leader.get()));
     Optional<Authentication> wanted = followed ? wanted(cluster, turn, tls) : Optional.empty();
-    List<Object> administered =
-        List.of(
+    Administered administered =
+        new Administered(
             wanted,
             turn.record().lastKnown().dataDirectory(),
             clock.instant().truncatedTo(ChronoUnit.HOURS));
@@ -194,22 +199,13 @@ public final class ClusterAccess {
     Optional<String> shared =
         tls.filter(any -> onlyTls && cluster.getSpec().demandsCertificates())
             .map(UserCertificates::shared);
-    Set<String> operators = tls.map(UserCertificates::operators).orElse(Set.of());
+    // also in plain text, because a cluster with TLS may start from one of its backups
+    Set<String> operators =
+        tls.map(UserCertificates::operators).orElse(Set.of(UserCertificates.OPERATOR));
     return keys.administrator(cluster.ref())
         .map(
             password ->
                 new Authentication(asksForAuthentication(cluster), operators, shared, password));
-  }
-
-  /**
-   * Until the survivor is recorded with its new directory, it is not known which data a member
-   * serves.
-   */
-  private static boolean isRebuilding(Turn turn) {
-    return turn.record()
-        .ongoing()
-        .filter(incident -> incident.phase() == Phase.REBUILDING)
-        .isPresent();
   }
 
   /** Those that run, and those that will be started. */

@@ -27,6 +27,9 @@ import org.bouncycastle.asn1.x509.Extension;
  */
 public final class UserCertificates {
 
+  /** The user of the operator's certificate. */
+  public static final String OPERATOR = CertificateProfile.OPERATOR;
+
   private static final Duration SOON = Duration.ofSeconds(3);
 
   /**
@@ -68,7 +71,7 @@ public final class UserCertificates {
    */
   public Set<String> operators() {
     return ImmutableSet.<String>builder()
-        .add(CertificateProfile.OPERATOR)
+        .add(OPERATOR)
         .addAll(X509.commonName(operatorCertificate).stream().toList())
         .build();
   }

@@ -181,7 +181,7 @@ public final class ClusterObjects {
         : Optional.empty();
   }
 
-  static boolean isRebuilding(RecoveryRecord record) {
+  public static boolean isRebuilding(RecoveryRecord record) {
     return record.ongoing().filter(incident -> incident.phase() == Phase.REBUILDING).isPresent();
   }
 
