@@ -51,7 +51,7 @@ if [ "${1:-}" = --for ]; then
       ;;
     local) ;;
     cluster)
-      kube="$kube kube-scheduler kubelet kubectl"
+      kube="$kube kube-scheduler kubelet kube-proxy kubectl"
       own="coredns volumes pause"
       ;;
     *) refuse "--for takes demo, local or cluster, not '${2:-}'" ;;

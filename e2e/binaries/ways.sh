@@ -132,7 +132,7 @@ from_conda() { # from conda-forge, which has no recent etcd, and no promtool
     etcd* | versitygw | prom* | azurite | fake-gcs-server) return 1 ;;
     garage | actionlint) package=$1 ;;
     helm) package=kubernetes-helm ;;
-    kubelet) package=kubernetes-node ;;
+    kubelet | kube-proxy) package=kubernetes-node ;;
     kubectl) package=kubernetes-client ;;
   esac
   [ -n "$conda" ] || return 1

@@ -18,7 +18,7 @@ if [ "${1:-}" = --print-cni ]; then
   exit
 fi
 packages=()
-for tool in containerd:containerd ctr:containerd runc:runc ip:iproute2 openssl:openssl flock:util-linux nsenter:util-linux; do
+for tool in containerd:containerd ctr:containerd runc:runc ip:iproute2 iptables:iptables openssl:openssl flock:util-linux nsenter:util-linux; do
   command -v "${tool%%:*}" >/dev/null || packages+=("${tool#*:}")
 done
 [ -n "$cni" ] || packages+=(containernetworking-plugins)

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# A node of the cluster: a kubelet and a containerd in a network namespace of their own, which a link joins to the bridge.
+# A node of the cluster: a kubelet, a containerd and a kube-proxy in a network namespace of their own, which a link joins to the bridge.
 #
 #   node.sh on NODE...           it boots with its disk, and gets the images that it does not have; nothing to do where it runs
 #   node.sh off NODE...          it loses its power: when this returns its processes are dead and its link is down; nobody is told
@@ -18,6 +18,8 @@ set -euo pipefail
 . "$(dirname "$0")/place.sh"
 # shellcheck source=SCRIPTDIR/processes.sh
 . "$cluster/processes.sh"
+# shellcheck source=SCRIPTDIR/proxy.sh
+. "$cluster/proxy.sh"
 # shellcheck source=SCRIPTDIR/../binaries/versions.env
 . "$cluster/../binaries/versions.env"
 
@@ -83,8 +85,9 @@ network() {
   cat >"$here/cni/10-requorum.conflist" <<END
 {"cniVersion": "0.4.0", "name": "requorum", "plugins": [{
   "type": "bridge", "bridge": "pods", "hairpinMode": true,
-  "ipam": {"type": "host-local", "routes": [{"dst": "0.0.0.0/0"}], "dataDir": "$here/ipam", "ranges": [[
-    {"subnet": "$pods", "gateway": "$gateway", "rangeStart": "${address%.1}.2", "rangeEnd": "${address%.1}.254"}]]}
+  "ipam": {"type": "host-local", "dataDir": "$here/ipam", "ranges": [[
+    {"subnet": "$pods", "gateway": "$gateway", "rangeStart": "${address%.1}.2", "rangeEnd": "${address%.1}.254"}]],
+    "routes": [{"dst": "0.0.0.0/0"}, {"dst": "$services", "gw": "$address"}, {"dst": "$kubernetes_service/32"}]}
 }]}
 END
 }
@@ -160,6 +163,7 @@ on() {
   started "containerd-$node" >/dev/null || runtime
   images
   started "kubelet-$node" >/dev/null || kubelet
+  proxy_on
 }
 
 add() {
@@ -194,6 +198,7 @@ each() { # each ACT NODE...: at once
 off() {
   local mount i
   ip link set "$namespace" down 2>/dev/null || true
+  proxy_off
   stop "kubelet-$node"
   stop "containerd-$node"
   for ((i = 0; i < 100; i++)); do

@@ -9,7 +9,7 @@ pods=10.244.0.0/16           # of which node 2 and its pods have 10.244.2.0/24, 
 host=requorum-host           # a host beside the nodes (host.sh): network namespace and link
 host_address=10.244.0.250
 services=10.96.0.0/16
-kubernetes_service=10.96.0.1 # an address of the bridge too, as there is no kube-proxy
+kubernetes_service=10.96.0.1 # an address of the bridge too: kube-proxy leaves this Service alone
 PATH=$PATH:/usr/sbin:/sbin
 
 say() { printf 'cluster: %s\n' "$*" >&2; }

@@ -48,10 +48,23 @@ network() {
   ip address replace "$gateway/16" dev "$bridge"
   ip address replace "$kubernetes_service/32" dev "$bridge"
   ip link set "$bridge" up
+  host_beside_the_nodes
   # Where bridged packets go through iptables, and Docker for one drops what it does not know.
   if command -v iptables >/dev/null && [ "$(cat /proc/sys/net/bridge/bridge-nf-call-iptables 2>/dev/null)" = 1 ]; then
     iptables -C FORWARD -i "$bridge" -o "$bridge" -j ACCEPT 2>/dev/null || iptables -I FORWARD -i "$bridge" -o "$bridge" -j ACCEPT
   fi
+}
+
+host_beside_the_nodes() {
+  ip netns add "$host"
+  ip link add "$host" type veth peer name eth0 netns "$host"
+  ip link set "$host" master "$bridge" up
+  ip -n "$host" address add "$host_address/16" dev eth0
+  ip -n "$host" link set lo up
+  ip -n "$host" link set eth0 up
+  ip -n "$host" route add default via "$gateway"
+  ip -n "$host" route add "$kubernetes_service" via "$gateway"
+  printf 'nameserver %s\nsearch svc.cluster.local cluster.local\noptions ndots:5\n' "$gateway" >"$run/resolv.conf"
 }
 
 token() { openssl rand -hex 24; }
@@ -62,12 +75,13 @@ certificate() { # certificate FILE NAME EXTENSIONS, signed by ca
 }
 
 credentials() {
-  local admin manager scheduler
-  admin=$(token) manager=$(token) scheduler=$(token)
+  local admin manager scheduler proxy
+  admin=$(token) manager=$(token) scheduler=$(token) proxy=$(token)
   (umask 077 && cat >"$run/pki/tokens.csv") <<END
 $admin,admin,admin,"system:masters"
 $manager,system:kube-controller-manager,manager
 $scheduler,system:kube-scheduler,scheduler
+$proxy,system:kube-proxy,proxy
 END
   # The API server reads them once: each node that may join later has one already.
   openssl rand -hex $((99 * 24)) | fold -w 48 |
@@ -75,6 +89,7 @@ END
   kubeconfig admin "$admin" "$run/admin.kubeconfig"
   kubeconfig kube-controller-manager "$manager" "$run/kube-controller-manager.kubeconfig"
   kubeconfig kube-scheduler "$scheduler" "$run/kube-scheduler.kubeconfig"
+  kubeconfig kube-proxy "$proxy" "$run/kube-proxy.kubeconfig"
   cd "$run/pki"
   openssl genrsa -out sa.key 2048 2>/dev/null
   openssl rsa -in sa.key -pubout -out sa.pub 2>/dev/null
@@ -143,6 +158,9 @@ cluster.local:53 {
   }
 }
 END
+  # The API server listens on the address of its Service, so that node.sh can silence a node by that address.
+  await kube-apiserver "the Service of the API server is there" \
+    kubectl label service kubernetes --namespace default service.kubernetes.io/service-proxy-name=none
   start coredns "$bin/coredns" -conf "$run/Corefile"
   start volumes "$bin/volumes" --kubeconfig "$run/admin.kubeconfig" --root "$data"
   [ ! -x "$bin/cert-manager" ] || start cert-manager "$bin/cert-manager" --kubeconfig "$run/admin.kubeconfig"
@@ -187,7 +205,7 @@ control_plane
 say "DNS, volumes, images of etcd $ETCD_VERSIONS"
 addons
 images
-say "$number nodes: containerd and kubelet"
+say "$number nodes: containerd, kubelet and kube-proxy"
 mapfile -t all < <(nodes)
 "$cluster/node.sh" on "${all[@]}" || die "not all nodes could be started"
 for node in $(nodes); do await "kubelet-$node" "$node is Ready" ready "$node"; done
