@@ -1,10 +1,12 @@
 package dev.requorum.e2e.scenario.upkeep;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.requorum.e2e.application.Application;
 import dev.requorum.e2e.fixture.BackupOnDemand;
 import dev.requorum.e2e.fixture.Baseline;
+import dev.requorum.e2e.fixture.Site;
 import dev.requorum.e2e.fixture.TestCluster;
 import dev.requorum.e2e.fixture.TestMember;
 import dev.requorum.e2e.fixture.Yaml;
@@ -12,6 +14,7 @@ import dev.requorum.e2e.stage.InOrder;
 import dev.requorum.e2e.stage.OnAnySite;
 import dev.requorum.e2e.stage.Scenario;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -25,6 +28,20 @@ import org.junit.jupiter.params.provider.CsvSource;
 @DisplayName("A cluster")
 class LifeTest extends Scenario {
   private static final String TYPO = "etcdOptions: [--auto-compaction-retentoin=1h]";
+  private static final String WRITER =
+      """
+      apiVersion: v1
+      kind: Pod
+      metadata: {name: writer}
+      spec:
+        restartPolicy: OnFailure
+        volumes: [{name: tls, secret: {secretName: demo-client-tls}}]
+        containers:
+          - name: etcdctl
+            image: gcr.io/etcd-development/etcd:v%s
+            command: [etcdctl, "--endpoints=%s", --cacert=/tls/ca.crt, --cert=/tls/tls.crt, --key=/tls/tls.key, put, through, service]
+            volumeMounts: [{name: tls, mountPath: /tls}]
+      """;
 
   private Baseline before;
 
@@ -63,6 +80,22 @@ class LifeTest extends Scenario {
     Yaml.patch(cluster.state(), "data: {ETCD_INITIAL_CLUSTER: who=knows what}");
 
     cluster.await("the seal is back", () -> cluster.state().require().getData().equals(sealed));
+  }
+
+  @Test
+  @Order(2)
+  @DisplayName("takes a write at the address of its Service, from a client that verifies the name")
+  void servesAtOneAddress() {
+    assumeTrue(Site.isCluster(), "the local world has no kube-proxy");
+    String url = cluster.status().clientURL;
+    assertThat(url).isEqualTo("https://demo-client.%s.svc:2379", namespace);
+    var service = client.services().withName("demo-client").require();
+    assertThat(service.getSpec().getClusterIP()).isNotEqualTo("None");
+
+    apply(WRITER, TestCluster.VERSION, url);
+    afterTest(client.pods().withName("writer")::delete);
+
+    cluster.await("the key is there", () -> member(0).has(Map.of("through", "service")));
   }
 
   @Test
