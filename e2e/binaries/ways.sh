@@ -65,7 +65,7 @@ given() { # given NAME VERSION: links it from $REQUORUM_BIN if it is there in th
 
 from_release() { # the official one, against the checksum published beside it
   local github=https://github.com
-  case "$1" in garage | azurite | fake-gcs-server) return 1 ;; esac
+  case "$1" in garage | azurite | fake-gcs-server | patroni | postgres) return 1 ;; esac
   releases_wanted || return 1
   case "$1" in
     etcd*) release_archive "$1" "$github/etcd-io/etcd/releases/download/v$2" "etcd-v$2-linux-$arch.tar.gz" SHA256SUMS ;;
@@ -129,7 +129,7 @@ conda=$(command -v micromamba || command -v mamba || command -v conda || true)
 from_conda() { # from conda-forge, which has no recent etcd, and no promtool
   local package=kubernetes-server
   case "$1" in
-    etcd* | versitygw | prom* | azurite | fake-gcs-server) return 1 ;;
+    etcd* | versitygw | prom* | azurite | fake-gcs-server | patroni | postgres) return 1 ;;
     garage | actionlint) package=$1 ;;
     helm) package=kubernetes-helm ;;
     kubelet | kube-proxy) package=kubernetes-node ;;
@@ -176,12 +176,12 @@ from_go() { # built from its Go module; the last way, so it ends the run if it f
       say "cannot go on: $1 $2 could not be downloaded. Put it into a directory, and name that in REQUORUM_BIN"
       exit 1
       ;;
-    garage | helm | actionlint)
+    garage | helm | actionlint | postgres)
       say "cannot go on: $1 $2 could not be downloaded, but conda-forge has it. Install micromamba, mamba or conda"
       exit 1
       ;;
-    azurite)
-      say "cannot go on: $1 $2 could not be installed. It needs Node.js and npm"
+    azurite | patroni)
+      say "cannot go on: $1 $2 could not be installed. azurite needs Node.js and npm, patroni needs python3 with venv"
       exit 1
       ;;
     etcd*) build=build_etcd takes="20 to 60 s" ;;
