@@ -32,7 +32,7 @@ on_a_cluster = scripts/on-cluster $(PLAIN_JAVA) $(RUN)
 fleet = REQUORUM_BIN="$$(cat $(BIN_FILE))" scripts/bench fleet scripts/fleet $(FLEET) $(FLEET_NODES) $(FLEET_SECONDS)
 
 .PHONY: help demo picture test bench bench-fleet binaries package ready image format lint clean tools world-tools cluster cluster-down cluster-tools e2e
-.PHONY: release install-library assurance scenarios sim sim-mutants histories chaos crashpoints upgrades smallest mutation coverage api
+.PHONY: release install-library assurance scenarios recipes sim sim-mutants histories chaos crashpoints upgrades smallest mutation coverage api
 
 help:
 	@echo 'make demo           a real cluster loses its quorum and comes back'
@@ -61,6 +61,7 @@ help:
 	@echo
 	@echo 'make assurance      runs all that follow, which search for unknown mistakes (docs/assurance.md)'
 	@echo 'make scenarios      the scenarios that make test leaves out'
+	@echo 'make recipes        Go clients, Patroni and a kube-apiserver through recoveries (docs/recipes.md). Needs what make cluster needs'
 	@echo 'make sim            10,000 simulated stories of failures. SEED=n tells one of them, SEEDS= and SEED_FROM= choose others'
 	@echo 'make sim-mutants    plants mistakes, and counts the stories until the simulator finds them'
 	@echo 'make histories      checks what clients see during a recovery. N=20 sets how many, SEED=1 the first, AT_ONCE=2, KEEP=1. Needs Go'
@@ -175,6 +176,10 @@ scenarios: world-tools binaries
 	@for program in azurite fake-gcs-server garage prometheus; do e2e/binaries/ensure.sh $$program >/dev/null || true; done
 	@REQUORUM_BIN="$$(cat $(BIN_FILE))" scripts/maven target/scenarios.log test -pl e2e -am -Dspotless.check.skip \
 	  '-Dscenario.groups=assurance | rule-off' '-Dtest=**/e2e/**/*Test' -Dsurefire.failIfNoSpecifiedTests=false
+
+recipes: tools
+	@for program in lock patroni postgres; do e2e/binaries/ensure.sh $$program >/dev/null || true; done
+	@TESTS="$${TESTS:-*RecipeTest}" scripts/on-cluster scripts/e2e
 
 cluster:
 	@e2e/cluster/up.sh

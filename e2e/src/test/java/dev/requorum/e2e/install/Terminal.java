@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.requorum.fabric8.controlplane.Binaries;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,6 +21,13 @@ public record Terminal(Path home) {
   /** Puts these programs on the PATH. Skips the test if one is missing. */
   public static Terminal with(Path home, String... programs) throws IOException {
     Files.createSymbolicLink(home.resolve("deploy"), REPOSITORY.resolve("deploy"));
+    Terminal terminal = new Terminal(home);
+    terminal.install(programs);
+    return terminal;
+  }
+
+  /** Puts more programs on the PATH. Skips the test if one is missing. */
+  void install(String... programs) throws IOException {
     for (String name : programs) {
       Optional<Path> program = Binaries.find(name);
       assumeTrue(
@@ -27,7 +35,6 @@ public record Terminal(Path home) {
           "$REQUORUM_BIN lacks it: e2e/binaries/ensure.sh --for cluster " + name);
       Files.createSymbolicLink(home.resolve(name), program.get());
     }
-    return new Terminal(home);
   }
 
   /** Returns the only code block in docs/{@code page} that contains the text. */
@@ -53,17 +60,36 @@ public record Terminal(Path home) {
     return read("err");
   }
 
-  private int run(String commands) throws IOException, InterruptedException {
+  /** Returns the standard output of commands that may fail, as in a wait. */
+  String attempt(String commands) {
+    try {
+      run(commands);
+      return read("out");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** A shell for the commands, which is not started yet. */
+  ProcessBuilder shell(String commands) {
     ProcessBuilder builder =
-        new ProcessBuilder("bash", "-euo", "pipefail", "-c", commands)
-            .directory(home.toFile())
-            .redirectOutput(home.resolve("out").toFile())
-            .redirectError(home.resolve("err").toFile());
+        new ProcessBuilder("bash", "-euo", "pipefail", "-c", commands).directory(home.toFile());
     builder.environment().keySet().retainAll(List.of("KUBECONFIG"));
     builder.environment().put("HOME", home.toString());
     builder.environment().put("CHECKOUT", REPOSITORY.toString());
     builder.environment().put("PATH", home + ":" + System.getenv("PATH"));
-    Process process = builder.start();
+    return builder;
+  }
+
+  private int run(String commands) throws IOException, InterruptedException {
+    Process process =
+        shell(commands)
+            .redirectOutput(home.resolve("out").toFile())
+            .redirectError(home.resolve("err").toFile())
+            .start();
     process.getOutputStream().close();
     if (!process.waitFor(LIMIT_MINUTES, TimeUnit.MINUTES)) {
       process.descendants().forEach(ProcessHandle::destroyForcibly);
