@@ -6,6 +6,7 @@ import com.google.common.collect.Iterables;
 import dev.requorum.e2e.safety.Rule;
 import dev.requorum.e2e.stage.OnRealNodes;
 import dev.requorum.e2e.stage.Scenario;
+import dev.requorum.ports.bootstrap.BootstrapView.Source;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Predicate;

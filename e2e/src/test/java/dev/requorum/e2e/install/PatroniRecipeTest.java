@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.e2e.stage.OnRealNodes;
 import dev.requorum.e2e.stage.Scenario;
+import dev.requorum.ports.bootstrap.BootstrapView.Source;
 import java.io.IOException;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;

@@ -27,7 +27,8 @@ class FullDatabaseTest extends Scenario {
     start("etcdOptions: [--quota-backend-bytes=16000000], upkeep: {enabled: false}");
     var keys = member(0).writeSixKeys();
     EtcdHttpClient writer = EtcdHttpClient.of(cluster);
-    cluster.await("etcd refuses writes", () -> fill(writer));
+    cluster.await(
+        "etcd refuses writes", () -> isFullAfter(() -> writer.putMebibytes(member(0), 4)));
     cluster.awaitCondition("Available", "False");
     cluster.awaitEvents("DatabaseFilling");
     applications.of(cluster).requirePasswords("requorum", "demo");
@@ -60,19 +61,27 @@ class FullDatabaseTest extends Scenario {
   void history() {
     start("etcdOptions: [--quota-backend-bytes=16000000]");
     EtcdHttpClient writer = EtcdHttpClient.of(cluster);
-    IntStream.range(0, 100).forEach(version -> writer.put(member(0), "large", "x".repeat(128_000)));
+    cluster.await(
+        "etcd refuses writes",
+        () ->
+            isFullAfter(
+                () ->
+                    IntStream.range(0, 50)
+                        .forEach(version -> writer.put(member(0), "large", "x".repeat(64_000)))));
     cluster.awaitMessage("SpaceLeft", "Most of its values are history: set spec.compaction");
 
     cluster.change("compaction: {keep: 2s}");
 
-    cluster.awaitCondition("SpaceLeft", "True");
+    cluster.await(
+        "the history is gone",
+        () -> !cluster.condition("SpaceLeft").getMessage().contains("history"));
+    cluster.awaitHealthy();
     applications.awaitWrites();
   }
 
-  /** Overwrites some keys, and says whether the database is full. */
-  private boolean fill(EtcdHttpClient writer) {
+  private static boolean isFullAfter(Runnable writes) {
     try {
-      writer.putMebibytes(member(0), 4);
+      writes.run();
       return false;
     } catch (UncheckedIOException e) {
       return e.getMessage().contains("database space exceeded");
