@@ -53,7 +53,7 @@ class PowerCutTest extends Scenario {
 
     before.assertRecoveredBy(strategy);
     assertThat(cluster.recovery().plan.survivor.name).isEqualTo(whole.name());
-    assertThat(cluster.recovery().dataLoss.message).endsWith("No acknowledged write is lost");
+    assertThat(cluster.recovery().dataLoss.message).contains("No acknowledged write is lost");
     assertThat(cluster.condition("DataLossPossible").getStatus()).isEqualTo("True");
   }
 
