@@ -137,7 +137,7 @@ public final class Demo {
         checks,
         checks,
         loss.retainedRevision,
-        loss.message.endsWith("No acknowledged write is lost")
+        loss.message.contains("No acknowledged write is lost")
             ? " No acknowledged write is lost."
             : "",
         loss.original);
