@@ -27,41 +27,41 @@ spec:
   scope: Namespaced
   versions:
   - additionalPrinterColumns:
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      priority: 0
+      type: date
     - jsonPath: .spec.clusterRef
       name: Cluster
+      priority: 0
+      type: string
+    - jsonPath: .status.message
+      name: Message
       priority: 0
       type: string
     - jsonPath: .status.phase
       name: Phase
       priority: 0
       type: string
-    - jsonPath: .status.stored.takenAt
-      name: Taken
-      priority: 0
+    - jsonPath: .status.stored.bytes
+      name: Bytes
+      priority: 1
+      type: integer
+    - jsonPath: .status.stored.etcdVersion
+      name: Etcd
+      priority: 1
+      type: string
+    - jsonPath: .status.stored.file
+      name: File
+      priority: 1
       type: string
     - jsonPath: .status.stored.revision
       name: Revision
       priority: 0
       type: integer
-    - jsonPath: .metadata.creationTimestamp
-      name: Age
+    - jsonPath: .status.stored.takenAt
+      name: Taken
       priority: 0
-      type: date
-    - jsonPath: .status.message
-      name: Message
-      priority: 0
-      type: string
-    - jsonPath: .status.stored.etcdVersion
-      name: Etcd
-      priority: 1
-      type: string
-    - jsonPath: .status.stored.bytes
-      name: Bytes
-      priority: 1
-      type: integer
-    - jsonPath: .status.stored.file
-      name: File
-      priority: 1
       type: string
     name: v1alpha1
     schema:
@@ -4192,7 +4192,8 @@ spec:
                           properties:
                             backup:
                               description: The backup that the cluster is rebuilt
-                                from, since no member has its data.
+                                from, since no member has its data, or as an EtcdRestore
+                                asks.
                               properties:
                                 name:
                                   description: Where it is in the bucket.
@@ -4244,6 +4245,17 @@ spec:
                                     type: string
                                 type: object
                               type: array
+                            request:
+                              description: The EtcdRestore for which the cluster goes
+                                back to the backup's revision.
+                              properties:
+                                id:
+                                  description: Its uid.
+                                  type: string
+                                name:
+                                  description: Its name.
+                                  type: string
+                              type: object
                             revisionBump:
                               description: By how much a restore raises the revision.
                               type: integer
@@ -4527,7 +4539,7 @@ spec:
                     properties:
                       backup:
                         description: The backup that the cluster is rebuilt from,
-                          since no member has its data.
+                          since no member has its data, or as an EtcdRestore asks.
                         properties:
                           name:
                             description: Where it is in the bucket.
@@ -4578,6 +4590,17 @@ spec:
                               type: string
                           type: object
                         type: array
+                      request:
+                        description: The EtcdRestore for which the cluster goes back
+                          to the backup's revision.
+                        properties:
+                          id:
+                            description: Its uid.
+                            type: string
+                          name:
+                            description: Its name.
+                            type: string
+                        type: object
                       revisionBump:
                         description: By how much a restore raises the revision.
                         type: integer
@@ -4834,6 +4857,161 @@ metadata:
   labels:
     app.kubernetes.io/component: definition
     app.kubernetes.io/name: requorum
+  name: etcdrestores.operator.etcd.io
+spec:
+  group: operator.etcd.io
+  names:
+    kind: EtcdRestore
+    plural: etcdrestores
+    singular: etcdrestore
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      priority: 0
+      type: date
+    - jsonPath: .spec.clusterRef
+      name: Cluster
+      priority: 0
+      type: string
+    - jsonPath: .status.data.revision
+      name: Revision
+      priority: 0
+      type: integer
+    - jsonPath: .status.message
+      name: Message
+      priority: 0
+      type: string
+    - jsonPath: .status.phase
+      name: Phase
+      priority: 0
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        properties:
+          spec:
+            properties:
+              at:
+                description: A time such as 2026-12-23T09:14:07Z. All that was written
+                  later is discarded.
+                maxLength: 40
+                type: string
+                x-kubernetes-validations:
+                - message: spec.at must be a time with a zone, such as 2026-12-23T09:14:07Z
+                    or 2026-12-23T10:14:07+01:00
+                  rule: self.matches('(?i)^[+-]?[0-9]{4,}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])T([01][0-9]|2[0-4]):[0-5][0-9]:([0-5][0-9]|60)([.][0-9]{0,9})?(Z|[+-][0-9:]+)$')
+              clusterRef:
+                description: The name of an EtcdCluster in the same namespace.
+                maxLength: 50
+                pattern: ^[a-z]([-a-z0-9]*[a-z0-9])?$
+                type: string
+              revision:
+                description: The last revision that is kept.
+                type: integer
+                x-kubernetes-validations:
+                - message: spec.revision must be 1 or more, such as 4711
+                  rule: self >= 1
+            required:
+            - clusterRef
+            type: object
+            x-kubernetes-validations:
+            - message: spec must have exactly one of at and revision
+              rule: has(self.at) != has(self.revision)
+            - message: 'spec is immutable: create another EtcdRestore'
+              rule: self == oldSelf
+          status:
+            default:
+              observedGeneration: 0
+            properties:
+              conditions:
+                description: Ready, and Stalled if it has failed.
+                items:
+                  properties:
+                    lastTransitionTime:
+                      type: string
+                    message:
+                      type: string
+                    observedGeneration:
+                      type: integer
+                    reason:
+                      type: string
+                    status:
+                      type: string
+                    type:
+                      type: string
+                  type: object
+                type: array
+              data:
+                description: What the cluster goes back to.
+                properties:
+                  checkedAt:
+                    description: When a pod last fetched this data.
+                    type: string
+                  checkedBy:
+                    description: The uid of that pod.
+                    type: string
+                  file:
+                    description: The backup onto which the log is replayed.
+                    type: string
+                  node:
+                    description: Its node.
+                    type: string
+                  revision:
+                    description: The last revision that is kept.
+                    type: integer
+                  time:
+                    description: When the log got that revision, or when the backup
+                      was taken.
+                    type: string
+                  whyNoLater:
+                    description: Why the data may end before spec.at.
+                    type: string
+                type: object
+              incident:
+                description: The id of its incident in status.recovery of the EtcdCluster.
+                type: string
+              message:
+                description: The plan, what it waits for or does, or its result.
+                type: string
+              observedGeneration:
+                description: The generation of the manifest that the operator observed
+                  last.
+                type: integer
+              phase:
+                description: Pending, Checking, AwaitingApproval, Running, Succeeded
+                  or Failed. The last two are final.
+                type: string
+              plan:
+                description: What a human approves. It is there until the restore
+                  begins.
+                properties:
+                  discardedRevisionsAtLeast:
+                    description: How many revisions were written after data.revision,
+                      so far.
+                    type: integer
+                  hash:
+                    description: To approve the restore, annotate the EtcdCluster
+                      with operator.etcd.io/approve-recovery and this value.
+                    type: string
+                type: object
+            type: object
+        type: object
+        x-kubernetes-validations:
+        - message: 'spec is required, such as {clusterRef: demo, at: ''2026-12-23T09:14:07Z''}'
+          rule: has(self.spec)
+    served: true
+    storage: true
+    subresources:
+      status: {}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  labels:
+    app.kubernetes.io/component: definition
+    app.kubernetes.io/name: requorum
   name: etcdusers.operator.etcd.io
 spec:
   group: operator.etcd.io
@@ -5060,6 +5238,7 @@ rules:
   - operator.etcd.io
   resources:
   - etcdbackups
+  - etcdrestores
   verbs:
   - get
   - list
@@ -5068,6 +5247,7 @@ rules:
   - operator.etcd.io
   resources:
   - etcdbackups/status
+  - etcdrestores/status
   verbs:
   - patch
 - apiGroups:
@@ -5228,6 +5408,7 @@ rules:
   resources:
   - etcdclusters
   - etcdbackups
+  - etcdrestores
   - etcdusers
   verbs:
   - get
@@ -5295,6 +5476,7 @@ rules:
   resources:
   - etcdclusters
   - etcdbackups
+  - etcdrestores
   - etcdusers
   verbs:
   - get

@@ -17,12 +17,12 @@ rules:
   - apiGroups: ["operator.etcd.io"]
     resources: ["etcdclusters/finalizers"]
     verbs: ["update"]
-  # to make backups when they are asked for, and to say what became of them
+  # to make backups and restores when they are asked for, and to say what became of them
   - apiGroups: ["operator.etcd.io"]
-    resources: ["etcdbackups"]
+    resources: ["etcdbackups", "etcdrestores"]
     verbs: ["get", "list", "watch"]
   - apiGroups: ["operator.etcd.io"]
-    resources: ["etcdbackups/status"]
+    resources: ["etcdbackups/status", "etcdrestores/status"]
     verbs: ["patch"]
   # to keep the users of applications, and to own their Secrets
   - apiGroups: ["operator.etcd.io"]

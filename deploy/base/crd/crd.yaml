@@ -4041,7 +4041,8 @@ spec:
                           properties:
                             backup:
                               description: "The backup that the cluster is rebuilt\
-                                \ from, since no member has its data."
+                                \ from, since no member has its data, or as an EtcdRestore\
+                                \ asks."
                               properties:
                                 name:
                                   description: "Where it is in the bucket."
@@ -4095,6 +4096,17 @@ spec:
                                     type: "string"
                                 type: "object"
                               type: "array"
+                            request:
+                              description: "The EtcdRestore for which the cluster\
+                                \ goes back to the backup's revision."
+                              properties:
+                                id:
+                                  description: "Its uid."
+                                  type: "string"
+                                name:
+                                  description: "Its name."
+                                  type: "string"
+                              type: "object"
                             revisionBump:
                               description: "By how much a restore raises the revision."
                               type: "integer"
@@ -4380,7 +4392,7 @@ spec:
                     properties:
                       backup:
                         description: "The backup that the cluster is rebuilt from,\
-                          \ since no member has its data."
+                          \ since no member has its data, or as an EtcdRestore asks."
                         properties:
                           name:
                             description: "Where it is in the bucket."
@@ -4431,6 +4443,17 @@ spec:
                               type: "string"
                           type: "object"
                         type: "array"
+                      request:
+                        description: "The EtcdRestore for which the cluster goes back\
+                          \ to the backup's revision."
+                        properties:
+                          id:
+                            description: "Its uid."
+                            type: "string"
+                          name:
+                            description: "Its name."
+                            type: "string"
+                        type: "object"
                       revisionBump:
                         description: "By how much a restore raises the revision."
                         type: "integer"

@@ -12,41 +12,41 @@ spec:
   scope: "Namespaced"
   versions:
   - additionalPrinterColumns:
+    - jsonPath: ".metadata.creationTimestamp"
+      name: "Age"
+      priority: 0
+      type: "date"
     - jsonPath: ".spec.clusterRef"
       name: "Cluster"
+      priority: 0
+      type: "string"
+    - jsonPath: ".status.message"
+      name: "Message"
       priority: 0
       type: "string"
     - jsonPath: ".status.phase"
       name: "Phase"
       priority: 0
       type: "string"
-    - jsonPath: ".status.stored.takenAt"
-      name: "Taken"
-      priority: 0
+    - jsonPath: ".status.stored.bytes"
+      name: "Bytes"
+      priority: 1
+      type: "integer"
+    - jsonPath: ".status.stored.etcdVersion"
+      name: "Etcd"
+      priority: 1
+      type: "string"
+    - jsonPath: ".status.stored.file"
+      name: "File"
+      priority: 1
       type: "string"
     - jsonPath: ".status.stored.revision"
       name: "Revision"
       priority: 0
       type: "integer"
-    - jsonPath: ".metadata.creationTimestamp"
-      name: "Age"
+    - jsonPath: ".status.stored.takenAt"
+      name: "Taken"
       priority: 0
-      type: "date"
-    - jsonPath: ".status.message"
-      name: "Message"
-      priority: 0
-      type: "string"
-    - jsonPath: ".status.stored.etcdVersion"
-      name: "Etcd"
-      priority: 1
-      type: "string"
-    - jsonPath: ".status.stored.bytes"
-      name: "Bytes"
-      priority: 1
-      type: "integer"
-    - jsonPath: ".status.stored.file"
-      name: "File"
-      priority: 1
       type: "string"
     name: "v1alpha1"
     schema:

@@ -4,6 +4,7 @@ kind: Kustomization
 resources:
   - crd.yaml
   - etcdbackups.yaml
+  - etcdrestores.yaml
   - etcdusers.yaml
 labels:
   - pairs:

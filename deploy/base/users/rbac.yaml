@@ -1,4 +1,4 @@
-# Adds the three resources to the roles view, edit and admin of Kubernetes: docs/security.md.
+# Adds the four resources to the roles view, edit and admin of Kubernetes: docs/security.md.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -7,7 +7,7 @@ metadata:
     rbac.authorization.k8s.io/aggregate-to-view: "true"
 rules:
   - apiGroups: ["operator.etcd.io"]
-    resources: ["etcdclusters", "etcdbackups", "etcdusers"]
+    resources: ["etcdclusters", "etcdbackups", "etcdrestores", "etcdusers"]
     verbs: ["get", "list", "watch"]
 ---
 # Not for the status: the operator trusts the record of a recovery that it keeps there.
@@ -20,7 +20,7 @@ metadata:
     rbac.authorization.k8s.io/aggregate-to-admin: "true"
 rules:
   - apiGroups: ["operator.etcd.io"]
-    resources: ["etcdclusters", "etcdbackups", "etcdusers"]
+    resources: ["etcdclusters", "etcdbackups", "etcdrestores", "etcdusers"]
     verbs: ["get", "list", "watch", "create", "update", "patch", "delete", "deletecollection"]
   - apiGroups: ["operator.etcd.io"]
     resources: ["etcdclusters/scale"]

@@ -1,6 +1,7 @@
 package dev.requorum.fabric8;
 
 import dev.requorum.ports.ClusterRef;
+import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.kubernetes.RestoreView;
 import dev.requorum.ports.record.Backup;
 import dev.requorum.ports.task.TaskPaths;
@@ -63,6 +64,17 @@ public interface BackupSource {
    * @throws dev.requorum.ports.PortFailure if the manifest does not say where backups are
    */
   PodSpec fetching(ClusterRef cluster, String backup, PodSpec pod);
+
+  /**
+   * The same for a restore that a human has requested. The pod fails unless backup and log give
+   * exactly this revision.
+   *
+   * @throws dev.requorum.ports.PortFailure as {@link #fetching(ClusterRef, String, PodSpec)}, or if
+   *     this source cannot do that
+   */
+  default PodSpec fetchingUpTo(ClusterRef cluster, String backup, long revision, PodSpec pod) {
+    throw new PortFailure("fetch " + backup, "this source of backups cannot stop at a revision");
+  }
 
   /** For clusters without backups. */
   static BackupSource none() {

@@ -209,7 +209,15 @@ public final class Fabric8Restoration implements Restoration {
 
   private Outcome createPod(ClusterRef cluster, StatefulSet set, RestoreOrder order) {
     Pod pod = new RestorePod(cluster, set, order).build(operatorImage);
-    order.backup().ifPresent(name -> pod.setSpec(backups.fetching(cluster, name, pod.getSpec())));
+    order
+        .backup()
+        .ifPresent(
+            name ->
+                pod.setSpec(
+                    order.upToRevision().isPresent()
+                        ? backups.fetchingUpTo(
+                            cluster, name, order.upToRevision().getAsLong(), pod.getSpec())
+                        : backups.fetching(cluster, name, pod.getSpec())));
     order
         .longestSession()
         .ifPresent(

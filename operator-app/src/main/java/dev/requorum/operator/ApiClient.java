@@ -8,6 +8,7 @@ import com.google.common.base.Throwables;
 import dev.requorum.fabric8.objects.ApiServer;
 import dev.requorum.operator.api.EtcdBackup;
 import dev.requorum.operator.api.EtcdCluster;
+import dev.requorum.operator.api.EtcdRestore;
 import dev.requorum.operator.config.StartFailure;
 import io.fabric8.kubernetes.api.model.NodeStatus;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -91,6 +92,7 @@ final class ApiClient {
     json.registerKubernetesResource(Status.class);
     json.registerKubernetesResource(EtcdCluster.class);
     json.registerKubernetesResource(EtcdBackup.class);
+    json.registerKubernetesResource(EtcdRestore.class);
     return json;
   }
 

@@ -4,6 +4,7 @@ import com.google.common.base.Throwables;
 import dev.requorum.core.engine.Ports;
 import dev.requorum.core.engine.TurnListener;
 import dev.requorum.operator.api.EtcdBackup;
+import dev.requorum.operator.api.EtcdRestore;
 import dev.requorum.operator.api.EtcdUser;
 import dev.requorum.operator.config.OperatorConfig;
 import dev.requorum.operator.config.StartFailure;
@@ -65,6 +66,9 @@ public final class RequorumOperator implements AutoCloseable {
             wiring.backups.reconciler(),
             it -> {},
             "it makes backups only on schedule");
+    var restores =
+        new LateController(
+            controllers, EtcdRestore.class, wiring.restores, it -> {}, "it ignores EtcdRestores");
     var users =
         new LateController(
             controllers,
@@ -79,6 +83,7 @@ public final class RequorumOperator implements AutoCloseable {
     http = new HttpEndpoints(config.httpPort(), () -> unreadiness(operator), metrics);
     stops.put("the rounds", election::stopRounds);
     stops.put("the controller of EtcdBackups", backups::stop);
+    stops.put("the controller of EtcdRestores", restores::stop);
     stops.put("the controller of EtcdUsers", users::stop);
     stops.put("the controller", operator::stop);
     stops.put("the etcd channels", wiring::close);
@@ -90,6 +95,7 @@ public final class RequorumOperator implements AutoCloseable {
     try {
       operator.start();
       backups.start(() -> {});
+      restores.start(() -> {});
       users.start(wiring.access::usersAreKnown);
       election.start();
     } catch (OperatorException e) {

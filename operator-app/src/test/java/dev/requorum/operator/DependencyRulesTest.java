@@ -49,7 +49,7 @@ class DependencyRulesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "core, access clients backup database trust upkeep engine recovery rebuild plan incident growth disk bootstrap quorum volumes release account",
+    "core, access clients restore backup database trust upkeep engine recovery rebuild plan incident growth disk bootstrap quorum volumes release account",
     "operator, round lease telemetry config access backup volumes database certificates objects status spec api"
   })
   @DisplayName("Each package knows only those after it")
@@ -64,7 +64,7 @@ class DependencyRulesTest {
   @ParameterizedTest(name = "{0}: {1}")
   @CsvSource({
     "lease, LeaderElection",
-    "backup, ClusterBackups|BootstrapFetch|ListingPodCommand",
+    "backup, ClusterBackups|ClusterRestores|BootstrapFetch|ListingPodCommand",
     "volumes, VolumeUpkeep",
     "access, ClusterAccess|AuthSecrets",
     "database, Databases|DiskHealth|UpkeepAsked",

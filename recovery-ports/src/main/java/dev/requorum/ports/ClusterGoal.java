@@ -1,7 +1,9 @@
 package dev.requorum.ports;
 
+import dev.requorum.ports.restore.RestorePoint;
 import java.net.URI;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -105,6 +107,21 @@ public record ClusterGoal(
   public ClusterGoal comparingAfter(Optional<Instant> time) {
     return new ClusterGoal(
         cluster, size, scheme, acknowledgedIncident, recovery, domain, vocabulary, time);
+  }
+
+  /** Returns this goal with {@link RecoveryWish#restores}. */
+  public ClusterGoal restoringTo(Fact<List<RestorePoint>> points) {
+    var wish =
+        new RecoveryWish(
+            recovery.mode(),
+            recovery.strategy(),
+            recovery.approvedPlan(),
+            recovery.maxBackupAge(),
+            recovery.survivor(),
+            recovery.longestSession(),
+            points);
+    return new ClusterGoal(
+        cluster, size, scheme, acknowledgedIncident, wish, domain, vocabulary, compareAfter);
   }
 
   /** Returns the advertised peer URL of a member, which uses its name in the headless Service. */

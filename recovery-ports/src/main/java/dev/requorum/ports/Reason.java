@@ -76,6 +76,10 @@ public enum Reason implements Worded {
 
   /** The rebuild is committed to; the attempt is counted. */
   RECOVERY_STARTED,
+  /** A running cluster is being taken back to an earlier moment, as a human has approved. */
+  RESTORE_STARTED,
+  /** Such a restore was called off, and the members run with their former data. */
+  RESTORE_CALLED_OFF,
   /** Waiting until only the survivor's pod can run. */
   FENCING,
   /** The survivor is being stopped, so that its database is whole. */

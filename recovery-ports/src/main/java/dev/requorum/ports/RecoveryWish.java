@@ -1,7 +1,9 @@
 package dev.requorum.ports;
 
 import dev.requorum.ports.record.Strategy;
+import dev.requorum.ports.restore.RestorePoint;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -14,6 +16,8 @@ import java.util.Optional;
  *     grace period
  * @param longestSession leases with a TTL up to this are sessions. A rebuild that may lose writes
  *     ends them before a client is served. Empty to keep all leases
+ * @param restores where humans want the running cluster to go back to. Each needs its approval in
+ *     any mode. One that is left out before its point of no return is called off
  */
 public record RecoveryWish(
     Mode mode,
@@ -21,9 +25,27 @@ public record RecoveryWish(
     Optional<String> approvedPlan,
     Duration maxBackupAge,
     Optional<Integer> survivor,
-    Optional<Duration> longestSession) {
-
+    Optional<Duration> longestSession,
+    Fact<List<RestorePoint>> restores) {
   private static final Duration DEFAULT_AGE = Duration.ofHours(2);
+
+  /** Creates settings that ask for no restore. */
+  public RecoveryWish(
+      Mode mode,
+      Optional<Strategy> strategy,
+      Optional<String> approvedPlan,
+      Duration maxBackupAge,
+      Optional<Integer> survivor,
+      Optional<Duration> longestSession) {
+    this(
+        mode,
+        strategy,
+        approvedPlan,
+        maxBackupAge,
+        survivor,
+        longestSession,
+        Fact.known(List.of()));
+  }
 
   /** Creates settings that keep all leases. */
   public RecoveryWish(
@@ -72,6 +94,7 @@ public record RecoveryWish(
 
   /** Returns these settings with a {@link #longestSession}. */
   public RecoveryWish endingLeasesUpTo(Duration ttl) {
-    return new RecoveryWish(mode, strategy, approvedPlan, maxBackupAge, survivor, Optional.of(ttl));
+    return new RecoveryWish(
+        mode, strategy, approvedPlan, maxBackupAge, survivor, Optional.of(ttl), restores);
   }
 }

@@ -113,6 +113,13 @@ public final class Fabric8BackupSource implements BackupSource {
   }
 
   @Override
+  public PodSpec fetchingUpTo(ClusterRef cluster, String backup, long revision, PodSpec pod) {
+    Known known = require(cluster, "fetch " + backup);
+    return new MomentFetch(api, image, cluster, known.settings(), known.record())
+        .ofFile(backup, revision, pod);
+  }
+
+  @Override
   public RestoreView.Cause causeOf(int exitCode) {
     return switch (exitCode) {
       case TaskCommands.DAMAGED -> RestoreView.Cause.BACKUP_DAMAGED;

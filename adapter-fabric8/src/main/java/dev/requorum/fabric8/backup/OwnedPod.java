@@ -12,7 +12,7 @@ import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import java.util.Optional;
 
-/** The one pod of a cluster that makes its backup, or stores its log. */
+/** The one pod of a cluster that makes its backup, stores its log, or checks a restore. */
 record OwnedPod(ApiServer api, String namespace, String name) {
   /**
    * @param purpose for the message, such as "make a backup"

@@ -32,7 +32,7 @@ public class PlanStatus {
   public Long databaseBytes;
 
   @JsonPropertyDescription(
-      "The backup that the cluster is rebuilt from, since no member has its data.")
+      "The backup that the cluster is rebuilt from, since no member has its data, or as an EtcdRestore asks.")
   public BackupSource backup;
 
   @JsonPropertyDescription(
@@ -51,6 +51,10 @@ public class PlanStatus {
   @JsonInclude(JsonInclude.Include.NON_EMPTY)
   public List<String> unusableVolumes = new ArrayList<>();
 
+  @JsonPropertyDescription(
+      "The EtcdRestore for which the cluster goes back to the backup's revision.")
+  public Request request;
+
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public static class BackupSource {
 
@@ -62,6 +66,15 @@ public class PlanStatus {
 
     @JsonPropertyDescription("The last revision in it.")
     public Long revision;
+  }
+
+  /** An EtcdRestore. */
+  public static class Request {
+    @JsonPropertyDescription("Its name.")
+    public String name;
+
+    @JsonPropertyDescription("Its uid.")
+    public String id;
   }
 
   /** A member with later data than the survivor's. */

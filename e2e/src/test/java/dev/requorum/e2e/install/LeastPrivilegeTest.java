@@ -6,6 +6,7 @@ import com.google.common.collect.Lists;
 import com.google.common.collect.Sets;
 import dev.requorum.e2e.application.UserClient;
 import dev.requorum.e2e.fixture.BackupOnDemand;
+import dev.requorum.e2e.fixture.RestoreOnDemand;
 import dev.requorum.e2e.fixture.ShippedManifest;
 import dev.requorum.e2e.fixture.TestUser;
 import dev.requorum.e2e.fixture.Yaml;
@@ -111,6 +112,7 @@ class LeastPrivilegeTest extends Scenario {
     // Larger volumes need a new StatefulSet. The pod of the backup waits for its claim.
     cluster.change("storageSpec: {volumeSizeRequest: 1025Mi}, " + BackupOnDemand.TO_CLAIM);
     new BackupOnDemand(cluster).request("Running");
+    new RestoreOnDemand(cluster, "back").ask("revision: 1").await("Checking");
   }
 
   private void haveCertificatesIssued() {

@@ -81,7 +81,7 @@ class ManualOfRunningTest extends ManualScenario {
 
   @Test
   @Order(4)
-  @DisplayName("backs it up")
+  @DisplayName("backs it up, and takes it back to that backup")
   void backup(@TempDir Path files) throws Exception {
     try (var s3 = S3Server.start(OwnCluster.HOST, files, new S3Server.Access("id", "key"))) {
       Path bucket = s3.createBucket("etcd-backups");
@@ -100,6 +100,14 @@ class ManualOfRunningTest extends ManualScenario {
       assertThat(bucket).isDirectoryRecursivelyContaining("glob:**.db.gz");
       cluster.awaitCondition("BackedUp", "True");
       assertThat(type("backups.md", "BackedUp")).contains("The last backup is from");
+      Instant beforeMistake = Instant.now();
+      member(0).etcdctl("del", "hello");
+      terminal.type(
+          "echo yes | "
+              + shown("go-back.md", "requorum restore demo")
+                  .replace("2026-12-23T09:14:07Z", beforeMistake.toString()));
+      assertThat(type("get-started.md", "etcdctl get")).contains("world");
+      cluster.acknowledgeLoss();
       cluster.change("backup: null");
     }
   }

@@ -42,7 +42,7 @@ public class BootstrapSpec implements SparseJson {
     public static final String INVALID_REVISION =
         "spec.bootstrap.backup.revision must be 1 or more, such as 4711";
 
-    private static final String TIME =
+    static final String TIME =
         "(?i)^[+-]?[0-9]{4,}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])"
             + "T([01][0-9]|2[0-4]):[0-5][0-9]:([0-5][0-9]|60)([.][0-9]{0,9})?(Z|[+-][0-9:]+)$";
 

@@ -17,6 +17,7 @@ import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.model.annotation.Group;
 import io.fabric8.kubernetes.model.annotation.Version;
 import java.util.List;
+import java.util.Optional;
 
 /** Asks for one backup of a cluster, beside those that are made on schedule. */
 @Group(EtcdCluster.GROUP)
@@ -36,7 +37,7 @@ import java.util.List;
 @AdditionalPrinterColumn(name = "File", jsonPath = ".status.stored.file", priority = 1)
 @ValidationRule(value = "has(self.spec)", message = "spec is required, such as {clusterRef: demo}")
 public class EtcdBackup extends CustomResource<EtcdBackup.Spec, EtcdBackup.Status>
-    implements Namespaced, SparseJson {
+    implements Namespaced, SparseJson, OneTimeRequest {
 
   private static final long serialVersionUID = 1L;
 
@@ -54,12 +55,8 @@ public class EtcdBackup extends CustomResource<EtcdBackup.Spec, EtcdBackup.Statu
 
   public static class Status implements SparseJson {
 
-    /** The values of {@link #phase}. */
-    public static final String PENDING = "Pending";
-
+    /** The {@link #phase} while its pod exists. */
     public static final String RUNNING = "Running";
-    public static final String SUCCEEDED = "Succeeded";
-    public static final String FAILED = "Failed";
 
     @JsonPropertyDescription("The generation of the manifest that the operator observed last.")
     public Long observedGeneration;
@@ -81,5 +78,15 @@ public class EtcdBackup extends CustomResource<EtcdBackup.Spec, EtcdBackup.Statu
   @Default(EtcdCluster.UNOBSERVED)
   public Status getStatus() {
     return super.getStatus();
+  }
+
+  @Override
+  public String clusterName() {
+    return getSpec().clusterRef;
+  }
+
+  @Override
+  public Optional<String> phase() {
+    return Optional.ofNullable(getStatus()).map(status -> status.phase);
   }
 }

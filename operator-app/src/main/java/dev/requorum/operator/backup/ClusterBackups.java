@@ -77,7 +77,7 @@ public final class ClusterBackups {
     this.identities = identities;
     this.tokens = tokens;
     this.clock = clock;
-    this.requests = new BackupRequests(client, clock);
+    this.requests = new BackupRequests(api, clock);
   }
 
   /** By the stored record; empty if the manifest asks for no backups. */
@@ -103,7 +103,7 @@ public final class ClusterBackups {
 
   /** Starts a round of each cluster that an EtcdBackup names. */
   public EventSource<?, EtcdCluster> rounds() {
-    return requests.rounds;
+    return requests.open.rounds;
   }
 
   /** Offers the remembered backups to a rebuild, while the manifest has {@code spec.backup}. */
@@ -129,7 +129,7 @@ public final class ClusterBackups {
     Instant now = clock.instant();
     Optional<Reason> reason = condition(cluster, now).map(BackupCondition::reason);
     return reason.isPresent()
-        && (requests.exist(cluster.ref())
+        && (requests.open.exist(cluster.ref())
             || cluster.backupRecord().isDue(now)
             || (cluster.logRecord().isPresent() && logsSeen.getIfPresent(cluster.uid()) == null)
             || !reason.equals(BACKED_UP.reasonIn(cluster)));
@@ -158,7 +158,7 @@ public final class ClusterBackups {
     new ListingTemplate(api, image).keep(cluster);
     stored.nextAt().ifPresent(planned -> report.set(finding(asked.condition(clock.instant()))));
     Optional<Turn> members = look.get();
-    List<EtcdBackup> open = requests.of(cluster.ref());
+    List<EtcdBackup> open = requests.open.of(cluster.ref());
     BackupTurn turn =
         engine(asked.podSettings(identities, tokens))
             .turn(asked.goal(), stored, members, open.stream().map(BackupRequests::view).toList());

@@ -163,7 +163,8 @@ record ClusterRound(
     ClusterGoal goal =
         asked
             .goal()
-            .comparingAfter(Databases.compareAfter(cluster, wiring.ports.clock().instant()));
+            .comparingAfter(Databases.compareAfter(cluster, wiring.ports.clock().instant()))
+            .restoringTo(wiring.restores.points(cluster, stored.record()));
     Optional<Turn> turn = wiring.engine.turn(goal, asked.policy(), stored);
     for (int i = 1; i < TURNS_AT_ONCE && turn.filter(ClusterRound::goesOn).isPresent(); i++) {
       turn = wiring.engine.next(turn.get(), asked.policy());

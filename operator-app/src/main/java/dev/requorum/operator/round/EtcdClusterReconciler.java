@@ -67,7 +67,9 @@ public final class EtcdClusterReconciler implements Reconciler<EtcdCluster> {
   @Override
   public List<EventSource<?, EtcdCluster>> prepareEventSources(
       EventSourceContext<EtcdCluster> context) {
-    return Stream.concat(watches.sources(context), Stream.of(backups, wiring.access.rounds()))
+    return Stream.concat(
+            watches.sources(context),
+            Stream.of(backups, wiring.restores.rounds(), wiring.access.rounds()))
         .toList();
   }
 
@@ -131,6 +133,7 @@ public final class EtcdClusterReconciler implements Reconciler<EtcdCluster> {
     boolean due =
         wiring.certificates.areDue(ref)
             || wiring.backups.isDue(cluster)
+            || wiring.restores.isDue(cluster)
             || wiring.access.isDue(cluster)
             || wiring.clientServices.isDue(cluster)
             || wiring.networkPolicies.isDue(cluster)

@@ -22,6 +22,7 @@ record Subjects(Wiring wiring, EtcdCluster cluster, Turn turn, StatusReport repo
   void all(Optional<Refusal> earlier) {
     volumes();
     boolean followed = budgetsAndClaims(earlier);
+    restores();
     boolean backingUp = backups();
     boolean writes = earlier.filter(Refusal::leavesAlone).isEmpty();
     databases(clientService(followed && !backingUp, writes));
@@ -36,6 +37,7 @@ record Subjects(Wiring wiring, EtcdCluster cluster, Turn turn, StatusReport repo
 
   /** Changes no object of the manifest. */
   void whilePaused() {
+    restores();
     boolean backingUp = backups();
     databases(clientService(!backingUp, false));
     access(false);
@@ -72,6 +74,14 @@ record Subjects(Wiring wiring, EtcdCluster cluster, Turn turn, StatusReport repo
   /** Marks the claims, and removes former data. */
   private void volumes() {
     wiring.volumes.reconcile(cluster, turn, report);
+  }
+
+  private void restores() {
+    attempt(
+        () -> {
+          wiring.restores.answer(cluster, turn, report);
+          return true;
+        });
   }
 
   /** Returns whether a backup is known to be under way. */

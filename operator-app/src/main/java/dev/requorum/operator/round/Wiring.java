@@ -23,6 +23,7 @@ import dev.requorum.operator.access.ClusterAccess;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.backup.BootstrapFetch;
 import dev.requorum.operator.backup.ClusterBackups;
+import dev.requorum.operator.backup.ClusterRestores;
 import dev.requorum.operator.certificates.ClusterCertificates;
 import dev.requorum.operator.config.OperatorConfig;
 import dev.requorum.operator.database.Databases;
@@ -53,6 +54,7 @@ import java.util.function.UnaryOperator;
 public final class Wiring implements AutoCloseable {
 
   public final ClusterBackups backups;
+  public final ClusterRestores restores;
   public final ClusterAccess access;
   public final OperatorMetrics metrics;
   final KubernetesClient client;
@@ -100,6 +102,7 @@ public final class Wiring implements AutoCloseable {
             new HttpDiskMetrics(), new JetcdMembership(channels), config.diskInterval(), clock);
     metrics = new OperatorMetrics(clock, certificates::end, disks::speeds);
     backups = new ClusterBackups(client, image, certificates, keys, clock);
+    restores = new ClusterRestores(client, image, clock);
     var own = new OperatorImage(image, new BootstrapFetch(new ApiServer(client), image));
     objects = new ClusterObjects(client, clock, config.caOverlap(), own, watched);
     rebuildsFirst = new RebuildsFirst(new JetcdMembership(channels));

@@ -211,7 +211,11 @@ final class Explanation {
     DataLoss loss = incident.dataLoss().orElseThrow();
     line(
         "Lost",
-        "The cluster lost its quorum at %s and was rebuilt from %s. Everything up to revision %d is kept.",
+        "%s at %s and was rebuilt from %s. Everything up to revision %d is kept.",
+        incident
+            .request()
+            .map(one -> "The cluster was stopped for EtcdRestore " + one.name())
+            .orElse("The cluster lost its quorum"),
         incident.detectedAt().truncatedTo(ChronoUnit.SECONDS),
         incident.plan().map(RecoveryPlan::source).orElse("a member"),
         loss.retainedRevision());

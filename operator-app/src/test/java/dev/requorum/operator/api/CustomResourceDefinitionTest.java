@@ -251,6 +251,7 @@ class CustomResourceDefinitionTest {
   @CsvSource({
     "crd.yaml, etcdclusters",
     "etcdbackups.yaml, etcdbackups",
+    "etcdrestores.yaml, etcdrestores",
     "etcdusers.yaml, etcdusers"
   })
   @DisplayName("is shipped as this build generates it, except for the order of the columns")

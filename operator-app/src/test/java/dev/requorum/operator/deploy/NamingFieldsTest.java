@@ -39,7 +39,7 @@ class NamingFieldsTest {
       "have no field that may name an image, ServiceAccount, Secret or claim, unless the admission policy limits it")
   void allAreLimited() {
     List<String> suspects =
-        Stream.of("etcdclusters", "etcdbackups", "etcdusers")
+        Stream.of("etcdclusters", "etcdbackups", "etcdrestores", "etcdusers")
             .flatMap(plural -> suspects(plural, spec(plural)))
             .toList();
 

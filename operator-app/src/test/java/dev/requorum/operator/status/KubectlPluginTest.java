@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.operator.OperatorMain;
 import dev.requorum.operator.api.EtcdBackup;
+import dev.requorum.operator.api.EtcdRestore;
 import dev.requorum.operator.deploy.Program;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
@@ -99,6 +100,56 @@ class KubectlPluginTest {
     assertThat(run("backup demo -n etcd"))
         .contains("the backup goes on. To see it: kubectl get etcdbackup/demo-x -n etcd\n")
         .endsWith("exit code 130");
+  }
+
+  @ParameterizedTest(name = "{0}: {1}")
+  @CsvSource({
+    "yes, Succeeded: went back, 1",
+    "no, To drop it: kubectl delete etcdrestore/demo-x -n etcd, 0"
+  })
+  @DisplayName("restore shows the plan, and approves its hash only if the answer is yes")
+  void restore(String answer, String lastLine, int approvals) throws Exception {
+    Files.writeString(directory.resolve("answer"), answer + "\n");
+    kubectl(
+        """
+        case $1 in
+          create) cat >created; echo etcdrestore/demo-x ;;
+          get) echo x >>looks; case $(wc -l <looks) in
+            1) echo 'Checking: fetching' ;;
+            2 | 3) echo 'AwaitingApproval: It discards 7. To approve that, annotate with key=0a1b' ;;
+            *) echo 'Succeeded: went back' ;;
+          esac ;;
+        esac
+        """);
+
+    assertThat(run("restore demo --at 2026-12-23T10:14:07+01:00 -n etcd <answer"))
+        .startsWith("Checking: fetching\n\nIt discards 7.\n")
+        .endsWith(lastLine + "\nexit code 0");
+    assertThat(calls())
+        .filteredOn(call -> call.startsWith("annotate"))
+        .hasSize(approvals)
+        .allMatch(call -> call.endsWith(" demo operator.etcd.io/approve-recovery=0a1b -n etcd"));
+    String created = Files.readString(directory.resolve("created"));
+    assertThat(Serialization.unmarshal(created, EtcdRestore.class).getSpec().at)
+        .isEqualTo("2026-12-23T10:14:07+01:00");
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "-n etcd | needs one of --at and --revision",
+        "--revision=7 --at 2026-12-23T09:14:07Z | needs one of --at and --revision",
+        "--at yesterday | --at must be a time with a zone",
+        "-n etcd --at | --at must be a time with a zone",
+        "--revision 0 | --revision must be 1 or more"
+      })
+  @DisplayName("restore creates nothing without exactly one valid moment")
+  void restoreMisused(String options, String complaint) throws Exception {
+    kubectl("");
+
+    assertThat(run("restore demo " + options)).contains(complaint).endsWith("exit code 2");
+    assertThat(directory.resolve("calls")).doesNotExist();
   }
 
   @ParameterizedTest(name = "{0}")

@@ -8,6 +8,7 @@ import dev.requorum.operator.api.ClientServiceSpec;
 import dev.requorum.operator.api.CompactionSpec;
 import dev.requorum.operator.api.EtcdBackup;
 import dev.requorum.operator.api.EtcdClusterSpec;
+import dev.requorum.operator.api.EtcdRestore;
 import dev.requorum.operator.api.EtcdUserSpec;
 import dev.requorum.operator.api.NetworkPolicySpec;
 import dev.requorum.operator.api.PodTemplate;
@@ -54,6 +55,7 @@ class ReferenceTest {
   @ValueSource(
       classes = {
         EtcdBackup.Spec.class,
+        EtcdRestore.Spec.class,
         EtcdClusterSpec.class,
         EtcdUserSpec.class,
         AuthSpec.class,

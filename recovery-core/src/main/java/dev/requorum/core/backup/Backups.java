@@ -21,6 +21,7 @@ import dev.requorum.ports.backup.BackupTry.Running;
 import dev.requorum.ports.backup.BackupTry.Starting;
 import dev.requorum.ports.backup.BackupTry.Stored;
 import dev.requorum.ports.backup.StoredBackup;
+import dev.requorum.ports.record.Incident;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -78,7 +79,8 @@ public final class Backups {
 
   /**
    * Brings the remembered backups up to date. The next backup is due at once if a rebuild found one
-   * unusable, or if backups were just turned on again or got another place.
+   * unusable, after a requested restore, or if backups were just turned on again or got another
+   * place.
    */
   private void review(BackupPlace place) {
     int before = record.backups().size();
@@ -87,9 +89,23 @@ public final class Backups {
     boolean moved =
         record.failures() == 0 && record.newest().filter(one -> one.isOutside(place)).isPresent();
     boolean resumed = record.newest().isPresent() && record.nextAt().isEmpty();
-    if (resumed || ((forgot || moved) && !record.isDue(seen.at()))) {
+    if (resumed || ((forgot || moved || wentBack()) && !record.isDue(seen.at()))) {
       record = record.dueAt(seen.at());
     }
+  }
+
+  /**
+   * Until there is a new backup, a loss of all disks would bring back what a human has discarded.
+   */
+  private boolean wentBack() {
+    long newest = record.newest().map(one -> one.backup().revision()).orElse(0L);
+    return record.failures() == 0
+        && seen.cluster()
+            .flatMap(turn -> turn.record().incident())
+            .filter(incident -> incident.request().isPresent())
+            .flatMap(Incident::dataLoss)
+            .filter(loss -> newest < loss.retainedRevision() + loss.revisionBump())
+            .isPresent();
   }
 
   /** Plans the next backup if none is planned yet, or the interval became shorter. */

@@ -26,7 +26,8 @@ import java.util.stream.Stream;
  * <ul>
  *   <li>if the member's etcd has crashed, and does not run;
  *   <li>during a loss of quorum also if it runs, to rank the voters;
- *   <li>once more while a rebuild makes its new directory, when no member can run.
+ *   <li>once more while a rebuild makes its new directory, when no member can run. A requested
+ *       restore does not depend on any disk.
  * </ul>
  */
 public record Readings(MemberDisks disks, Assessment assessment) {
@@ -111,7 +112,12 @@ public record Readings(MemberDisks disks, Assessment assessment) {
         .restore()
         .value()
         .flatMap(found -> found)
-        .filter(pod -> stopped && !member.learner() && rebuild.noReturnAt().isEmpty())
+        .filter(
+            pod ->
+                stopped
+                    && !member.learner()
+                    && rebuild.noReturnAt().isEmpty()
+                    && plan.request().isEmpty())
         .flatMap(RestoreView::node)
         .map(
             node ->

@@ -3,17 +3,21 @@ package dev.requorum.core.backup;
 import static dev.requorum.ports.Copy.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.requorum.core.model.Look;
 import dev.requorum.core.model.Recorded;
 import dev.requorum.ports.Fact;
 import dev.requorum.ports.backup.BackupPlace;
 import dev.requorum.ports.backup.BackupRecord;
 import dev.requorum.ports.backup.StoredBackup;
+import dev.requorum.ports.record.Incident;
+import dev.requorum.ports.record.Phase;
 import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.SampleRecords;
 import dev.requorum.ports.record.UnusableBackup;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("The remembered backups")
@@ -78,5 +82,33 @@ class RememberedBackupsTest extends BackupFixture {
             "unusableBackups",
             List.of(new UnusableBackup(unusable.backup(), "it is damaged")));
     cluster = cluster.map(turn -> with(turn, "decision", with(turn.decision(), "next", next)));
+  }
+
+  @Test
+  @Tag("B08")
+  @DisplayName(
+      "a backup is due at once after a requested restore, until one has the raised revision")
+  void afterRequestedRestore() {
+    Look look = Look.of("3 voters");
+    RecoveryRecord rebuilt = Recorded.in(look, Phase.COMPLETED, 2);
+    RecoveryRecord lost =
+        Recorded.but(
+            rebuilt,
+            "dataLoss",
+            rebuilt
+                .incident()
+                .flatMap(Incident::dataLoss)
+                .map(loss -> with(loss, "revisionBump", 61L)));
+    BackupRecord atRevision100 = remembering(backup(1));
+    BackupRecord atRevision101 =
+        remembering(with(backup(1), "backup", with(backup(1).backup(), "revision", 101L)));
+
+    cluster = Optional.of(look.turn(lost));
+    assertThat(decide(atRevision100).next().isDue(NOW)).isFalse();
+    cluster =
+        Optional.of(look.turn(Recorded.but(lost, "plan", Optional.of(Recorded.requestedPlan()))));
+    assertThat(decide(atRevision100).next().isDue(NOW)).isTrue();
+    assertThat(decide(with(atRevision100, "failures", 1)).next().isDue(NOW)).isFalse();
+    assertThat(decide(atRevision101).next().isDue(NOW)).isFalse();
   }
 }

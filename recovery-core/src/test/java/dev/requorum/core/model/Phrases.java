@@ -2,6 +2,7 @@ package dev.requorum.core.model;
 
 import static dev.requorum.ports.Copy.with;
 
+import dev.requorum.core.internal.plan.RestorePlan;
 import dev.requorum.ports.Fact;
 import dev.requorum.ports.RecoveryWish;
 import dev.requorum.ports.etcd.MemberId;
@@ -170,6 +171,13 @@ final class Phrases {
       case "approved:" -> wish(look, "approvedPlan", Optional.of(phrase.text()));
       case "sessions up to # s" ->
           wish(look, "longestSession", Optional.of(Duration.ofSeconds(phrase.number())));
+      case "restore requested" ->
+          look.goal = look.goal.restoringTo(Fact.known(List.of(Recorded.point())));
+      case "restore approved" ->
+          look.but(
+              "restore requested; approved: "
+                  + RestorePlan.of(look.situation(), Recorded.point()).hash());
+      case "requests unknown" -> look.goal = look.goal.restoringTo(Fact.unknown("timed out"));
       case "survivor #" -> wish(look, "survivor", Optional.of(phrase.number()));
       case "choice # spent" ->
           look.record = look.record.withSpentChoice(Optional.of(phrase.number()));

@@ -13,10 +13,12 @@ import dev.requorum.ports.record.Phase;
 import dev.requorum.ports.record.Progress;
 import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.RecoveryRecord;
+import dev.requorum.ports.record.RestoreRequest;
 import dev.requorum.ports.record.RestoreTry;
 import dev.requorum.ports.record.Step;
 import dev.requorum.ports.record.Strategy;
 import dev.requorum.ports.record.Survivor;
+import dev.requorum.ports.restore.RestorePoint;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -28,6 +30,8 @@ import java.util.function.UnaryOperator;
 public final class Recorded {
 
   public static final String INCIDENT = "i-1";
+
+  public static final RestoreRequest REQUEST = new RestoreRequest("undo", "request-uid");
 
   /** By how much a restore raises the revision. */
   public static final long BUMP = 1000;
@@ -89,6 +93,22 @@ public final class Recorded {
 
   public static Backup backup(long minutesOld) {
     return new Backup("demo/1", Look.AT.minus(Duration.ofMinutes(minutesOld)), 33);
+  }
+
+  /** What a check has found for {@link #REQUEST}, at the time of a look: revision 33, on node-1. */
+  public static RestorePoint point() {
+    return new RestorePoint(
+        REQUEST, backup(10), Optional.empty(), Optional.of("node-1"), "check", Look.AT);
+  }
+
+  /** A restore of that point to the volume of demo-2. */
+  public static RecoveryPlan requestedPlan() {
+    RecoveryPlan plan = plan(Strategy.RESTORE, 2);
+    Survivor survivor = new Survivor(Look.id(2), Look.name(2), 2, 0, 0, backup(10).revision());
+    return with(
+        with(with(plan, "survivor", survivor), "backup", Optional.of(backup(10))),
+        "request",
+        Optional.of(REQUEST));
   }
 
   /** A completed incident that passed over this claim of demo-1. */

@@ -3,6 +3,7 @@ package dev.requorum.ports.kubernetes;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * A request for a new data directory beside that of a stopped member.
@@ -17,6 +18,8 @@ import java.util.Optional;
  *     RestoreView#drains} says whether that is done
  * @param longestSession leases with a TTL up to this end before the member serves from the new
  *     directory. {@link RestoreView#endedSessions} says whether that is done
+ * @param upToRevision the restore fails unless the backup and its log give exactly this revision;
+ *     empty for as much as they have
  */
 public record RestoreOrder(
     String survivor,
@@ -26,7 +29,30 @@ public record RestoreOrder(
     Optional<NewCluster> newCluster,
     Optional<String> backup,
     boolean drains,
-    Optional<Duration> longestSession) {
+    Optional<Duration> longestSession,
+    OptionalLong upToRevision) {
+
+  /** Creates an order for all that its source has. */
+  public RestoreOrder(
+      String survivor,
+      String volumeUid,
+      Optional<String> from,
+      String directory,
+      Optional<NewCluster> newCluster,
+      Optional<String> backup,
+      boolean drains,
+      Optional<Duration> longestSession) {
+    this(
+        survivor,
+        volumeUid,
+        from,
+        directory,
+        newCluster,
+        backup,
+        drains,
+        longestSession,
+        OptionalLong.empty());
+  }
 
   /** Creates an order that keeps all leases. */
   public RestoreOrder(
@@ -89,10 +115,27 @@ public record RestoreOrder(
 
   public RestoreOrder withoutDraining() {
     return new RestoreOrder(
-        survivor, volumeUid, from, directory, newCluster, backup, false, longestSession);
+        survivor,
+        volumeUid,
+        from,
+        directory,
+        newCluster,
+        backup,
+        false,
+        longestSession,
+        upToRevision);
   }
 
   public RestoreOrder keepingLeases() {
-    return new RestoreOrder(survivor, volumeUid, from, directory, newCluster, backup, drains);
+    return new RestoreOrder(
+        survivor,
+        volumeUid,
+        from,
+        directory,
+        newCluster,
+        backup,
+        drains,
+        Optional.empty(),
+        upToRevision);
   }
 }

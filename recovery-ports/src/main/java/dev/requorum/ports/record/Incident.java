@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One loss of quorum and what was done about it.
+ * One loss of quorum and what was done about it, or one restore that a human asked for.
  *
  * @param id derived from the time of detection; it names the incident in annotations and Events
  * @param plan the proposed rebuild, once the grace period is over and nothing prevents a plan;
@@ -138,6 +138,11 @@ public record Incident(
   /** True if data may have been lost and no human has acknowledged it. */
   public boolean unacknowledged() {
     return dataLoss.isPresent() && acknowledgedAt.isEmpty();
+  }
+
+  /** The request for which the cluster is rebuilt; empty if it has lost its quorum. */
+  public Optional<RestoreRequest> request() {
+    return plan.flatMap(RecoveryPlan::request);
   }
 
   /** Whether the survivor was abandoned. The message says why. */

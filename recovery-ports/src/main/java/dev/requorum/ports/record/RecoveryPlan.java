@@ -20,6 +20,7 @@ import java.util.OptionalLong;
  * @param unusableVolumes the uids of the voters' claims whose database was found damaged or missing
  * @param complete whether the disks show that the survivor has every acknowledged write. That is
  *     checked again when no member can run
+ * @param request present if a human takes a running cluster back to the backup's revision
  */
 public record RecoveryPlan(
     Strategy strategy,
@@ -32,7 +33,36 @@ public record RecoveryPlan(
     String hash,
     boolean drains,
     List<String> unusableVolumes,
-    boolean complete) {
+    boolean complete,
+    Optional<RestoreRequest> request) {
+
+  /** Creates a plan for a cluster that has lost its quorum. */
+  public RecoveryPlan(
+      Strategy strategy,
+      String why,
+      Survivor survivor,
+      long revisionBump,
+      List<PassedOver> passedOver,
+      OptionalLong databaseBytes,
+      Optional<Backup> backup,
+      String hash,
+      boolean drains,
+      List<String> unusableVolumes,
+      boolean complete) {
+    this(
+        strategy,
+        why,
+        survivor,
+        revisionBump,
+        passedOver,
+        databaseBytes,
+        backup,
+        hash,
+        drains,
+        unusableVolumes,
+        complete,
+        Optional.empty());
+  }
 
   /** Creates a plan that may lose writes. */
   public RecoveryPlan(
@@ -116,6 +146,12 @@ public record RecoveryPlan(
 
   /** What the cluster is rebuilt from, in words: the name of its survivor, or the backup. */
   public String source() {
-    return backup.map(one -> "the backup of " + one.takenAt()).orElseGet(survivor::name);
+    String kind = request.isPresent() ? "the data of " : "the backup of ";
+    return backup.map(one -> kind + one.takenAt()).orElseGet(survivor::name);
+  }
+
+  /** Whether it uses a backup because no member has its data. */
+  public boolean followsLossOfAllData() {
+    return backup.isPresent() && request.isEmpty();
   }
 }

@@ -59,6 +59,11 @@ public record RecoveryRecord(
     return Stream.concat(history.stream(), incident.stream());
   }
 
+  /** The incident in which a request is carried out; empty before it begins. */
+  public Optional<Incident> incidentOf(RestoreRequest request) {
+    return incidents().filter(one -> one.request().equals(Optional.of(request))).findAny();
+  }
+
   /**
    * Returns the claim uids of members that were passed over despite a later revision than the
    * survivor's. They may hold the last copy of those writes, and are kept until a human
@@ -75,7 +80,8 @@ public record RecoveryRecord(
   }
 
   /**
-   * Whether a human acknowledged the data loss of this incident.
+   * Whether a human acknowledged the data loss of this incident. A requested restore that was
+   * called off has none.
    *
    * @param named the incident that the current manifest acknowledges; used if the record no longer
    *     has the incident
@@ -84,7 +90,9 @@ public record RecoveryRecord(
     return incidents()
         .filter(one -> one.id().equals(incidentId))
         .findFirst()
-        .map(one -> one.acknowledgedAt().isPresent())
+        .map(
+            one ->
+                one.acknowledgedAt().isPresent() || (one.request().isPresent() && one.abandoned()))
         .orElse(named.equals(Optional.of(incidentId)));
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.requorum.e2e.application.Application;
 import dev.requorum.e2e.fixture.AgeKey;
 import dev.requorum.e2e.fixture.BackupOnDemand;
+import dev.requorum.e2e.fixture.RestoreOnDemand;
 import dev.requorum.e2e.fixture.TestCluster;
 import dev.requorum.e2e.stage.InOrder;
 import dev.requorum.e2e.stage.Scenario;
@@ -13,6 +14,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -160,6 +162,26 @@ class BackupTest extends Scenario {
 
   @Test
   @Order(5)
+  @DisplayName("a cluster without a log goes back to its last backup before a time")
+  void goBack() {
+    TestCluster back = forThisTest("back");
+    applications.start(back, backedUp, "size: 1");
+    Map<String, String> written = back.member(0).writeSixKeys();
+    long kept = new BackupOnDemand(back).make();
+    back.member(0).etcdctl("del", "--prefix", "six/");
+    RestoreOnDemand restore =
+        new RestoreOnDemand(back, "undo").ask("at: '%s'".formatted(Instant.now()));
+
+    assertThat(restore.approve().message)
+        .contains("revision " + kept, "no log continues that backup");
+
+    restore.await("Succeeded");
+    applications.of(back).awaitWrite();
+    assertThat(back.member(0).read("six/")).isEqualTo(written);
+  }
+
+  @Test
+  @Order(6)
   @Tag(ASSURANCE)
   @DisplayName("twelve clusters of one that lose their disks come back, each with its own data")
   void manyLost() {

@@ -42,17 +42,16 @@ public final class Announcements {
 
   private static void addAll(Incident incident, int attempts, List<Announcement> all) {
     String id = incident.id();
-    String lost = "The cluster lost its quorum. Nothing is changed before the loss is certain";
-    all.add(new Announcement(id + "-lost", true, Reason.QUORUM_LOST, lost, incident.detectedAt()));
+    if (incident.request().isEmpty()) {
+      String lost = "The cluster lost its quorum. Nothing is changed before the loss is certain";
+      all.add(
+          new Announcement(id + "-lost", true, Reason.QUORUM_LOST, lost, incident.detectedAt()));
+    }
     if (incident.startedAt().isEmpty()) {
       return;
     }
     RecoveryPlan plan = incident.plan().orElseThrow();
-    String started =
-        "Attempt %d: %s. Later writes are lost: DATA LOSS IS POSSIBLE"
-            .formatted(attempts, Words.plan(plan));
-    Instant start = incident.startedAt().get();
-    all.add(new Announcement(id + "-started", true, Reason.RECOVERY_STARTED, started, start));
+    all.add(started(id + "-started", plan, attempts, incident.startedAt().get()));
     if (incident.dataLoss().isPresent()) {
       String loss = incident.dataLoss().get().message();
       Instant at = incident.dataLoss().get().recoveredAt();
@@ -68,6 +67,16 @@ public final class Announcements {
       Instant at = incident.completedAt().orElseThrow();
       all.add(new Announcement(id + "-completed", false, Reason.RECOVERY_COMPLETED, back, at));
     }
+  }
+
+  private static Announcement started(String key, RecoveryPlan plan, int attempts, Instant at) {
+    if (plan.request().isPresent()) {
+      return new Announcement(key, true, Reason.RESTORE_STARTED, Words.goesBack(plan), at);
+    }
+    String message =
+        "Attempt %d: %s. Later writes are lost: DATA LOSS IS POSSIBLE"
+            .formatted(attempts, Words.plan(plan));
+    return new Announcement(key, true, Reason.RECOVERY_STARTED, message, at);
   }
 
   private static Optional<Announcement> acknowledgement(Incident incident) {

@@ -71,11 +71,14 @@ public final class LossAccount {
     long atLeast = Math.max(survivor.revision() - atMost, lostAtLeast(record, plan, atMost));
     Optional<Kept> kept = tried.flatMap(RestoreTry::kept);
     String message =
-        kept.equals(Optional.of(Kept.ALL_ACKNOWLEDGED)) && atLeast == 0
-            ? "The cluster was rebuilt from %s, the best of a majority of the disks. No acknowledged write is lost"
-                .formatted(plan.source())
-            : message(record, plan, proven, atMost)
-                + later(atLeast, reached(record).anyMatch(one -> one > atMost));
+        plan.request().isPresent()
+            ? "The cluster went back to %s, as was asked for, and discarded %s"
+                .formatted(Words.moment(plan.backup().orElseThrow()), Words.atLeast(atLeast))
+            : kept.equals(Optional.of(Kept.ALL_ACKNOWLEDGED)) && atLeast == 0
+                ? "The cluster was rebuilt from %s, the best of a majority of the disks. No acknowledged write is lost"
+                    .formatted(plan.source())
+                : message(record, plan, proven, atMost)
+                    + later(atLeast, reached(record).anyMatch(one -> one > atMost));
     return new DataLoss(
         survivor.id(),
         proven,
@@ -146,7 +149,7 @@ public final class LossAccount {
 
   private static Optional<String> original(RecoveryRecord record, WorkloadView workload) {
     Incident incident = record.incident().orElseThrow();
-    if (incident.plan().flatMap(RecoveryPlan::backup).isPresent()) {
+    if (incident.plan().filter(RecoveryPlan::followsLossOfAllData).isPresent()) {
       return Optional.empty();
     }
     if (incident.forcedInPlace()) {
@@ -178,7 +181,7 @@ public final class LossAccount {
   private static Optional<String> volume(
       KnownMember member, RecoveryPlan plan, WorkloadView workload) {
     boolean isNew = member.volumeUid().filter(plan.unusableVolumes()::contains).isEmpty();
-    if (isNew && plan.backup().isPresent() && member.id().equals(plan.survivor().id())) {
+    if (isNew && plan.followsLossOfAllData() && member.id().equals(plan.survivor().id())) {
       return Optional.empty();
     }
     return workload
@@ -197,11 +200,20 @@ public final class LossAccount {
   public static long lostAtLeast(RecoveryRecord record, RecoveryPlan plan, long retained) {
     LongStream waitedFor = plan.passedOver().stream().mapToLong(PassedOver::revision);
     long latest = LongStream.concat(reached(record), waitedFor).max().orElse(retained);
-    if (plan.backup().filter(backup -> !hasAllRebuildsSince(backup, record)).isPresent()) {
-      return 0;
-    }
-    return Math.max(
-        0, latest - retained - plan.backup().map(b -> raisedSince(b, record)).orElse(0L));
+    return plan.backup()
+        .map(backup -> writtenSince(backup, latest - retained, record))
+        .orElse(Math.max(0, latest - retained));
+  }
+
+  /** Counts the revisions that are certainly lost if the cluster goes back to this backup. */
+  public static long lostAtLeast(RecoveryRecord record, Backup backup) {
+    return writtenSince(backup, lead(record, backup), record);
+  }
+
+  private static long writtenSince(Backup backup, long revisions, RecoveryRecord record) {
+    return hasAllRebuildsSince(backup, record)
+        ? Math.max(0, revisions - raisedSince(backup, record))
+        : 0;
   }
 
   /**
@@ -229,12 +241,24 @@ public final class LossAccount {
 
   /** Sums the revision bumps since the backup, which the members' revisions include. */
   private static long raisedSince(Backup backup, RecoveryRecord record) {
-    return record
-        .incidents()
-        .flatMap(incident -> incident.dataLoss().stream())
+    return record.incidents().mapToLong(incident -> raisedAbove(backup, incident)).sum();
+  }
+
+  /**
+   * A requested restore may have gone back to before the backup. Only a part of its bump lies above
+   * it then.
+   */
+  private static long raisedAbove(Backup backup, Incident rebuild) {
+    return rebuild
+        .dataLoss()
         .filter(loss -> raisesAbove(backup, loss))
-        .mapToLong(DataLoss::revisionBump)
-        .sum();
+        .map(
+            loss ->
+                loss.revisionBump()
+                    - (rebuild.request().isPresent()
+                        ? Math.max(0, backup.revision() - loss.retainedRevision())
+                        : 0))
+        .orElse(0L);
   }
 
   /** Revisions tell whether a rebuild came after a backup. The clocks of their times may differ. */
@@ -251,6 +275,11 @@ public final class LossAccount {
   public static long revisionBump(Backup backup, RecoveryRecord record, long once) {
     Instant loss = record.incident().orElseThrow().detectedAt();
     long rebuilds = record.incidents().filter(one -> one.detectedAt().equals(loss)).count();
-    return once * rebuilds + Math.max(0, reached(record).max().orElse(0) - backup.revision());
+    return once * rebuilds + lead(record, backup);
+  }
+
+  /** How far the highest revision that was seen is above that of the backup. */
+  public static long lead(RecoveryRecord record, Backup backup) {
+    return Math.max(0, reached(record).max().orElse(0) - backup.revision());
   }
 }

@@ -52,12 +52,17 @@ public final class Incidents {
             Optional.empty(),
             Optional.empty(),
             Optional.empty());
-    List<Incident> history = new ArrayList<>(record.history());
-    record.incident().ifPresent(history::add);
-    while (history.size() > RecoveryRecord.HISTORY_LIMIT) {
-      history.remove(dispensable(history, at, attemptWindow));
-    }
+    List<Incident> history =
+        atMost(RecoveryRecord.HISTORY_LIMIT, record.incidents().toList(), at, attemptWindow);
     return record.withHistory(history).withIncident(Optional.of(detected));
+  }
+
+  private static List<Incident> atMost(int limit, List<Incident> all, Instant at, Duration window) {
+    List<Incident> kept = new ArrayList<>(all);
+    while (kept.size() > limit) {
+      kept.remove(dispensable(kept, at, window));
+    }
+    return kept;
   }
 
   /**
@@ -74,9 +79,13 @@ public final class Incidents {
     return history.stream().min(need).orElseThrow();
   }
 
-  /** A rebuild whose backup was unusable changed nothing, and is not tried again by itself. */
+  /**
+   * A rebuild whose backup was unusable changed nothing, and is not tried again by itself. Neither
+   * is one that a human requested.
+   */
   private static boolean counts(Incident old, Instant at, Duration window) {
     return !old.hasUnusablePlan()
+        && old.request().isEmpty()
         && old.startedAt()
             .filter(start -> Duration.between(start, at).compareTo(window) < 0)
             .isPresent();
@@ -109,6 +118,14 @@ public final class Incidents {
     }
     Incident before = history.remove(history.size() - 1);
     return record.withHistory(history).withIncident(Optional.of(before));
+  }
+
+  /** Moves the current incident to the history, where it stays at least until the next one. */
+  public static RecoveryRecord close(RecoveryRecord record, Instant at, Duration attemptWindow) {
+    List<Incident> history =
+        atMost(RecoveryRecord.HISTORY_LIMIT - 1, record.history(), at, attemptWindow);
+    history.add(record.incident().orElseThrow());
+    return record.withHistory(history).withIncident(Optional.empty());
   }
 
   /** Acknowledges every incident with this id. */

@@ -92,7 +92,7 @@ record Clearance(RecoveryPlan plan, Situation now) {
     long lost = LossAccount.lostAtLeast(now.record(), plan, plan.survivor().revision());
     String losing =
         plan.survivor().answered() && !plan.drains() && lost > 0
-            ? ", losing at least %d %s".formatted(lost, lost == 1 ? "revision" : "revisions")
+            ? ", losing " + Words.atLeast(lost)
             : "";
     boolean voided = wish.approvedPlan().isPresent();
     String state =

@@ -78,7 +78,7 @@ public record Plan(Optional<RecoveryPlan> plan, Optional<NextStep> hold) {
     return Words.unreadable(what, facts).flatMap(why -> blocked(Reason.EVIDENCE_INCOMPLETE, why));
   }
 
-  private static Optional<NextStep> unrecoverable(WorkloadView workload) {
+  static Optional<NextStep> unrecoverable(WorkloadView workload) {
     Optional<NextStep> unreadable =
         unreadable("Kubernetes' objects", workload.statefulSet(), workload.initialCluster());
     if (unreadable.isPresent()) {
@@ -108,7 +108,7 @@ public record Plan(Optional<RecoveryPlan> plan, Optional<NextStep> hold) {
   }
 
   /** Blocks if the fence would wait for a silent node, such as that of a learner. */
-  private static Optional<NextStep> onSilentNode(Situation now, Optional<String> survivor) {
+  static Optional<NextStep> onSilentNode(Situation now, Optional<String> survivor) {
     return now.known().members().stream()
         .filter(member -> !survivor.equals(Optional.of(member.name())))
         .flatMap(

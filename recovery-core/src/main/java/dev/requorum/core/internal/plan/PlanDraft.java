@@ -121,7 +121,7 @@ public record PlanDraft(RecoveryPolicy policy, String incident) {
         .collect(Collectors.joining(","));
   }
 
-  private static String hash(String evidence) {
+  static String hash(String evidence) {
     return Sha256.shortened(evidence, HASH_DIGITS);
   }
 }

@@ -5,6 +5,7 @@ import static dev.requorum.core.internal.NextStep.first;
 import dev.requorum.core.Decision;
 import dev.requorum.core.internal.MemberVolume;
 import dev.requorum.core.internal.NextStep;
+import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.internal.growth.StoppedVoters;
 import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.internal.plan.LastBackup;
@@ -38,7 +39,8 @@ import java.util.stream.Stream;
  * <p>These cases apply only before the point of no return ({@link RebuildContext#isPastNoReturn}).
  * The decision is recorded first: the survivor has not served, and never will. After that point, a
  * survivor is given up only if nothing but a backup is left. A survivor that only does not run is
- * not lost, because the rebuild stops it anyway.
+ * not lost, because the rebuild stops it anyway. A {@link RequestedRestore} has other cases, and no
+ * new incident follows it.
  */
 record AbandonedSurvivor(RebuildContext context) {
 
@@ -54,6 +56,13 @@ record AbandonedSurvivor(RebuildContext context) {
         return Optional.empty();
       }
       return context.incident.dataLoss().isPresent() ? lostAfterServing() : lost();
+    }
+    if (context.isRequested()) {
+      return new RequestedRestore(context)
+          .obstacle()
+          .map(
+              why -> Words.around("The restore was called off, and no data was changed: ", why, ""))
+          .flatMap(why -> abandon(Reason.RESTORE_CALLED_OFF, why));
     }
     return first(
         this::ifBackupIsUnfit,
@@ -184,7 +193,8 @@ record AbandonedSurvivor(RebuildContext context) {
     return new Rebuild(context)
         .undo(context.incident.reason(), "its survivor was abandoned")
         .or(() -> StoppedVoters.run(context.now.seen(), voters).map(context.now::within))
-        .orElseGet(this::observeAnew);
+        .orElseGet(
+            context.isRequested() ? new RequestedRestore(context)::close : this::observeAnew);
   }
 
   /**

@@ -61,7 +61,8 @@ record Adoption(RebuildContext context) {
     Incident incident = context.incident;
     boolean survivors = volume.member().equals(context.survivor.name());
     Set<KeptDirectory> kept = new LinkedHashSet<>(volume.marks().kept());
-    if (context.plan.backup().isEmpty() || context.plan.unusableVolumes().contains(volume.uid())) {
+    if (!context.plan.followsLossOfAllData()
+        || context.plan.unusableVolumes().contains(volume.uid())) {
       kept.add(new KeptDirectory(incident.id(), context.known.dataDirectory()));
     }
     int tries = survivors ? incident.restore().orElseThrow().number() : 1;

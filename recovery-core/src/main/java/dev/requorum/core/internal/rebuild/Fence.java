@@ -32,13 +32,15 @@ record Fence(RebuildContext context) {
 
   /**
    * Scales the StatefulSet down to the survivor, and waits until no other member can run. If none
-   * has a pod on a node, all are stopped at once instead ({@link #stopSurvivor}). Once the survivor
-   * was started again, the wait would prevent nothing.
+   * has a pod on a node, or the restore was requested, all are stopped at once instead ({@link
+   * #stopSurvivor}). Once the survivor was started again, the wait would prevent nothing.
    */
   Optional<Decision> cutOthersOff() {
     String survivor = context.survivor.name();
     boolean noOtherHasNode = pods(Optional.of(survivor)).allMatch(pod -> pod.node().isEmpty());
-    if (runsNobody() || (!context.isPastNoReturn() && noOtherHasNode)) {
+    boolean allAtOnce =
+        context.isRequested() ? !context.isStarted() : !context.isPastNoReturn() && noOtherHasNode;
+    if (runsNobody() || allAtOnce) {
       return Optional.empty();
     }
     RebuildContext fencing = context.at(Step.FENCE);
@@ -72,7 +74,8 @@ record Fence(RebuildContext context) {
    *   <li>the planned member answers there, or is down.
    * </ul>
    *
-   * <p>If a backup takes the place of its data, its pod and its claim do not matter.
+   * <p>If a backup takes the place of its data, its pod and its claim do not matter. A requested
+   * restore needs no loss, and has the preconditions of {@link RequestedRestore}.
    */
   Optional<Decision> stopSurvivor() {
     if (context.isStarted()) {
@@ -87,12 +90,17 @@ record Fence(RebuildContext context) {
     OrdinalWindow none = new OrdinalWindow(context.survivor.ordinal(), 0);
     Action stop = new Action.Resize(context.statefulSet, none);
     String message =
-        "Stopping %s, so that its database is whole".formatted(context.survivor.name());
+        context.isRequested()
+            ? "Stopping all members"
+            : "Stopping %s, so that its database is whole".formatted(context.survivor.name());
     return first(
-        () -> stopping.mustBeLost("stopping"),
+        () -> context.isRequested() ? Optional.empty() : stopping.mustBeLost("stopping"),
         () -> context.startsFromBackup() ? Optional.empty() : stopping.mustStartAgain(),
         () -> Plan.refused(context.now).map(stopping.now::within),
-        () -> context.startsFromBackup() ? Optional.empty() : mustBeAsPlanned(stopping),
+        () ->
+            context.startsFromBackup() || context.isRequested()
+                ? Optional.empty()
+                : mustBeAsPlanned(stopping),
         () ->
             stopping.noting(IncidentDraft::outdatingDirectory).act(stop, Reason.STOPPING, message));
   }

@@ -15,6 +15,7 @@ import dev.requorum.ports.record.RestoreTry;
 import dev.requorum.ports.record.Strategy;
 import java.net.URI;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * Creates the directory in which the survivor starts, from its original data or a backup. A pod
@@ -81,7 +82,10 @@ record NewDirectory(RebuildContext context) {
             copies ? Optional.empty() : Optional.of(newCluster(directory)),
             context.backupFile(tried),
             tried.drains(),
-            Sessions.toEnd(context, tried));
+            Sessions.toEnd(context, tried),
+            context.isRequested()
+                ? OptionalLong.of(context.survivor.revision())
+                : OptionalLong.empty());
     String message =
         "%s the data of %s into directory %s"
             .formatted(copies ? "Copying" : "Restoring", context.plan.source(), directory);

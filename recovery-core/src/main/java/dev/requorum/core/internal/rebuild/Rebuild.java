@@ -81,9 +81,14 @@ public record Rebuild(RebuildContext context) {
         : Optional.empty();
   }
 
-  /** Once the survivor was started in its new directory, the quorum may be its own. */
+  /**
+   * Once the survivor was started in its new directory, the quorum may be its own. A requested
+   * restore begins with a quorum.
+   */
   private Optional<Decision> callOff() {
-    if (context.isStarted() || context.assessment.verdict() != Verdict.QUORATE) {
+    if (context.isRequested()
+        || context.isStarted()
+        || context.assessment.verdict() != Verdict.QUORATE) {
       return Optional.empty();
     }
     String message = "The quorum is back, so the rebuild was called off. No data was changed";

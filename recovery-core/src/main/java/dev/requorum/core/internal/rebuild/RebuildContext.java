@@ -99,6 +99,11 @@ final class RebuildContext {
     return plan.backup().isPresent() && !isPastNoReturn();
   }
 
+  /** Whether a human asked for it, of a cluster that had its quorum and its data. */
+  boolean isRequested() {
+    return plan.request().isPresent();
+  }
+
   /** The name of the backup's copy, if there may be one. */
   Optional<String> copy() {
     return startsFromBackup() ? LastBackup.copy(now) : Optional.empty();

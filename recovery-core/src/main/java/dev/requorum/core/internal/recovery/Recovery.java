@@ -20,6 +20,7 @@ import dev.requorum.core.internal.incident.LastKnownUpdate;
 import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.internal.plan.LastBackup;
 import dev.requorum.core.internal.plan.Plan;
+import dev.requorum.core.internal.plan.RestorePlan;
 import dev.requorum.core.internal.plan.SurvivorChoice;
 import dev.requorum.core.internal.quorum.QuorumAssessor;
 import dev.requorum.core.internal.quorum.QuorumRule;
@@ -37,6 +38,7 @@ import dev.requorum.ports.record.LastKnown;
 import dev.requorum.ports.record.LossEvidence;
 import dev.requorum.ports.record.Missing;
 import dev.requorum.ports.record.Phase;
+import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.RecoveryRecord;
 import java.time.Duration;
 import java.util.List;
@@ -51,9 +53,9 @@ import java.util.Optional;
  *            forgotten &lt;─ quorum back ─┘        called off, abandoned ─┘            └─ lost again: a new incident
  * </pre>
  *
- * Calling off and abandoning are decided by {@link Rebuild}. If the only member is lost, a new
- * incident begins only if there is a backup ({@link #isRecoverable}). A pure function of its
- * arguments.
+ * A restore that a human has approved ({@link RestorePlan}) begins at REBUILDING. Calling off and
+ * abandoning are decided by {@link Rebuild}. If the only member is lost, a new incident begins only
+ * if there is a backup ({@link #isRecoverable}). A pure function of its arguments.
  */
 public final class Recovery {
 
@@ -111,7 +113,7 @@ public final class Recovery {
 
   private Decision withoutIncident() {
     if (assessment.verdict() == Verdict.QUORATE) {
-      return tend();
+      return RestorePlan.due(now).map(this::restore).orElseGet(this::tend);
     }
     if (!now.known().bootstrapped()) {
       return now.decide(hold(Reason.NEVER_BOOTSTRAPPED, neverBootstrapped()));
@@ -158,6 +160,17 @@ public final class Recovery {
             : "does not run, but has its data: %s. Correct what keeps it from starting"
                 .formatted(member.detail());
     return NextStep.block(Reason.SINGLE_MEMBER, member.name() + ", the only member, " + state);
+  }
+
+  /** The approval takes the place of a loss, and of its grace period. */
+  private Decision restore(RestorePlan approved) {
+    RecoveryPlan plan = approved.plan();
+    RecoveryRecord opened =
+        Incidents.detect(
+            approved.now().record(), assessment, seen.at(), policy.attempts().window());
+    return now.with(opened.withOneMoreAttempt())
+        .noting(draft -> draft.planning(Optional.of(plan)))
+        .enter(Phase.REBUILDING, Reason.RESTORE_STARTED, Words.goesBack(plan));
   }
 
   /** Brings a healthy cluster to what was asked for, and rolls out its pod template. */

@@ -1,0 +1,159 @@
+package dev.requorum.core.internal.rebuild;
+
+import static dev.requorum.core.internal.NextStep.first;
+
+import dev.requorum.core.Action;
+import dev.requorum.core.Decision;
+import dev.requorum.core.internal.MemberVolume;
+import dev.requorum.core.internal.NextStep;
+import dev.requorum.core.internal.incident.Incidents;
+import dev.requorum.core.internal.incident.Situation;
+import dev.requorum.core.internal.plan.Plan;
+import dev.requorum.core.quorum.Verdict;
+import dev.requorum.ports.kubernetes.RestoreView;
+import dev.requorum.ports.kubernetes.VolumeMark;
+import dev.requorum.ports.kubernetes.VolumeMarks;
+import dev.requorum.ports.kubernetes.VolumeMarks.KeptDirectory;
+import dev.requorum.ports.record.Incident;
+import dev.requorum.ports.record.RestoreTry;
+import dev.requorum.ports.restore.RestorePoint;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * When a restore that a human requested is called off. Until the point of no return, the members
+ * can run again with all their data. So it does not wait for a repair, and makes no second try.
+ */
+record RequestedRestore(RebuildContext context) {
+  /** For the pod to get a node, and its volumes. */
+  private static final Duration START = Duration.ofMinutes(2);
+
+  /** For the members to start again, before their absence counts as a loss. */
+  private static final Duration RETURN = Duration.ofMinutes(1);
+
+  /** Why it cannot go on. What cannot be read is no obstacle: the steps wait for it. */
+  Optional<String> obstacle() {
+    return first(
+        this::withdrawn,
+        this::lostVolume,
+        this::memberWouldNotReturn,
+        this::failedPod,
+        () -> context.now.seen().refusal().value().flatMap(why -> why),
+        () -> new Fence(context).silentNode(Optional.empty()));
+  }
+
+  private Optional<String> withdrawn() {
+    return context
+        .now
+        .seen()
+        .goal()
+        .recovery()
+        .restores()
+        .value()
+        .filter(
+            all ->
+                all.stream()
+                    .map(RestorePoint::request)
+                    .noneMatch(context.plan.request().orElseThrow()::equals))
+        .map(any -> "its request was deleted");
+  }
+
+  private Optional<String> lostVolume() {
+    String name = context.survivor.name();
+    boolean lost =
+        MemberVolume.isLost(name, context.known.member(context.survivor.id()), context.workload)
+            || context
+                .volume()
+                .filter(claim -> claim.terminating() || claim.isStranded())
+                .isPresent();
+    return lost
+        ? Optional.of("the volume of %s is lost or out of reach".formatted(name))
+        : Optional.empty();
+  }
+
+  private Optional<String> memberWouldNotReturn() {
+    return context.assessment.up().stream()
+        .filter(voter -> context.statefulSet.window().replicas() > 0)
+        .filter(voter -> Plan.whyNotStopped(voter.name(), context.workload).isPresent())
+        .findFirst()
+        .map(
+            voter ->
+                "%s could not start again: its claim is marked for deletion, or its node is cordoned"
+                    .formatted(voter.name()));
+  }
+
+  private Optional<String> failedPod() {
+    Instant limit = context.now.seen().at().minus(START);
+    return context
+        .restorePod()
+        .filter(pod -> context.incident.newDirectory().equals(Optional.of(pod.directory())))
+        .filter(
+            pod ->
+                pod.state() == RestoreView.State.FAILED
+                    || pod.state() == RestoreView.State.STALLED
+                    || pod.stuckSince().filter(limit::isAfter).isPresent())
+        .map(RestoreView::detail);
+  }
+
+  /** Ends the incident, once all voters are run again. */
+  Decision close() {
+    return first(this::markLeftovers, this::awaitQuorum)
+        .orElseGet(
+            () -> {
+              Situation closed =
+                  context.now.with(
+                      Incidents.close(
+                          context.now.record(),
+                          context.now.seen().at(),
+                          context.now.policy().attempts().window()));
+              return closed.decide(
+                  NextStep.hold(context.incident.reason(), context.incident.message()),
+                  Situation.AT_ONCE);
+            });
+  }
+
+  /** What its tries wrote takes room on the volume. With these marks it is deleted. */
+  private Optional<Decision> markLeftovers() {
+    Incident incident = context.incident;
+    List<KeptDirectory> written =
+        IntStream.rangeClosed(1, incident.restore().map(RestoreTry::number).orElse(0))
+            .mapToObj(
+                number ->
+                    new KeptDirectory(incident.id(), Optional.of(incident.newDirectory(number))))
+            .toList();
+    return context
+        .volume()
+        .filter(claim -> !claim.terminating() && !claim.marks().kept().containsAll(written))
+        .flatMap(
+            claim -> {
+              VolumeMarks was = claim.marks();
+              List<KeptDirectory> kept =
+                  Stream.concat(was.kept().stream(), written.stream()).distinct().toList();
+              VolumeMark mark =
+                  new VolumeMark(
+                      claim.member(),
+                      claim.uid(),
+                      new VolumeMarks(was.directory(), was.member(), kept, was.cluster()));
+              return context.act(
+                  new Action.MarkVolumes(List.of(mark)),
+                  incident.reason(),
+                  "Marking what the restore wrote, so that it is deleted");
+            });
+  }
+
+  private Optional<Decision> awaitQuorum() {
+    boolean starting =
+        context.assessment.verdict() != Verdict.QUORATE
+            && Duration.between(context.incident.progress().since(), context.now.seen().at())
+                    .abs()
+                    .compareTo(RETURN)
+                < 0;
+    return starting
+        ? context.hold(context.incident.reason(), "Waiting for the members to start again")
+        : Optional.empty();
+  }
+}

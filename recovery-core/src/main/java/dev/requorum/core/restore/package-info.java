@@ -1,0 +1,5 @@
+/** Decides what becomes of a request to take a running cluster back to an earlier moment. */
+@NullMarked
+package dev.requorum.core.restore;
+
+import org.jspecify.annotations.NullMarked;
