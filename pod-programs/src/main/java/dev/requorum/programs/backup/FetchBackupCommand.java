@@ -52,7 +52,7 @@ record FetchBackupCommand(FetchOrder order) {
                 .file()
                 .flatMap(BackupName::of)
                 .map(catalog::describe)
-                .orElseGet(new BackupChoice(order, catalog)::newest);
+                .orElseGet(new BackupSearch(order, catalog)::newest);
         fetch(bucket, backup, keys, place);
         place.say(Json.writeBoth(backup, new FetchResult(replay(bucket, backup, keys, place))));
       }

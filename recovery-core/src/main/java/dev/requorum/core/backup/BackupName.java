@@ -1,5 +1,7 @@
 package dev.requorum.core.backup;
 
+import dev.requorum.ports.task.BackupDescription;
+import dev.requorum.ports.task.Moment;
 import dev.requorum.ports.task.SnapshotFormat;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -9,6 +11,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -51,7 +54,27 @@ public record BackupName(String directory, Instant takenAt, long revision) {
 
   /** Of these backups, the one to begin with if nothing later than that time is wanted. */
   public static Optional<BackupName> newest(Collection<BackupName> backups, Instant latest) {
-    return backups.stream().filter(one -> !one.takenAt.isAfter(latest)).min(NEWEST_FIRST);
+    return until(backups, latest).findFirst();
+  }
+
+  /**
+   * The same, of those that have nothing after the moment. Only its description says when a backup
+   * was complete, so these are read until one fits.
+   */
+  public static Optional<BackupDescription> newest(
+      Collection<BackupName> backups,
+      Instant latest,
+      Moment upTo,
+      Function<BackupName, BackupDescription> describe) {
+    return until(backups, latest)
+        .filter(name -> upTo.includes(name.revision, name.takenAt))
+        .map(describe)
+        .filter(one -> upTo.includes(one.revision(), one.savedBy().orElse(one.takenAt())))
+        .findFirst();
+  }
+
+  private static Stream<BackupName> until(Collection<BackupName> backups, Instant latest) {
+    return backups.stream().filter(one -> !one.takenAt.isAfter(latest)).sorted(NEWEST_FIRST);
   }
 
   /** The path of its snapshot in the default format. */

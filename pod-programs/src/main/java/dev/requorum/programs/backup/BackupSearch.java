@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Finds the backup of a cluster that a {@link FetchOrder} asks for. */
-record BackupChoice(FetchOrder order, Catalog catalog) {
+record BackupSearch(FetchOrder order, Catalog catalog) {
   /** The clocks of a person and a node differ. */
   private static final Duration SOON = Duration.ofMinutes(1);
 
@@ -31,14 +31,7 @@ record BackupChoice(FetchOrder order, Catalog catalog) {
       throw new BackupFailure(TaskCommands.MISSING, upTo.at().get() + " is in the future");
     }
     Optional<Instant> latest = order.before().or(upTo::at);
-    return all.stream()
-        .filter(
-            name ->
-                !name.takenAt().isAfter(latest.orElse(Instant.MAX))
-                    && upTo.includes(name.revision(), name.takenAt()))
-        .map(catalog::describe)
-        .filter(one -> upTo.includes(one.revision(), one.savedBy().orElse(one.takenAt())))
-        .findFirst()
+    return BackupName.newest(all, latest.orElse(Instant.MAX), upTo, catalog::describe)
         .orElseThrow(
             () ->
                 new BackupFailure(
