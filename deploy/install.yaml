@@ -4349,12 +4349,16 @@ spec:
                               type: integer
                             replayed:
                               description: How far the continuous log was replayed
-                                onto the backup.
+                                onto the backup or the survivor's data.
                               properties:
                                 receivedAt:
                                   description: When the log got it. Absent if the
                                     log added nothing.
                                   type: string
+                                replacedFrom:
+                                  description: From this revision on, the log replaced
+                                    entries of the survivor that were never committed.
+                                  type: integer
                                 revision:
                                   description: The last revision.
                                   type: integer
@@ -4365,6 +4369,22 @@ spec:
                             since:
                               description: When the rebuild began. For older releases.
                               type: string
+                            topUp:
+                              description: The continuous log from which the survivor's
+                                data can be topped up.
+                              properties:
+                                storedRevision:
+                                  description: The log was proven to have this revision.
+                                    It may have later ones.
+                                  type: integer
+                                timeline:
+                                  description: The directory of the log.
+                                  type: string
+                                whyNot:
+                                  description: Why the survivor gets nothing from
+                                    the log.
+                                  type: string
+                              type: object
                             unusable:
                               description: Whether the directory must not be used,
                                 since its pod failed or the survivor ran since.
@@ -4704,12 +4724,16 @@ spec:
                         type: integer
                       replayed:
                         description: How far the continuous log was replayed onto
-                          the backup.
+                          the backup or the survivor's data.
                         properties:
                           receivedAt:
                             description: When the log got it. Absent if the log added
                               nothing.
                             type: string
+                          replacedFrom:
+                            description: From this revision on, the log replaced entries
+                              of the survivor that were never committed.
+                            type: integer
                           revision:
                             description: The last revision.
                             type: integer
@@ -4720,6 +4744,21 @@ spec:
                       since:
                         description: When the rebuild began. For older releases.
                         type: string
+                      topUp:
+                        description: The continuous log from which the survivor's
+                          data can be topped up.
+                        properties:
+                          storedRevision:
+                            description: The log was proven to have this revision.
+                              It may have later ones.
+                            type: integer
+                          timeline:
+                            description: The directory of the log.
+                            type: string
+                          whyNot:
+                            description: Why the survivor gets nothing from the log.
+                            type: string
+                        type: object
                       unusable:
                         description: Whether the directory must not be used, since
                           its pod failed or the survivor ran since.

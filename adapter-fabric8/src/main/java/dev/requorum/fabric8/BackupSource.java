@@ -1,6 +1,7 @@
 package dev.requorum.fabric8;
 
 import dev.requorum.ports.ClusterRef;
+import dev.requorum.ports.backup.LogRecord;
 import dev.requorum.ports.kubernetes.RestoreView;
 import dev.requorum.ports.record.Backup;
 import dev.requorum.ports.task.TaskPaths;
@@ -63,6 +64,27 @@ public interface BackupSource {
    * @throws dev.requorum.ports.PortFailure if the manifest does not say where backups are
    */
   PodSpec fetching(ClusterRef cluster, String backup, PodSpec pod);
+
+  /**
+   * The continuous log, if {@link #toppingUp} can read it.
+   *
+   * @throws dev.requorum.ports.PortFailure if that is not known
+   */
+  default Optional<LogRecord.Chain> log(ClusterRef cluster) {
+    return Optional.empty();
+  }
+
+  /**
+   * The same pod, which puts the member's database with the later revisions of the log at {@link
+   * #SNAPSHOT} before its container starts. Empty if that log cannot be reached.
+   *
+   * @param database where the pod's container finds the member's own
+   * @param drained where it finds the one with all entries of the member's WAL, if there is one
+   */
+  default Optional<PodSpec> toppingUp(
+      ClusterRef cluster, String timeline, String database, Optional<String> drained, PodSpec pod) {
+    return Optional.empty();
+  }
 
   /** For clusters without backups. */
   static BackupSource none() {

@@ -17,6 +17,7 @@ import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Fact;
 import dev.requorum.ports.Outcome;
 import dev.requorum.ports.PortRefusal;
+import dev.requorum.ports.backup.LogRecord;
 import dev.requorum.ports.kubernetes.Remains;
 import dev.requorum.ports.kubernetes.Restoration;
 import dev.requorum.ports.kubernetes.RestoreOrder;
@@ -29,6 +30,7 @@ import dev.requorum.ports.task.DirectoryNames;
 import dev.requorum.ports.task.TaskCommands;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
@@ -40,9 +42,9 @@ import java.util.function.Function;
 /**
  * Restores and copies with a pod {@code <name>-restore} that runs once on the survivor's claim:
  * {@code etcdutl} of the cluster's own image, or {@code copy-directory} of the operator's.
- * Containers before them may drain the log, and one after them may end the sessions. It has none of
- * the labels by which a StatefulSet or a Service finds members, and is deleted with the
- * StatefulSet.
+ * Containers before them may drain the log and top up the data, and one after them may end the
+ * sessions. It has none of the labels by which a StatefulSet or a Service finds members, and is
+ * deleted with the StatefulSet.
  *
  * <p>A pod of that name without the label {@value #LABEL} is never deleted. While it exists,
  * nothing is restored, and whether there is a restore is unknown.
@@ -140,6 +142,11 @@ public final class Fabric8Restoration implements Restoration {
   }
 
   @Override
+  public Fact<Optional<LogRecord.Chain>> log(ClusterRef cluster) {
+    return ApiServer.fact(() -> backups.log(cluster));
+  }
+
+  @Override
   public Fact<Optional<String>> rehearse(ClusterRef cluster, Strategy strategy) {
     Function<StatefulSet, Optional<String>> refusal =
         set ->
@@ -193,11 +200,12 @@ public final class Fabric8Restoration implements Restoration {
   }
 
   /**
-   * The rehearsal has not shown that Kubernetes accepts the containers that drain or end sessions.
+   * The rehearsal has not shown that Kubernetes accepts the containers that drain, top up or end
+   * sessions.
    */
   private Outcome create(ClusterRef cluster, StatefulSet set, RestoreOrder order) {
     try {
-      return createPod(cluster, set, order);
+      return createToppingUp(cluster, set, order);
     } catch (PortRefusal refusal) {
       RestoreOrder less = order.drains() ? order.withoutDraining() : order.keepingLeases();
       if (less.equals(order)) {
@@ -207,8 +215,33 @@ public final class Fabric8Restoration implements Restoration {
     }
   }
 
+  private Outcome createToppingUp(ClusterRef cluster, StatefulSet set, RestoreOrder order) {
+    try {
+      return createPod(cluster, set, order);
+    } catch (PortRefusal refusal) {
+      if (order.timeline().isEmpty()) {
+        throw refusal;
+      }
+      return createPod(cluster, set, order.withoutTopUp());
+    }
+  }
+
   private Outcome createPod(ClusterRef cluster, StatefulSet set, RestoreOrder order) {
-    Pod pod = new RestorePod(cluster, set, order).build(operatorImage);
+    RestorePod restore = new RestorePod(cluster, set, order);
+    Pod pod = restore.build(operatorImage);
+    if (order.timeline().isPresent()) {
+      Optional<PodSpec> toppingUp =
+          backups.toppingUp(
+              cluster,
+              order.timeline().get(),
+              restore.database(),
+              restore.drained(),
+              pod.getSpec());
+      if (toppingUp.isEmpty()) {
+        return createPod(cluster, set, order.withoutTopUp());
+      }
+      pod.setSpec(toppingUp.get());
+    }
     order.backup().ifPresent(name -> pod.setSpec(backups.fetching(cluster, name, pod.getSpec())));
     order
         .longestSession()

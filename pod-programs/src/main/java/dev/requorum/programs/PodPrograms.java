@@ -32,6 +32,7 @@ public record PodPrograms(PrintStream out, PrintStream err) {
       case TaskCommands.SAVE_SNAPSHOT,
           TaskCommands.MAKE_BACKUP,
           TaskCommands.FETCH_BACKUP,
+          TaskCommands.TOP_UP,
           TaskCommands.SHIP_LOG,
           TaskCommands.LIST_BACKUPS ->
           OptionalInt.of(new BackupCommands(PodFiles.POD, out, err).run(words));

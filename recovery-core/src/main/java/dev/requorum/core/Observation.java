@@ -2,6 +2,7 @@ package dev.requorum.core;
 
 import dev.requorum.ports.ClusterGoal;
 import dev.requorum.ports.Fact;
+import dev.requorum.ports.backup.LogRecord;
 import dev.requorum.ports.disk.DiskReading;
 import dev.requorum.ports.etcd.DataHash;
 import dev.requorum.ports.etcd.EtcdView;
@@ -25,6 +26,7 @@ import java.util.Optional;
  * @param remains what the cluster can be rebuilt from if no member has its data; otherwise nothing
  * @param disks the readings of the members' disks, including those that are out of date
  * @param hashes the voters' hashes at one revision, if a comparison has ended with this observation
+ * @param log the continuous log. It is looked for only when a restore is about to be ordered
  */
 public record Observation(
     Instant at,
@@ -35,7 +37,33 @@ public record Observation(
     Fact<Optional<String>> refusal,
     Fact<Remains> remains,
     Fact<List<DiskReading>> disks,
-    Optional<Map<MemberId, DataHash>> hashes) {
+    Optional<Map<MemberId, DataHash>> hashes,
+    Fact<Optional<LogRecord.Chain>> log) {
+
+  /** Creates an observation without a continuous log. */
+  public Observation(
+      Instant at,
+      ClusterGoal goal,
+      WorkloadView workload,
+      EtcdView etcd,
+      Fact<Optional<RestoreView>> restore,
+      Fact<Optional<String>> refusal,
+      Fact<Remains> remains,
+      Fact<List<DiskReading>> disks,
+      Optional<Map<MemberId, DataHash>> hashes) {
+    this(
+        at,
+        goal,
+        workload,
+        etcd,
+        restore,
+        refusal,
+        remains,
+        disks,
+        hashes,
+        Fact.known(Optional.empty()));
+  }
+
   /** Creates an observation without readings and hashes. */
   public Observation(
       Instant at,
@@ -101,28 +129,33 @@ public record Observation(
   /** Returns a copy with a later view of etcd. */
   public Observation with(Instant now, EtcdView next) {
     return new Observation(
-        now, goal, workload, next, restore, refusal, remains, disks, Optional.empty());
+        now, goal, workload, next, restore, refusal, remains, disks, Optional.empty(), log);
   }
 
   /** Returns a copy with the result of a rebuild's dry run. */
   public Observation rehearsed(Fact<Optional<String>> answer) {
-    return new Observation(at, goal, workload, etcd, restore, answer, remains, disks, hashes);
+    return new Observation(at, goal, workload, etcd, restore, answer, remains, disks, hashes, log);
   }
 
   public Observation with(Fact<Remains> found) {
-    return new Observation(at, goal, workload, etcd, restore, refusal, found, disks, hashes);
+    return new Observation(at, goal, workload, etcd, restore, refusal, found, disks, hashes, log);
   }
 
   public Observation withDisks(Fact<List<DiskReading>> found) {
-    return new Observation(at, goal, workload, etcd, restore, refusal, remains, found, hashes);
+    return new Observation(at, goal, workload, etcd, restore, refusal, remains, found, hashes, log);
   }
 
   public Observation withHashes(Optional<Map<MemberId, DataHash>> found) {
-    return new Observation(at, goal, workload, etcd, restore, refusal, remains, disks, found);
+    return new Observation(at, goal, workload, etcd, restore, refusal, remains, disks, found, log);
+  }
+
+  public Observation withLog(Fact<Optional<LogRecord.Chain>> found) {
+    return new Observation(
+        at, goal, workload, etcd, restore, refusal, remains, disks, hashes, found);
   }
 
   private Observation with(WorkloadView next) {
     return new Observation(
-        at, goal, next, etcd, restore, refusal, remains, disks, Optional.empty());
+        at, goal, next, etcd, restore, refusal, remains, disks, Optional.empty(), log);
   }
 }

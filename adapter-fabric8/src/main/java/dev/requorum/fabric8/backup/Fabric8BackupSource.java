@@ -7,6 +7,7 @@ import dev.requorum.fabric8.spec.DestinationSpec;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.backup.BackupRecord;
+import dev.requorum.ports.backup.LogRecord;
 import dev.requorum.ports.backup.StoredBackup;
 import dev.requorum.ports.kubernetes.RestoreView;
 import dev.requorum.ports.record.Backup;
@@ -29,8 +30,19 @@ public final class Fabric8BackupSource implements BackupSource {
    * The record of a cluster's backups as it is stored, and the settings of its pods.
    *
    * @param offered those backups, each with the end of its log if it has one
+   * @param log from which a survivor can be topped up
    */
-  public record Known(BackupRecord record, BackupPodSettings settings, List<Backup> offered) {
+  public record Known(
+      BackupRecord record,
+      BackupPodSettings settings,
+      List<Backup> offered,
+      Optional<LogRecord.Chain> log) {
+
+    /** For a log that only continues backups. */
+    public Known(BackupRecord record, BackupPodSettings settings, List<Backup> offered) {
+      this(record, settings, offered, Optional.empty());
+    }
+
     /** For backups without a log. */
     public Known(BackupRecord record, BackupPodSettings settings) {
       this(record, settings, record.backups().stream().map(StoredBackup::backup).toList());
@@ -110,6 +122,48 @@ public final class Fabric8BackupSource implements BackupSource {
             new SnapshotFetch(image, pod, Optional.empty(), keys, Optional.of(Moment.LATEST))
                 .ofFile(destination, source.file()),
             source.databaseBytes().orElse(largest) + (hasLog ? largest : 0));
+  }
+
+  @Override
+  public Optional<LogRecord.Chain> log(ClusterRef cluster) {
+    return clusters
+        .apply(cluster)
+        .filter(known -> placeOfLog(known).isPresent())
+        .flatMap(Known::log);
+  }
+
+  @Override
+  public Optional<PodSpec> toppingUp(
+      ClusterRef cluster, String timeline, String database, Optional<String> drained, PodSpec pod) {
+    return clusters
+        .apply(cluster)
+        .flatMap(
+            known ->
+                placeOfLog(known)
+                    .map(
+                        place ->
+                            new LogFetch(image, place, keysOfLog(known))
+                                .addTo(pod, timeline, database, drained)));
+  }
+
+  /** The manifest may name another place by now. Then a backup tells the way to the former one. */
+  private static Optional<DestinationSpec> placeOfLog(Known known) {
+    DestinationSpec manifest = known.settings().destination();
+    Optional<String> location = known.log().map(LogRecord.Chain::location);
+    return Stream.concat(
+            Stream.of(BackupPlaces.of(manifest)),
+            known.record().backups().stream().flatMap(one -> one.place().stream()))
+        .filter(place -> location.equals(Optional.of(place.location())))
+        .findFirst()
+        .map(place -> BackupPlaces.reaching(place, manifest));
+  }
+
+  private static List<String> keysOfLog(Known known) {
+    return Stream.of(
+            known.settings().files().keySecret(),
+            known.record().newest().flatMap(StoredBackup::keySecret))
+        .flatMap(Optional::stream)
+        .toList();
   }
 
   @Override

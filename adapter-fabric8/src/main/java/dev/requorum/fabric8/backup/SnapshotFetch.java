@@ -2,6 +2,7 @@ package dev.requorum.fabric8.backup;
 
 import dev.requorum.fabric8.objects.EtcdContainer;
 import dev.requorum.fabric8.spec.DestinationSpec;
+import dev.requorum.fabric8.task.RestorePod;
 import dev.requorum.fabric8.task.TaskJson;
 import dev.requorum.fabric8.task.TaskPod;
 import dev.requorum.fabric8.task.TaskResult;
@@ -99,7 +100,7 @@ public record SnapshotFetch(
     }
   }
 
-  private static PodSpec startingWith(ContainerBuilder first, TaskPod pod) {
+  static PodSpec startingWith(ContainerBuilder first, TaskPod pod) {
     VolumeMount scratch = pod.scratch(TaskPaths.SCRATCH);
     pod.spec().editFirstContainer().addToVolumeMounts(scratch).endContainer();
     return pod.spec().addToInitContainers(first.addToVolumeMounts(scratch).build()).build();
@@ -107,9 +108,9 @@ public record SnapshotFetch(
 
   /** How far a pod has replayed a log; empty if it has not, or not yet. */
   public static Optional<Replayed> replayed(Pod pod) {
+    String container = RestorePod.topsUp(pod) ? TaskCommands.TOP_UP : TaskCommands.FETCH_BACKUP;
     try {
-      return TaskJson.read(TaskResult.messageOf(pod, TaskCommands.FETCH_BACKUP), FetchResult.class)
-          .replayed();
+      return TaskJson.read(TaskResult.messageOf(pod, container), FetchResult.class).replayed();
     } catch (IOException noResult) {
       return Optional.empty();
     }

@@ -74,7 +74,8 @@ public record RestoreLook(ClusterReader objects, BackupSource backups, Pod pod) 
             .map(any -> Instant.parse(pod.getMetadata().getCreationTimestamp())),
         RestorePod.drains(pod),
         SessionEnd.count(pod),
-        SnapshotFetch.replayed(pod));
+        SnapshotFetch.replayed(pod),
+        RestorePod.topsUp(pod));
   }
 
   /** A pod is also Pending while it fetches a backup. Its Events are of no use then. */
@@ -101,6 +102,9 @@ public record RestoreLook(ClusterReader objects, BackupSource backups, Pod pod) 
         ended.stream().anyMatch(end -> FULL.matcher(String.valueOf(end.getMessage())).find());
     if (full) {
       return new Trouble(Cause.VOLUME_FULL, detail);
+    }
+    if (exitCode <= LAST_EXIT_CODE && TaskResult.hasFailed(pod, TaskCommands.TOP_UP)) {
+      return new Trouble(Cause.TOP_UP_FAILED, detail);
     }
     return new Trouble(
         RestorePod.drains(pod) ? causeInDrain(exitCode) : backups.causeOf(exitCode), detail);

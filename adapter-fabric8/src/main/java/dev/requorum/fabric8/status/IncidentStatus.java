@@ -123,8 +123,12 @@ public class IncidentStatus {
         "How many leases were revoked before the survivor served, because writes may be lost.")
     public Integer endedSessions;
 
-    @JsonPropertyDescription("How far the continuous log was replayed onto the backup.")
+    @JsonPropertyDescription(
+        "How far the continuous log was replayed onto the backup or the survivor's data.")
     public Replayed replayed;
+
+    @JsonPropertyDescription("The continuous log from which the survivor's data can be topped up.")
+    public TopUp topUp;
 
     @JsonPropertyDescription("When the rebuild began. For older releases.")
     public String since;
@@ -141,6 +145,23 @@ public class IncidentStatus {
 
     @JsonPropertyDescription("Why later revisions could not be replayed.")
     public String stoppedBy;
+
+    @JsonPropertyDescription(
+        "From this revision on, the log replaced entries of the survivor that were never committed.")
+    public Long replacedFrom;
+  }
+
+  /** The continuous log of the survivor's timeline. */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public static class TopUp {
+    @JsonPropertyDescription("The directory of the log.")
+    public String timeline;
+
+    @JsonPropertyDescription("The log was proven to have this revision. It may have later ones.")
+    public Long storedRevision;
+
+    @JsonPropertyDescription("Why the survivor gets nothing from the log.")
+    public String whyNot;
   }
 
   /** A backup that could not be restored. */

@@ -13,10 +13,11 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
- * The pod of a restore or a copy, without the part that fetches a backup. It has the settings of
- * the StatefulSet's current pod template.
+ * The pod of a restore or a copy, without the part that reads a bucket. It has the settings of the
+ * StatefulSet's current pod template.
  */
 public record RestorePod(ClusterRef cluster, StatefulSet set, RestoreOrder order) {
 
@@ -43,6 +44,24 @@ public record RestorePod(ClusterRef cluster, StatefulSet set, RestoreOrder order
   /** Whether a pod keeps the entries that only the member's log has. */
   public static boolean drains(Pod pod) {
     return pod.getMetadata().getAnnotations().containsKey(DRAINS);
+  }
+
+  /** Whether a pod tops up the member's data from the continuous log. */
+  public static boolean topsUp(Pod pod) {
+    return pod.getSpec().getInitContainers().stream()
+        .anyMatch(one -> one.getName().equals(TaskCommands.TOP_UP));
+  }
+
+  /** Where the pod finds the member's own database. */
+  public String database() {
+    return new MemberVolumePod(set, order.survivor()).path(order.from()) + "/member/snap/db";
+  }
+
+  /**
+   * Where it finds the database with all entries of the member's log; empty if it does not drain.
+   */
+  public Optional<String> drained() {
+    return Optional.of(DRAINED).filter(any -> order.drains());
   }
 
   /** The directory that a pod restores into; empty text if its annotation was removed. */
@@ -79,7 +98,7 @@ public record RestorePod(ClusterRef cluster, StatefulSet set, RestoreOrder order
   }
 
   private ContainerBuilder restoring(MemberVolumePod pod, String operatorImage) {
-    String from = order.drains() ? DRAINED : pod.path(order.from()) + "/member/snap/db";
+    String from = drained().orElseGet(this::database);
     ContainerBuilder restore =
         pod.task
             .etcd(CONTAINER, "etcdutl")
@@ -126,7 +145,7 @@ public record RestorePod(ClusterRef cluster, StatefulSet set, RestoreOrder order
     return List.of(
         "snapshot",
         "restore",
-        order.backup().isPresent() ? TaskPaths.SNAPSHOT : from,
+        order.backup().or(order::timeline).isPresent() ? TaskPaths.SNAPSHOT : from,
         // a database that was never a snapshot has no hash
         "--skip-hash-check=" + order.backup().isEmpty(),
         "--data-dir=" + mount + "/" + order.directory(),

@@ -130,6 +130,12 @@ public record TaskResult(
         states(named, ContainerState::getTerminated).map(exit -> nullToEmpty(exit.getMessage())));
   }
 
+  /** Whether one container has ended with an error. */
+  public static boolean hasFailed(Pod pod, String container) {
+    return Pods.containers(pod)
+        .anyMatch(one -> container.equals(one.getName()) && failure(one).isPresent());
+  }
+
   /** Its own words if it has any, otherwise those of Kubernetes. */
   public String failure() {
     return words.isEmpty() ? why : words;

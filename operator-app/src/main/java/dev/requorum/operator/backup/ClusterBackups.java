@@ -121,7 +121,8 @@ public final class ClusterBackups {
                 new Fabric8BackupSource.Known(
                     cluster.backupRecord(),
                     asked.podSettings(identities, tokens),
-                    ContinuousLog.forRebuild(cluster.backupRecord(), cluster.logRecord())));
+                    ContinuousLog.forRebuild(cluster.backupRecord(), cluster.logRecord()),
+                    cluster.logRecord().flatMap(LogRecord::chain)));
   }
 
   /** Whether {@link #reconcile} should be called, though no object of the cluster has changed. */

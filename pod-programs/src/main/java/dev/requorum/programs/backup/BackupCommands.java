@@ -10,6 +10,7 @@ import dev.requorum.ports.task.SaveOrder;
 import dev.requorum.ports.task.ShipOrder;
 import dev.requorum.ports.task.StoreOrder;
 import dev.requorum.ports.task.TaskCommands;
+import dev.requorum.ports.task.TopUpOrder;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.List;
@@ -36,6 +37,8 @@ public record BackupCommands(PodFiles place, PrintStream out, PrintStream err) {
             new MakeBackupCommand(Json.read(json, StoreOrder.class)).run(place);
         case TaskCommands.FETCH_BACKUP ->
             new FetchBackupCommand(Json.read(json, FetchOrder.class)).run(place);
+        case TaskCommands.TOP_UP ->
+            new TopUpCommand(Json.read(json, TopUpOrder.class), TopUpCommand.PATIENCE).run(place);
         case TaskCommands.SHIP_LOG ->
             new ShipLogCommand(Json.read(json, ShipOrder.class)).run(place);
         default -> list(Json.read(json, Destination.class), words.get(2), words.get(3));

@@ -32,14 +32,14 @@ final class Replay {
   private static final String CHANGES = "key";
   private static final String LEASES = "lease";
 
-  private final StoredLog log;
+  private final Segments log;
   private final Predicate<Revision> wanted;
   private final long base;
   private final List<ByteBuffer> lastChanges = new ArrayList<>();
   private final SortedMap<Long, ByteBuffer> leases = new TreeMap<>(Long::compareUnsigned);
   private Replayed result;
 
-  private Replay(StoredLog log, Predicate<Revision> wanted, long base) {
+  private Replay(Segments log, Predicate<Revision> wanted, long base) {
     this.log = log;
     this.wanted = wanted;
     this.base = base;
@@ -51,7 +51,7 @@ final class Replay {
    * not wanted, missing or damaged, and gets nothing of a log that differs from the snapshot in a
    * revision that both have.
    */
-  static Replayed onto(Path snapshot, StoredLog log, Predicate<Revision> wanted, Path target)
+  static Replayed onto(Path snapshot, Segments log, Predicate<Revision> wanted, Path target)
       throws IOException {
     Replay replay;
     try (BoltFile from = BoltFile.open(snapshot);

@@ -66,6 +66,11 @@ final class SnapshotData {
     return Math.max(lastChange, compacted);
   }
 
+  /** It may lack changes up to this revision; -1 if it was never compacted. */
+  long compacted() {
+    return compacted;
+  }
+
   /** The hash of all that it has. */
   DataHash hash() throws IOException {
     return hash(compacted).orElseThrow();

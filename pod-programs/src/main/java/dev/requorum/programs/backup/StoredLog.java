@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param timeline its directory
  */
-record StoredLog(Bucket bucket, String timeline, AgeKeys keys) {
+record StoredLog(Bucket bucket, String timeline, AgeKeys keys) implements Segments {
   /** More than a day of segments at the default pace. */
   private static final int MOST_DELETIONS = 20_000;
 
@@ -50,12 +50,8 @@ record StoredLog(Bucket bucket, String timeline, AgeKeys keys) {
         });
   }
 
-  /**
-   * Reads the segments with this revision and all later ones.
-   *
-   * @return why it stopped before the end of the log; empty if it did not, or the reader had enough
-   */
-  Optional<String> readFrom(long revision, Reader reader) throws IOException {
+  @Override
+  public Optional<String> readFrom(long revision, Reader reader) throws IOException {
     long has = revision;
     boolean overlapped = false;
     Optional<String> damage = Optional.empty();

@@ -1,6 +1,7 @@
 package dev.requorum.core.backup;
 
 import dev.requorum.ports.ClusterRef;
+import dev.requorum.ports.backup.LogRecord;
 import dev.requorum.ports.task.SnapshotFormat;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -38,7 +39,7 @@ public record SegmentName(
    *     the first one
    */
   public static String timeline(ClusterRef cluster, String uid, Optional<String> directory) {
-    return timelines(cluster, uid) + directory.orElse("first") + "/";
+    return timelines(cluster, uid) + LogRecord.Chain.nameOf(directory);
   }
 
   /** The directory with all timelines of a cluster. */

@@ -116,7 +116,8 @@ public final class RecoveryEngine {
     Observation seen = recovery.seen();
     Decision decision = recovery.decide();
     if (needsNewPods(before, decision)) {
-      recovery = new Recovery(seen.rehearsed(rehearse(seen, decision)), before, policy, health);
+      Observation rehearsed = seen.rehearsed(rehearse(seen, decision));
+      recovery = new Recovery(withLog(rehearsed, decision), before, policy, health);
       decision = recovery.decide();
     }
     listener.decided(seen, before, decision);
@@ -162,6 +163,12 @@ public final class RecoveryEngine {
     }
     boolean begins = Incidents.rebuilding(before).isEmpty();
     return begins || action instanceof Action.Resize || action instanceof Action.Restore;
+  }
+
+  private Observation withLog(Observation seen, Decision decision) {
+    return decision.action() instanceof Action.Restore
+        ? seen.withLog(ports.restoration().log(seen.goal().cluster()))
+        : seen;
   }
 
   /** A survivor that serves no clients cannot be asked what its etcd lets the operator do. */

@@ -19,6 +19,7 @@ import dev.requorum.ports.ClusterGoal;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Fact;
 import dev.requorum.ports.Reason;
+import dev.requorum.ports.backup.LogRecord;
 import dev.requorum.ports.disk.DiskContent;
 import dev.requorum.ports.disk.DiskReading;
 import dev.requorum.ports.etcd.ClusterId;
@@ -88,6 +89,7 @@ public final class Look {
   public Fact<Optional<RestoreView>> restore = Fact.known(Optional.empty());
   Fact<Optional<String>> refusal = Fact.known(Optional.empty());
   public Fact<Remains> remains = Fact.known(Remains.nothing());
+  Fact<Optional<LogRecord.Chain>> log = Fact.known(Optional.empty());
   public Fact<List<DiskReading>> disks = Fact.known(List.of());
 
   private Look(int size) {
@@ -207,6 +209,7 @@ public final class Look {
     Observation seen =
         new Observation(at, goal, workload(), etcd(), restore, refusal, remains)
             .withDisks(disks)
+            .withLog(log)
             .withHashes(hashes.isEmpty() ? Optional.empty() : Optional.of(Map.copyOf(hashes)));
     return readings.isEmpty() ? seen : DiskFixture.withReadings(seen, record, readings);
   }

@@ -4,6 +4,7 @@ import static dev.requorum.ports.Copy.with;
 
 import dev.requorum.ports.Fact;
 import dev.requorum.ports.RecoveryWish;
+import dev.requorum.ports.backup.LogRecord;
 import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.ports.kubernetes.InitialCluster;
 import dev.requorum.ports.kubernetes.OrdinalWindow;
@@ -148,6 +149,20 @@ final class Phrases {
       case "into:" -> restore(look, "directory", phrase.text());
       case "it says:" -> restore(look, "detail", phrase.text());
       case "it drains" -> restore(look, "drains", true);
+      case "it tops up" -> restore(look, "topsUp", true);
+      case "log of:" ->
+          look.log =
+              Fact.known(
+                  Optional.of(
+                      new LogRecord.Chain(
+                          "ns/demo.log/uid/" + phrase.text() + "/",
+                          "bucket",
+                          Look.AT,
+                          10,
+                          45,
+                          Look.AT,
+                          false)));
+      case "log unknown" -> look.log = Fact.unknown("timed out");
       case "cause:" -> restore(look, "cause", RestoreView.Cause.valueOf(phrase.text()));
       case "restore pod ends" -> restore(look, "terminating", true);
       case "restore unknown" -> look.restore = Fact.unknown("timed out");

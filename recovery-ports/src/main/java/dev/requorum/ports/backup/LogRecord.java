@@ -35,7 +35,18 @@ public record LogRecord(
       long after,
       long revision,
       Instant completeAt,
-      boolean ended) {}
+      boolean ended) {
+
+    /** The end of the timeline of a data directory; empty stands for the first one. */
+    public static String nameOf(Optional<String> directory) {
+      return directory.orElse("first") + "/";
+    }
+
+    /** Whether it has the history of members that use this data directory. */
+    public boolean isOf(Optional<String> directory) {
+      return timeline.endsWith("/" + nameOf(directory));
+    }
+  }
 
   public static LogRecord empty() {
     return new LogRecord(

@@ -3,6 +3,7 @@ package dev.requorum.ports.kubernetes;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Fact;
 import dev.requorum.ports.Outcome;
+import dev.requorum.ports.backup.LogRecord;
 import dev.requorum.ports.record.Strategy;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +25,13 @@ public interface Restoration {
   /** Finds what a cluster can be rebuilt from if no member has its data, and what forbids that. */
   default Fact<Remains> remains(ClusterRef cluster) {
     return Fact.known(Remains.nothing());
+  }
+
+  /**
+   * Finds the cluster's continuous log, if a restore can read it; a known empty if there is none.
+   */
+  default Fact<Optional<LogRecord.Chain>> log(ClusterRef cluster) {
+    return Fact.known(Optional.empty());
   }
 
   /**

@@ -17,6 +17,8 @@ import java.util.Optional;
  *     RestoreView#drains} says whether that is done
  * @param longestSession leases with a TTL up to this end before the member serves from the new
  *     directory. {@link RestoreView#endedSessions} says whether that is done
+ * @param timeline that of the continuous log from which the member's data is topped up. {@link
+ *     RestoreView#topsUp} says whether that is tried
  */
 public record RestoreOrder(
     String survivor,
@@ -26,7 +28,30 @@ public record RestoreOrder(
     Optional<NewCluster> newCluster,
     Optional<String> backup,
     boolean drains,
-    Optional<Duration> longestSession) {
+    Optional<Duration> longestSession,
+    Optional<String> timeline) {
+
+  /** Creates an order that tops up nothing. */
+  public RestoreOrder(
+      String survivor,
+      String volumeUid,
+      Optional<String> from,
+      String directory,
+      Optional<NewCluster> newCluster,
+      Optional<String> backup,
+      boolean drains,
+      Optional<Duration> longestSession) {
+    this(
+        survivor,
+        volumeUid,
+        from,
+        directory,
+        newCluster,
+        backup,
+        drains,
+        longestSession,
+        Optional.empty());
+  }
 
   /** Creates an order that keeps all leases. */
   public RestoreOrder(
@@ -82,6 +107,9 @@ public record RestoreOrder(
     if (backup.isPresent() && newCluster.isEmpty()) {
       throw new IllegalArgumentException("a backup becomes a new cluster");
     }
+    if (timeline.isPresent() && (backup.isPresent() || newCluster.isEmpty())) {
+      throw new IllegalArgumentException("only a restore of the member's own data is topped up");
+    }
     if (from.equals(Optional.of(directory))) {
       throw new IllegalArgumentException("nothing is restored into itself: " + directory);
     }
@@ -89,10 +117,24 @@ public record RestoreOrder(
 
   public RestoreOrder withoutDraining() {
     return new RestoreOrder(
-        survivor, volumeUid, from, directory, newCluster, backup, false, longestSession);
+        survivor, volumeUid, from, directory, newCluster, backup, false, longestSession, timeline);
   }
 
   public RestoreOrder keepingLeases() {
-    return new RestoreOrder(survivor, volumeUid, from, directory, newCluster, backup, drains);
+    return new RestoreOrder(
+        survivor,
+        volumeUid,
+        from,
+        directory,
+        newCluster,
+        backup,
+        drains,
+        Optional.empty(),
+        timeline);
+  }
+
+  public RestoreOrder withoutTopUp() {
+    return new RestoreOrder(
+        survivor, volumeUid, from, directory, newCluster, backup, drains, longestSession);
   }
 }

@@ -18,7 +18,8 @@ import java.util.OptionalInt;
  * @param drains whether it keeps the entries that only the member's log has
  * @param endedSessions how many leases it has ended; empty until it has succeeded, and if it has
  *     left the leases as they were
- * @param replayed how far it has replayed a log onto its backup; empty if it has not
+ * @param replayed how far it has replayed a continuous log; empty if it has not
+ * @param topsUp whether it tries to top up the member's data from that log
  */
 public record RestoreView(
     String pod,
@@ -32,7 +33,38 @@ public record RestoreView(
     Optional<Instant> stuckSince,
     boolean drains,
     OptionalInt endedSessions,
-    Optional<Replayed> replayed) {
+    Optional<Replayed> replayed,
+    boolean topsUp) {
+
+  /** Creates a view of a pod that tops up nothing. */
+  public RestoreView(
+      String pod,
+      String uid,
+      String directory,
+      State state,
+      Optional<String> node,
+      boolean terminating,
+      String detail,
+      Cause cause,
+      Optional<Instant> stuckSince,
+      boolean drains,
+      OptionalInt endedSessions,
+      Optional<Replayed> replayed) {
+    this(
+        pod,
+        uid,
+        directory,
+        state,
+        node,
+        terminating,
+        detail,
+        cause,
+        stuckSince,
+        drains,
+        endedSessions,
+        replayed,
+        false);
+  }
 
   /** Creates a view of a pod that replays no log. */
   public RestoreView(
@@ -149,7 +181,9 @@ public record RestoreView(
     /** It failed because the place of the backup answered that it has no such backup. */
     BACKUP_MISSING,
     /** It failed because the log could not be applied. A try that does not drain may succeed. */
-    DRAIN_FAILED
+    DRAIN_FAILED,
+    /** It failed while it topped up the data. A try without the continuous log may succeed. */
+    TOP_UP_FAILED
   }
 
   public enum State {

@@ -21,8 +21,9 @@ import java.util.OptionalLong;
  *     no return
  * @param endedSessions how many leases end before the survivor serves; empty if the leases were
  *     left as they were, and before the point of no return
- * @param replayed how far a log was replayed onto the backup; empty if none was, and before the
- *     point of no return
+ * @param replayed how far a continuous log was replayed; empty if none was, and before the point of
+ *     no return
+ * @param topUp empty if the survivor's timeline has no log, or a backup is restored
  */
 public record RestoreTry(
     int number,
@@ -33,7 +34,32 @@ public record RestoreTry(
     Optional<String> whyNotDrained,
     Optional<Kept> kept,
     OptionalInt endedSessions,
-    Optional<Replayed> replayed) {
+    Optional<Replayed> replayed,
+    Optional<TopUp> topUp) {
+
+  /** Creates a try that tops up nothing. */
+  public RestoreTry(
+      int number,
+      OptionalLong capacity,
+      boolean unusable,
+      List<String> unusableFiles,
+      boolean drains,
+      Optional<String> whyNotDrained,
+      Optional<Kept> kept,
+      OptionalInt endedSessions,
+      Optional<Replayed> replayed) {
+    this(
+        number,
+        capacity,
+        unusable,
+        unusableFiles,
+        drains,
+        whyNotDrained,
+        kept,
+        endedSessions,
+        replayed,
+        Optional.empty());
+  }
 
   /** Creates a try that has replayed no log. */
   public RestoreTry(
@@ -105,18 +131,29 @@ public record RestoreTry(
         whyNotDrained,
         kept,
         endedSessions,
-        replayed);
+        replayed,
+        topUp);
   }
 
   public RestoreTry withUnusableFiles(List<String> names) {
     return new RestoreTry(
-        number, capacity, unusable, names, drains, whyNotDrained, kept, endedSessions, replayed);
+        number,
+        capacity,
+        unusable,
+        names,
+        drains,
+        whyNotDrained,
+        kept,
+        endedSessions,
+        replayed,
+        topUp);
   }
 
   /** The try after this one, on a volume of this capacity. */
   public RestoreTry next(OptionalLong now) {
     return new RestoreTry(
-        number + 1, now, false, unusableFiles, drains, whyNotDrained, Optional.empty());
+            number + 1, now, false, unusableFiles, drains, whyNotDrained, Optional.empty())
+        .toppingUp(topUp);
   }
 
   public RestoreTry draining() {
@@ -129,7 +166,8 @@ public record RestoreTry(
         Optional.empty(),
         kept,
         endedSessions,
-        replayed);
+        replayed,
+        topUp);
   }
 
   public RestoreTry notDraining(String why) {
@@ -142,21 +180,63 @@ public record RestoreTry(
         Optional.of(why),
         kept,
         endedSessions,
-        replayed);
+        replayed,
+        topUp);
   }
 
   public RestoreTry keeping(Optional<Kept> certain) {
     return new RestoreTry(
-        number, capacity, unusable, unusableFiles, drains, whyNotDrained, certain, endedSessions);
+        number,
+        capacity,
+        unusable,
+        unusableFiles,
+        drains,
+        whyNotDrained,
+        certain,
+        endedSessions,
+        replayed,
+        topUp);
   }
 
   public RestoreTry ending(OptionalInt sessions) {
     return new RestoreTry(
-        number, capacity, unusable, unusableFiles, drains, whyNotDrained, kept, sessions, replayed);
+        number,
+        capacity,
+        unusable,
+        unusableFiles,
+        drains,
+        whyNotDrained,
+        kept,
+        sessions,
+        replayed,
+        topUp);
   }
 
   public RestoreTry replaying(Optional<Replayed> log) {
     return new RestoreTry(
-        number, capacity, unusable, unusableFiles, drains, whyNotDrained, kept, endedSessions, log);
+        number,
+        capacity,
+        unusable,
+        unusableFiles,
+        drains,
+        whyNotDrained,
+        kept,
+        endedSessions,
+        log,
+        topUp);
+  }
+
+  public RestoreTry toppingUp(Optional<TopUp> log) {
+    return new RestoreTry(
+        number,
+        capacity,
+        unusable,
+        unusableFiles,
+        drains,
+        whyNotDrained,
+        kept,
+        endedSessions,
+        replayed,
+        log);
   }
 }

@@ -5,6 +5,6 @@ import java.util.Optional;
 
 /**
  * What the termination message of {@value TaskCommands#FETCH_BACKUP} has beside the fields of the
- * backup's description.
+ * backup's description, and all of that of {@value TaskCommands#TOP_UP}.
  */
 public record FetchResult(Optional<Replayed> replayed) {}

@@ -13,6 +13,12 @@ public final class TaskCommands {
   public static final String FETCH_BACKUP = "fetch-backup";
 
   /**
+   * Takes a {@link TopUpOrder}, and leaves the database to restore at {@link TaskPaths#SNAPSHOT}.
+   * It succeeds even if the log cannot be read. Its termination message is a {@link FetchResult}.
+   */
+  public static final String TOP_UP = "top-up";
+
+  /**
    * Takes a {@link ShipOrder}. It runs until the log ends, and says why in its termination message.
    * Meanwhile it serves a {@link LogReport} at {@link TaskPaths#LOG_PORT}.
    */

@@ -34,7 +34,8 @@ public final class SampleRecords {
         fromBackup(),
         fromEarlierBackup(),
         fromDisks(),
-        withoutSessions());
+        withoutSessions(),
+        toppedUp());
   }
 
   /** A cluster that comes back from a backup, since all of its volumes are lost. */
@@ -51,6 +52,22 @@ public final class SampleRecords {
     var unusable = List.of(new UnusableBackup(newest, "it was damaged after it was stored"));
     Incident incident = fromBackup().incident().orElseThrow();
     return rebuilding().withIncident(Optional.of(Copy.with(incident, "unusableBackups", unusable)));
+  }
+
+  /** A rebuild whose try has every field of the continuous log. */
+  public static RecoveryRecord toppedUp() {
+    Incident incident = rebuilding().incident().orElseThrow();
+    RestoreTry tried =
+        new RestoreTry(1, OptionalLong.empty(), false)
+            .replaying(
+                Optional.of(
+                    new Replayed(47, Optional.of(T0), Optional.of("a gap"), OptionalLong.of(42))))
+            .toppingUp(
+                Optional.of(new TopUp("etcd/demo.log/uid/first/", 45, Optional.of("killed"))));
+    Commitment commitment =
+        Copy.with(incident.commitment().orElseThrow(), "restore", Optional.of(tried));
+    return rebuilding()
+        .withIncident(Optional.of(Copy.with(incident, "commitment", Optional.of(commitment))));
   }
 
   /** A rebuild that was planned as complete, and had to end the sessions after all. */

@@ -20,6 +20,7 @@ import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.Replayed;
 import dev.requorum.ports.record.RestoreTry;
 import dev.requorum.ports.record.Survivor;
+import dev.requorum.ports.record.TopUp;
 import dev.requorum.ports.record.UnusableBackup;
 import java.time.Instant;
 import java.util.Comparator;
@@ -38,6 +39,9 @@ import java.util.stream.Stream;
  *
  * <p>A drained log can end with entries that were never committed, under revisions that other
  * writes had. So they raise only the upper bound.
+ *
+ * <p>If the continuous log has added revisions, they were committed, and the last one is both
+ * bounds. That log has no changes of users.
  *
  * <p>Unless the disks prove more ({@link Kept}), the maximum loss is unknown, even if the survivor
  * led the last observed quorum: it may have followed another leader since.
@@ -67,7 +71,8 @@ public final class LossAccount {
             .orElse(
                 Math.min(
                     has, survivor.answered() || drained ? survivor.revision() : notWrittenSince));
-    long atMost = survivor.answered() && !drained ? proven : has;
+    boolean exact = (survivor.answered() && !drained) || isToppedUp(record);
+    long atMost = exact ? proven : has;
     long atLeast = Math.max(survivor.revision() - atMost, lostAtLeast(record, plan, atMost));
     Optional<Kept> kept = tried.flatMap(RestoreTry::kept);
     String message =
@@ -106,16 +111,35 @@ public final class LossAccount {
   private static String message(
       RecoveryRecord record, RecoveryPlan plan, long proven, long atMost) {
     Optional<RestoreTry> tried = record.incident().flatMap(Incident::restore);
+    if (isToppedUp(record)) {
+      return "The cluster was rebuilt from %s and the continuous log, and has all keys up to revision %d%s. "
+          .formatted(
+              plan.source(), proven, withLog(tried.flatMap(RestoreTry::replayed).orElseThrow()));
+    }
     return "The cluster was rebuilt from %s%s%s and has everything %sup to revision %d%s. "
         .formatted(
             plan.source(),
             whyNotNewest(record),
-            tried.flatMap(RestoreTry::whyNotDrained).map(any -> " without its log,").orElse(""),
+            tried.map(LossAccount::without).orElse(""),
             tried.flatMap(RestoreTry::kept).map(any -> "that this disk held, ").orElse(""),
             proven,
             atMost > proven
                 ? ", perhaps up to " + atMost
                 : tried.flatMap(RestoreTry::replayed).map(LossAccount::withLog).orElse(""));
+  }
+
+  private static boolean isToppedUp(RecoveryRecord record) {
+    Incident incident = record.incident().orElseThrow();
+    return incident.plan().flatMap(RecoveryPlan::backup).isEmpty()
+        && incident.restore().flatMap(RestoreTry::replayed).isPresent();
+  }
+
+  private static String without(RestoreTry tried) {
+    boolean wal = tried.whyNotDrained().isPresent();
+    if (tried.topUp().flatMap(TopUp::whyNot).isPresent()) {
+      return wal ? " without either log," : " without the continuous log,";
+    }
+    return wal ? " without its log," : "";
   }
 
   private static String withLog(Replayed log) {
@@ -191,8 +215,8 @@ public final class LossAccount {
   }
 
   /**
-   * Counts the revisions that are certainly lost: those seen on a member, or in an unusable backup,
-   * after {@code retained}.
+   * Counts the revisions that are certainly lost: those seen on a member, in an unusable backup or
+   * in the continuous log, after {@code retained}.
    */
   public static long lostAtLeast(RecoveryRecord record, RecoveryPlan plan, long retained) {
     LongStream waitedFor = plan.passedOver().stream().mapToLong(PassedOver::revision);
@@ -219,8 +243,12 @@ public final class LossAccount {
   }
 
   private static LongStream reached(RecoveryRecord record) {
+    LongStream logged =
+        record.ongoing().flatMap(Incident::restore).flatMap(RestoreTry::topUp).stream()
+            .mapToLong(TopUp::storedRevision);
     return LongStream.concat(
-        seen(record.lastKnown()), unusable(record).mapToLong(Backup::revision));
+        LongStream.concat(seen(record.lastKnown()), logged),
+        unusable(record).mapToLong(Backup::revision));
   }
 
   private static LongStream seen(LastKnown known) {

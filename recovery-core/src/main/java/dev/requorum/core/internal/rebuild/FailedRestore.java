@@ -45,20 +45,29 @@ record FailedRestore(RebuildContext context, RestoreView pod, RestoreTry tried) 
           context.noting(draft -> draft.restoring(tried.asUnusable())));
     }
     RestoreTry spent = tried.asUnusable().withUnusableFiles(unusable);
-    boolean withoutLog = drainFails();
-    RebuildContext noted =
-        context.noting(
-            draft -> draft.restoring(withoutLog ? spent.notDraining(pod.detail()) : spent));
+    Optional<RestoreTry> withLess = withLess(spent);
     if (tried.number() < NewDirectory.TRIES
-        || withoutLog
+        || withLess.isPresent()
         || hasGrown()
         || otherPlaceIsNext(unusable)) {
       String failed = "Try %d to make a new directory failed and is repeated: ";
       String message = Words.around(failed.formatted(tried.number()), pod.detail(), "");
-      return noted.act(new Action.DiscardRestore(pod.uid()), Reason.RESTORING, message);
+      return context
+          .noting(draft -> draft.restoring(withLess.orElse(spent)))
+          .act(new Action.DiscardRestore(pod.uid()), Reason.RESTORING, message);
     }
     String failed = "All %d tries to make a new directory failed: ".formatted(tried.number());
-    return noted.block(Reason.RESTORE_FAILED, Words.around(failed, pod.detail(), toDo()));
+    return context
+        .noting(draft -> draft.restoring(new SurvivorTopUp(context).excused(spent)))
+        .block(Reason.RESTORE_FAILED, Words.around(failed, pod.detail(), toDo()));
+  }
+
+  /** The try without the part that may be why it failed; empty if there is none. */
+  private Optional<RestoreTry> withLess(RestoreTry spent) {
+    if (SurvivorTopUp.fails(pod, tried)) {
+      return Optional.of(SurvivorTopUp.leavingOut(spent, pod.detail()));
+    }
+    return drainFails() ? Optional.of(spent.notDraining(pod.detail())) : Optional.empty();
   }
 
   /** A pod that was killed once gets another chance. If it is killed again, draining may be why. */

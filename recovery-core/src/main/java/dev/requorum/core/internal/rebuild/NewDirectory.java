@@ -64,12 +64,17 @@ record NewDirectory(RebuildContext context) {
           "The restore pod was deleted, so all backups are tried again, the newest first";
       return new AbandonedSurvivor(context).abandon(Reason.BACKUP_UNUSABLE, message);
     }
+    return new SurvivorTopUp(context).mustKnowLog().or(this::orderTry);
+  }
+
+  private Optional<Decision> orderTry() {
+    SurvivorTopUp log = new SurvivorTopUp(context);
     Optional<RestoreTry> last = context.incident.restore();
     RestoreTry first = new RestoreTry(1, context.capacity(), false);
     RestoreTry next =
         last.map(one -> one.next(context.capacity()))
             .orElse(context.plan.drains() ? first.draining() : first);
-    RestoreTry tried = last.filter(one -> !one.unusable()).orElse(next);
+    RestoreTry tried = log.withLog(last.filter(one -> !one.unusable()).orElse(next));
     String directory = context.incident.newDirectory(tried.number());
     boolean copies = context.plan.strategy() == Strategy.FORCE_NEW_CLUSTER;
     RestoreOrder order =
@@ -81,7 +86,8 @@ record NewDirectory(RebuildContext context) {
             copies ? Optional.empty() : Optional.of(newCluster(directory)),
             context.backupFile(tried),
             tried.drains(),
-            Sessions.toEnd(context, tried));
+            Sessions.toEnd(context, tried),
+            log.timeline(tried));
     String message =
         "%s the data of %s into directory %s"
             .formatted(copies ? "Copying" : "Restoring", context.plan.source(), directory);
@@ -108,14 +114,17 @@ record NewDirectory(RebuildContext context) {
     return switch (state) {
       case UNDER_WAY ->
           pod.isUnschedulable() ? new UnscheduledRestore(context, pod, tried).next() : waitFor(pod);
-      case STALLED ->
-          context.block(
-              Reason.RESTORING,
-              "Pod %s cannot start: %s. If its image is wrong, correct the StatefulSet and delete the pod"
-                  .formatted(pod.pod(), Words.quote(pod.detail())));
+      case STALLED -> new SurvivorTopUp(context).stalled(pod, tried).or(() -> stalled(pod));
       case FAILED -> new FailedRestore(context, pod, tried).next();
       case SUCCEEDED -> new WholeLog(context, pod, tried).check();
     };
+  }
+
+  private Optional<Decision> stalled(RestoreView pod) {
+    return context.block(
+        Reason.RESTORING,
+        "Pod %s cannot start: %s. If its image is wrong, correct the StatefulSet and delete the pod"
+            .formatted(pod.pod(), Words.quote(pod.detail())));
   }
 
   private Optional<Decision> waitFor(RestoreView pod) {

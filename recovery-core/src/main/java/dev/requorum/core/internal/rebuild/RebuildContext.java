@@ -120,6 +120,13 @@ final class RebuildContext {
         && MemberVolume.isLost(survivor.name(), known.member(survivor.id()), workload);
   }
 
+  /**
+   * Only the first try relies on a plan that says that the survivor has every acknowledged write.
+   */
+  boolean mayLoseWrites(RestoreTry tried) {
+    return !plan.complete() || tried.number() > 1;
+  }
+
   boolean runsSurvivorAlone() {
     return statefulSet.window().equals(OrdinalWindow.only(survivor.ordinal()));
   }

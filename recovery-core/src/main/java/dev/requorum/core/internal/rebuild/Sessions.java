@@ -15,7 +15,7 @@ final class Sessions {
 
   /** The greatest TTL of the leases that this try is to end; empty if it keeps all. */
   static Optional<Duration> toEnd(RebuildContext context, RestoreTry tried) {
-    return longest(context).filter(any -> !context.plan.complete() || tried.number() > 1);
+    return longest(context).filter(any -> context.mayLoseWrites(tried));
   }
 
   /**

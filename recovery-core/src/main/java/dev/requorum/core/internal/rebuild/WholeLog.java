@@ -24,7 +24,7 @@ record WholeLog(RebuildContext context, RestoreView pod, RestoreTry tried) {
 
   /**
    * Waits for the readings. Has the try repeated if it left entries behind that can be kept, or if
-   * it kept the sessions although writes may be lost.
+   * it kept the sessions or skipped the continuous log although writes may be lost.
    */
   Optional<Decision> check() {
     List<String> unread = context.now.disks().beingRead();
@@ -43,6 +43,9 @@ record WholeLog(RebuildContext context, RestoreView pod, RestoreTry tried) {
     if (untried && disk().filter(DiskContent::hasUnappliedEntries).isPresent()) {
       return repeat(tried.draining(), "the log of the survivor has later entries");
     }
+    if (new SurvivorTopUp(context).wasSkippedWrongly(result())) {
+      return repeat(tried, "writes may be lost that the continuous log has");
+    }
     return Sessions.wereKeptWrongly(context, result())
         ? repeat(tried, "writes may be lost, so sessions have to end")
         : Optional.empty();
@@ -56,7 +59,7 @@ record WholeLog(RebuildContext context, RestoreView pod, RestoreTry tried) {
 
   /** The try as it is recorded with the point of no return. */
   RestoreTry result() {
-    return withLog().ending(pod.endedSessions()).replaying(pod.replayed());
+    return new SurvivorTopUp(context).result(pod, withLog().ending(pod.endedSessions()));
   }
 
   private RestoreTry withLog() {
