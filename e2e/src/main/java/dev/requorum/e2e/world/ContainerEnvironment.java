@@ -48,6 +48,11 @@ record ContainerEnvironment(WorldApi api, ObjectMeta pod, String address) {
 
   private Map<String, String> all(EnvFromSource source) {
     String namespace = pod.getNamespace();
+    if (source.getSecretRef() != null && Boolean.TRUE.equals(source.getSecretRef().getOptional())) {
+      return api.find(Secret.class, namespace, source.getSecretRef().getName())
+          .map(WorldApi::decode)
+          .orElse(Map.of());
+    }
     return source.getSecretRef() == null
         ? api.require(ConfigMap.class, namespace, source.getConfigMapRef().getName()).getData()
         : WorldApi.decode(api.require(Secret.class, namespace, source.getSecretRef().getName()));
