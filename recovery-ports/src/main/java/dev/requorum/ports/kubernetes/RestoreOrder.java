@@ -18,6 +18,8 @@ import java.util.OptionalLong;
  *     RestoreView#drains} says whether that is done
  * @param longestSession leases with a TTL up to this end before the member serves from the new
  *     directory. {@link RestoreView#endedSessions} says whether that is done
+ * @param timeline that of the continuous log from which the member's data is topped up. {@link
+ *     RestoreView#topsUp} says whether that is tried
  * @param upToRevision the restore fails unless the backup and its log give exactly this revision;
  *     empty for as much as they have
  */
@@ -30,9 +32,10 @@ public record RestoreOrder(
     Optional<String> backup,
     boolean drains,
     Optional<Duration> longestSession,
+    Optional<String> timeline,
     OptionalLong upToRevision) {
 
-  /** Creates an order for all that its source has. */
+  /** Creates an order for all that its source has, and no more. */
   public RestoreOrder(
       String survivor,
       String volumeUid,
@@ -51,6 +54,7 @@ public record RestoreOrder(
         backup,
         drains,
         longestSession,
+        Optional.empty(),
         OptionalLong.empty());
   }
 
@@ -108,6 +112,9 @@ public record RestoreOrder(
     if (backup.isPresent() && newCluster.isEmpty()) {
       throw new IllegalArgumentException("a backup becomes a new cluster");
     }
+    if (timeline.isPresent() && (backup.isPresent() || newCluster.isEmpty())) {
+      throw new IllegalArgumentException("only a restore of the member's own data is topped up");
+    }
     if (from.equals(Optional.of(directory))) {
       throw new IllegalArgumentException("nothing is restored into itself: " + directory);
     }
@@ -123,6 +130,7 @@ public record RestoreOrder(
         backup,
         false,
         longestSession,
+        timeline,
         upToRevision);
   }
 
@@ -135,6 +143,21 @@ public record RestoreOrder(
         newCluster,
         backup,
         drains,
+        Optional.empty(),
+        timeline,
+        upToRevision);
+  }
+
+  public RestoreOrder withoutTopUp() {
+    return new RestoreOrder(
+        survivor,
+        volumeUid,
+        from,
+        directory,
+        newCluster,
+        backup,
+        drains,
+        longestSession,
         Optional.empty(),
         upToRevision);
   }
