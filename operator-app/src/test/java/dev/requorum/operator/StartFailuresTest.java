@@ -74,7 +74,8 @@ class StartFailuresTest {
   }
 
   @Test
-  @DisplayName("warns once if it may not list nodes or EtcdBackups, and serves EtcdBackups later")
+  @DisplayName(
+      "warns once if it may not list nodes, EtcdBackups or EtcdRestores, and serves EtcdBackups later")
   void fewerRights() {
     log.list = new CopyOnWriteArrayList<>();
     log.start();
@@ -86,14 +87,15 @@ class StartFailuresTest {
     new TestCluster(world, namespace, "none").askForBackup("now");
 
     operator.start(world.as("upgraded"));
-    eventually(() -> assertThat(warnings()).hasSize(2));
+    eventually(() -> assertThat(warnings()).hasSize(3));
     grant(CLUSTERS);
 
     eventually(
         () -> assertThat(world.get(EtcdBackup.class, namespace, "now").getStatus()).isNotNull());
-    assertThat(warnings()).hasSize(2);
+    assertThat(warnings()).hasSize(3);
+    assertThat(warnings()).anyMatch(line -> line.contains("it ignores EtcdRestores"));
     assertThat(warnings().get(0)).contains("nodes is forbidden", "deploy/base/nodes");
-    assertThat(warnings().get(1))
+    assertThat(String.join("\n", warnings()))
         .contains(
             "etcdbackups.operator.etcd.io is forbidden", "kubectl apply -f deploy/install.yaml");
   }
