@@ -22,7 +22,9 @@ import dev.requorum.ports.kubernetes.RestoreOrder;
 import dev.requorum.ports.kubernetes.RestoreView;
 import dev.requorum.ports.kubernetes.StatefulSetView;
 import dev.requorum.ports.record.Replayed;
+import dev.requorum.ports.task.BackupDescription;
 import dev.requorum.ports.task.FetchResult;
+import dev.requorum.ports.task.TaskCommands;
 import dev.requorum.ports.task.TaskPaths;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.PodSpec;
@@ -107,6 +109,26 @@ class Fabric8TopUpTest {
 
     assertThat(kubectl.pod("demo-restore").require().getSpec().getContainers().get(0).getArgs())
         .contains("/drain/db");
+  }
+
+  @Test
+  @DisplayName(
+      "is not needed for a backup. A pod that finds no log after one says which revision it has")
+  void backupWithoutLog() {
+    restore(restoration("secretRef: {name: s3}", "forgotten"));
+    var backup =
+        new BackupDescription(
+            1, "etcd", "demo", "uid", "a.db.gz", Instant.EPOCH, 7, "v3.6.16", 9, 5, "ab", 7);
+
+    Kubectl.patch(
+        kubectl.pod("demo-restore"),
+        ENDED.replace("top-up", TaskCommands.FETCH_BACKUP),
+        "Pending",
+        0,
+        TaskJson.write(TaskJson.write(backup)));
+
+    assertThat(view(world.restoration()).replayed())
+        .contains(new Replayed(7, Optional.empty(), Optional.empty()));
   }
 
   private Restoration restoration(String identity, String bucketOfLog) {

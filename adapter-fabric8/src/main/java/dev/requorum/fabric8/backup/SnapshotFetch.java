@@ -8,6 +8,7 @@ import dev.requorum.fabric8.task.TaskPod;
 import dev.requorum.fabric8.task.TaskResult;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.record.Replayed;
+import dev.requorum.ports.task.BackupDescription;
 import dev.requorum.ports.task.ClaimRoom;
 import dev.requorum.ports.task.FetchOrder;
 import dev.requorum.ports.task.FetchResult;
@@ -111,6 +112,19 @@ public record SnapshotFetch(
     String container = RestorePod.topsUp(pod) ? TaskCommands.TOP_UP : TaskCommands.FETCH_BACKUP;
     try {
       return TaskJson.read(TaskResult.messageOf(pod, container), FetchResult.class).replayed();
+    } catch (IOException noResult) {
+      return Optional.empty();
+    }
+  }
+
+  /** Where a pod has ended that found no log after its backup; empty if it has fetched none. */
+  public static Optional<Replayed> withoutLog(Pod pod) {
+    try {
+      long revision =
+          TaskJson.read(
+                  TaskResult.messageOf(pod, TaskCommands.FETCH_BACKUP), BackupDescription.class)
+              .revision();
+      return Optional.of(new Replayed(revision, Optional.empty(), Optional.empty()));
     } catch (IOException noResult) {
       return Optional.empty();
     }

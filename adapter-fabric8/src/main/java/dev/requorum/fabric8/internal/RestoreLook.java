@@ -74,7 +74,7 @@ public record RestoreLook(ClusterReader objects, BackupSource backups, Pod pod) 
             .map(any -> Instant.parse(pod.getMetadata().getCreationTimestamp())),
         RestorePod.drains(pod),
         SessionEnd.count(pod),
-        SnapshotFetch.replayed(pod),
+        SnapshotFetch.replayed(pod).or(() -> SnapshotFetch.withoutLog(pod)),
         RestorePod.topsUp(pod));
   }
 

@@ -18,7 +18,8 @@ import java.util.OptionalInt;
  * @param drains whether it keeps the entries that only the member's log has
  * @param endedSessions how many leases it has ended; empty until it has succeeded, and if it has
  *     left the leases as they were
- * @param replayed how far it has replayed a continuous log; empty if it has not
+ * @param replayed how far it has got with a continuous log, which for a backup without one is the
+ *     revision of that backup; empty if it has not said so
  * @param topsUp whether it tries to top up the member's data from that log
  */
 public record RestoreView(

@@ -14,6 +14,8 @@ import dev.requorum.ports.record.DataLoss;
 import dev.requorum.ports.record.KnownMember;
 import dev.requorum.ports.record.LastKnown;
 import dev.requorum.ports.record.Phase;
+import dev.requorum.ports.record.Replayed;
+import dev.requorum.ports.record.RestoreTry;
 import dev.requorum.ports.record.Step;
 import dev.requorum.ports.record.Survivor;
 import java.util.List;
@@ -45,10 +47,20 @@ record RebuiltSurvivor(RebuildContext context) {
         : verifying.holdBriefly(reason, waiting);
   }
 
-  /** A restore gives it a new member id and a revision that no client has seen. */
+  /**
+   * A restore gives it a new member id and a revision that no client has seen. A log may have given
+   * more or less than was planned.
+   */
   private Survivor expected(MemberStatus now) {
     Survivor was = context.survivor;
-    long bumped = context.plan.revisionBump() + (was.revision() > 1 ? was.revision() : 0);
+    long restored =
+        context
+            .incident
+            .restore()
+            .flatMap(RestoreTry::replayed)
+            .map(Replayed::revision)
+            .orElse(was.revision());
+    long bumped = context.plan.revisionBump() + (restored > 1 ? restored : 0);
     return switch (context.plan.strategy()) {
       case FORCE_NEW_CLUSTER -> was;
       case RESTORE ->

@@ -116,7 +116,7 @@ record SurvivorTopUp(RebuildContext context) {
           ? leavingOut(tried, "no pod could be made that reads it")
           : tried;
     }
-    if (pod.topsUp() && replayed.receivedAt().isEmpty()) {
+    if (replayed.receivedAt().isEmpty()) {
       return replayed.stoppedBy().map(why -> leavingOut(tried, why)).orElse(tried);
     }
     RestoreTry later = tried.replaying(pod.replayed());

@@ -6,6 +6,7 @@ import dev.requorum.ports.Reason;
 import dev.requorum.ports.disk.DiskContent;
 import dev.requorum.ports.kubernetes.RestoreView;
 import dev.requorum.ports.record.Kept;
+import dev.requorum.ports.record.Replayed;
 import dev.requorum.ports.record.RestoreTry;
 import java.time.Duration;
 import java.time.Instant;
@@ -59,7 +60,22 @@ record WholeLog(RebuildContext context, RestoreView pod, RestoreTry tried) {
 
   /** The try as it is recorded with the point of no return. */
   RestoreTry result() {
-    return new SurvivorTopUp(context).result(pod, withLog().ending(pod.endedSessions()));
+    RestoreTry made = withLog().ending(pod.endedSessions());
+    return context.plan.backup().isPresent()
+        ? made.replaying(pod.replayed().flatMap(this::besidePlan))
+        : new SurvivorTopUp(context).result(pod, made);
+  }
+
+  /** Empty for a backup that is restored as planned, and that no log continues. */
+  private Optional<Replayed> besidePlan(Replayed log) {
+    long planned = context.survivor.revision();
+    if (log.stoppedBy().isEmpty() && log.revision() < planned) {
+      String missing =
+          "the revisions %d to %d are missing in the log".formatted(log.revision() + 1, planned);
+      return Optional.of(new Replayed(log.revision(), log.receivedAt(), Optional.of(missing)));
+    }
+    return Optional.of(log)
+        .filter(any -> log.receivedAt().isPresent() || log.stoppedBy().isPresent());
   }
 
   private RestoreTry withLog() {

@@ -217,6 +217,65 @@ class SurvivorTopUpTest {
         .isEqualTo(tried(decision).replayed());
   }
 
+  /** The columns: the pod's revision, whether the log added it, its cause, what is on record. */
+  @Table(
+      """
+    47 | true  |         | true  |
+    40 | true  |         | true  |
+    40 | false |         | false |
+    40 | false | damaged | true  | damaged
+    38 | true  | damaged | true  | damaged
+    38 | true  |         | true  | the revisions 39 to 40 are missing in the log
+    33 | false |         | true  | the revisions 34 to 40 are missing in the log
+    """)
+  @DisplayName("of a backup is compared with the plan, which has counted on revision 40:")
+  void shorterThanPlanned(
+      long revision, boolean added, String cause, boolean recorded, String stoppedBy) {
+    var said =
+        new Replayed(
+            revision, Optional.of(Look.AT).filter(any -> added), Optional.ofNullable(cause));
+    Look look = reporting("restored", Optional.of(said));
+    RecoveryPlan plan = with(PLAN, "backup", Optional.of(Recorded.backup(1)));
+    RebuildContext context =
+        Rebuilds.context(look, Recorded.rebuilding(look, Step.RESTORE, plan, 1));
+
+    RestoreTry result =
+        new WholeLog(
+                context,
+                context.restorePod().orElseThrow(),
+                context.incident.restore().orElseThrow())
+            .result();
+
+    assertThat(result.replayed())
+        .isEqualTo(
+            Optional.of(with(said, "stoppedBy", Optional.ofNullable(stoppedBy)))
+                .filter(any -> recorded));
+  }
+
+  /**
+   * The columns: the revision that was replayed, the one that the survivor serves, what follows.
+   */
+  @Table(
+      """
+    38 | 1038 | RECOVERY_SCALING_OUT
+    38 | 1037 | VERIFYING
+    47 | 1046 | VERIFYING
+    2  | 1001 | VERIFYING
+    1  | 1000 | RECOVERY_SCALING_OUT
+    """)
+  @DisplayName("says which revision the rebuilt survivor must have, whatever was planned:")
+  void verified(long replayed, long serves, Reason reason) {
+    Look look = Rebuilds.look("serves", Strategy.RESTORE).answer(2, "revision", serves);
+    var log = Optional.of(new Replayed(replayed, Optional.of(Look.AT), Optional.empty()));
+
+    Decision decision =
+        Rebuilds.next(
+            look,
+            Recorded.trying(Rebuilds.at(Step.VERIFY, Strategy.RESTORE), one -> one.replaying(log)));
+
+    assertThat(decision.reason()).isEqualTo(reason);
+  }
+
   @Test
   @DisplayName("is said to be left out if Kubernetes has refused a pod that reads it")
   void refused() {
