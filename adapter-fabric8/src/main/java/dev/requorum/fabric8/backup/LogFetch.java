@@ -1,7 +1,6 @@
 package dev.requorum.fabric8.backup;
 
 import com.google.common.base.Strings;
-import com.google.common.collect.Iterables;
 import dev.requorum.fabric8.spec.DestinationSpec;
 import dev.requorum.fabric8.task.TaskJson;
 import dev.requorum.fabric8.task.TaskPod;
@@ -59,7 +58,8 @@ record LogFetch(String image, DestinationSpec destination, List<String> keySecre
         .map(Volume::getSecret)
         .filter(Objects::nonNull)
         .forEach(secret -> secret.setOptional(true));
-    Iterables.getLast(pod.getInitContainers())
+    pod.getInitContainers()
+        .get(pod.getInitContainers().size() - 1)
         .getEnvFrom()
         .forEach(source -> source.getSecretRef().setOptional(true));
   }

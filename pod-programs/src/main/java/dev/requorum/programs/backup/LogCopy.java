@@ -1,6 +1,5 @@
 package dev.requorum.programs.backup;
 
-import com.google.common.util.concurrent.Uninterruptibles;
 import dev.requorum.ports.task.TopUpOrder;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,6 +14,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -42,10 +42,13 @@ record LogCopy(List<Path> files, Optional<String> stoppedBy) implements Segments
     thread.start();
     Optional<String> stoppedBy;
     try {
-      stoppedBy = Uninterruptibles.getUninterruptibly(download, patience);
+      stoppedBy = download.get(patience.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException e) {
       Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
       stoppedBy = Optional.of(Objects.requireNonNullElse(cause.getMessage(), cause.toString()));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new BackupFailure("interrupted", e);
     } catch (TimeoutException e) {
       download.cancel(true);
       stoppedBy =

@@ -1,6 +1,7 @@
 package dev.requorum.core.backup;
 
 import dev.requorum.core.engine.Turn;
+import dev.requorum.core.internal.incident.Incidents;
 import dev.requorum.core.quorum.Verdict;
 import dev.requorum.ports.backup.BackupPlace;
 import dev.requorum.ports.backup.BackupRecord;
@@ -11,6 +12,8 @@ import dev.requorum.ports.backup.LogRecord;
 import dev.requorum.ports.backup.LogRecord.Chain;
 import dev.requorum.ports.backup.StoredBackup;
 import dev.requorum.ports.record.Backup;
+import dev.requorum.ports.record.Incident;
+import dev.requorum.ports.record.Strategy;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -104,7 +107,8 @@ public final class ContinuousLog {
     if (timeline.isPresent() && location.isPresent()) {
       review(timeline.get(), location.get());
     }
-    Optional<LogOrder> start = seen.pod().isEmpty() ? order() : Optional.empty();
+    Optional<LogOrder> start =
+        seen.pod().isEmpty() && !isBeingForced() ? order() : Optional.empty();
     if (seen.refusal().isPresent()) {
       trouble = seen.refusal();
       start = Optional.empty();
@@ -290,6 +294,7 @@ public final class ContinuousLog {
   /** Without a quorum, a pod stays: it may have revisions that no disk has. */
   private boolean isUseless(LogPod pod) {
     return !isOfChain(pod)
+        || isBeingForced()
         || pod.state() != LogPod.State.UNDER_WAY
         || quorate()
             .filter(
@@ -299,6 +304,17 @@ public final class ContinuousLog {
                         || !pod.members().equals(members(turn).keySet())
                         || hasLasted(pod.createdAt(), LONGEST_POD))
             .isPresent();
+  }
+
+  /**
+   * The survivor keeps the cluster id and uses revisions again, so a pod could mix two timelines.
+   */
+  private boolean isBeingForced() {
+    return seen.cluster()
+        .flatMap(turn -> Incidents.rebuilding(turn.record()))
+        .flatMap(Incident::plan)
+        .filter(plan -> plan.strategy() == Strategy.FORCE_NEW_CLUSTER)
+        .isPresent();
   }
 
   private boolean isSilent(LogPod pod) {

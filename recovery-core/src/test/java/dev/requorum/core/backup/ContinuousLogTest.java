@@ -2,6 +2,9 @@ package dev.requorum.core.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.requorum.core.Decision;
+import dev.requorum.core.engine.Turn;
+import dev.requorum.core.internal.rebuild.Rebuilds;
 import dev.requorum.core.model.Look;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Copy;
@@ -17,6 +20,8 @@ import dev.requorum.ports.backup.LogRecord;
 import dev.requorum.ports.backup.LogRecord.Chain;
 import dev.requorum.ports.backup.StoredBackup;
 import dev.requorum.ports.record.Backup;
+import dev.requorum.ports.record.Step;
+import dev.requorum.ports.record.Strategy;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -93,6 +98,19 @@ class ContinuousLogTest extends BackupFixture {
     assertThat(decide(waiting))
         .extracting("next", "discard")
         .containsExactly(Optional.of(waiting), Optional.of("pod"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"FORCE_NEW_CLUSTER, false", "RESTORE, true"})
+  @DisplayName("has no pod while a cluster is forced, which would follow it into another timeline")
+  void forced(Strategy strategy, boolean hasPod) {
+    Turn turn = Look.of("3 voters").turn();
+    Decision rebuilding = Copy.with(turn.decision(), "next", Rebuilds.at(Step.VERIFY, strategy));
+    cluster = Optional.of(Copy.with(turn, "decision", rebuilding));
+
+    assertThat(decide(RUNNING).start().isPresent()).isEqualTo(hasPod);
+    pod = Optional.of(POD);
+    assertThat(decide(RUNNING).discard().isEmpty()).isEqualTo(hasPod);
   }
 
   @Test

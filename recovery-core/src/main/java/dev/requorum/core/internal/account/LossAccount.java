@@ -117,7 +117,9 @@ public final class LossAccount {
     if (isToppedUp(record)) {
       return "The cluster was rebuilt from %s and the continuous log, and has all keys up to revision %d%s. "
           .formatted(
-              plan.source(), proven, withLog(tried.flatMap(RestoreTry::replayed).orElseThrow()));
+              plan.source(),
+              proven,
+              end("that", tried.flatMap(RestoreTry::replayed).orElseThrow()));
     }
     return "The cluster was rebuilt from %s%s%s and has everything %sup to revision %d%s. "
         .formatted(
@@ -128,7 +130,7 @@ public final class LossAccount {
             proven,
             atMost > proven
                 ? ", perhaps up to " + atMost
-                : tried.flatMap(RestoreTry::replayed).map(LossAccount::withLog).orElse(""));
+                : tried.flatMap(RestoreTry::replayed).map(log -> end("its", log)).orElse(""));
   }
 
   private static boolean isToppedUp(RecoveryRecord record) {
@@ -145,8 +147,8 @@ public final class LossAccount {
     return wal ? " without its log," : "";
   }
 
-  private static String withLog(Replayed log) {
-    return log.stoppedBy().isPresent() ? ", where its log has a gap" : ", where its log ends";
+  private static String end(String whose, Replayed log) {
+    return ", where %s log %s".formatted(whose, log.stoppedBy().isPresent() ? "has a gap" : "ends");
   }
 
   private static String whyNotNewest(RecoveryRecord record) {

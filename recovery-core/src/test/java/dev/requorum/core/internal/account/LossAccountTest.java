@@ -156,7 +156,8 @@ class LossAccountTest {
   void replayed(long revision, String gap, long retained, long lost, String message) {
     var log = new Replayed(revision, Optional.empty(), Optional.ofNullable(gap));
 
-    DataLoss loss = account(Look.of(""), RESTORE, 1050, tried -> tried.replaying(Optional.of(log)));
+    RecoveryPlan plan = with(RESTORE, "backup", Optional.of(Recorded.backup(1)));
+    DataLoss loss = account(Look.of(""), plan, 1050, tried -> tried.replaying(Optional.of(log)));
 
     assertThat(loss).extracting("retainedRevision", "lostAtLeast").containsExactly(retained, lost);
     assertSays(loss.message(), message);

@@ -10,6 +10,8 @@ import dev.requorum.core.Decision;
 import dev.requorum.core.Observation;
 import dev.requorum.core.internal.account.LossAccount;
 import dev.requorum.core.model.Look;
+import dev.requorum.core.model.Loss;
+import dev.requorum.core.model.Operator;
 import dev.requorum.core.model.Recorded;
 import dev.requorum.core.model.Table;
 import dev.requorum.ports.Reason;
@@ -23,6 +25,8 @@ import dev.requorum.ports.record.RestoreTry;
 import dev.requorum.ports.record.Step;
 import dev.requorum.ports.record.Strategy;
 import dev.requorum.ports.record.TopUp;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.DisplayName;
@@ -277,6 +281,35 @@ class SurvivorTopUpTest {
   }
 
   @Test
+  @DisplayName("is looked for once in a whole recovery: when the restore is ordered")
+  void lookedFor() {
+    Operator plain = Loss.TWO_VOLUMES.strike();
+    plain.world().by(Strategy.RESTORE);
+    List<String> calls = new ArrayList<>();
+
+    plain
+        .through(
+            call -> {
+              calls.add(call.name());
+              return call.name().equals("log")
+                  ? Look.of("log of: first").seen().log()
+                  : call.proceed();
+            })
+        .untilSteady();
+
+    assertThat(calls).containsOnlyOnce("log");
+    assertThat(
+            plain
+                .world()
+                .record()
+                .incident()
+                .flatMap(Incident::restore)
+                .flatMap(RestoreTry::topUp)
+                .map(TopUp::timeline))
+        .contains(LOG.timeline());
+  }
+
+  @Test
   @DisplayName("is said to be left out if Kubernetes has refused a pod that reads it")
   void refused() {
     Decision decision = stopped("restored; 2 disk whole").decide(trying(PLAN, 1, LOG));
@@ -290,8 +323,8 @@ class SurvivorTopUpTest {
    */
   @Table(
       """
-      47 |     |      |     | 47 | 0 | The cluster was rebuilt from demo-2 and the continuous log, and has all keys up to revision 47, where its log ends. Later writes may be lost, though no member was seen at a later revision
-      43 | gap |      |     | 43 | 2 | ...up to revision 43, where its log has a gap. Of the later writes, at least 2 revisions are lost
+      47 |     |      |     | 47 | 0 | The cluster was rebuilt from demo-2 and the continuous log, and has all keys up to revision 47, where that log ends. Later writes may be lost, though no member was seen at a later revision
+      43 | gap |      |     | 43 | 2 | ...up to revision 43, where that log has a gap. Of the later writes, at least 2 revisions are lost
          |     | dead |     | 40 | 5 | The cluster was rebuilt from demo-2 without the continuous log, and has everything up to revision 40. Of the later...
          |     | dead | bad | 40 | 5 | ...from demo-2 without either log, and has...
       """)
