@@ -124,7 +124,9 @@ final class AuditedRecords implements RecoveryRecords, Announcer {
         epoch.lostWrites > 0 && sessionsLive, "%s lost writes, and kept the sessions", epoch);
     long kept = told.retainedRevision();
     long began = epoch.origin.orElseThrow().retained();
-    boolean exact = incident.plan().flatMap(RecoveryPlan::backup).isPresent();
+    boolean exact =
+        incident.plan().flatMap(RecoveryPlan::backup).isPresent()
+            || incident.restore().flatMap(RestoreTry::replayed).isPresent();
     boolean untrue = exact ? kept != began : kept > began;
     world.forbid(untrue, "told to keep revision %d, but %s began at %d", kept, epoch, began);
     long lost = Math.max(0, epoch.committedBefore - kept + epoch.raised - told.revisionBump());

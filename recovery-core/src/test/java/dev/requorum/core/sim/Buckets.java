@@ -2,12 +2,14 @@ package dev.requorum.core.sim;
 
 import dev.requorum.core.backup.BackupName;
 import dev.requorum.core.backup.Retention;
+import dev.requorum.ports.Copy;
 import dev.requorum.ports.backup.BackupOrder;
 import dev.requorum.ports.backup.BackupPlace;
 import dev.requorum.ports.backup.BackupRecord;
 import dev.requorum.ports.backup.StoredBackup;
 import dev.requorum.ports.kubernetes.RestoreView.Cause;
 import dev.requorum.ports.record.Backup;
+import dev.requorum.ports.record.Replayed;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -34,6 +36,9 @@ final class Buckets {
 
   /** By the names of the backups, including those that were deleted. */
   final Map<String, DataDir> content = new HashMap<>();
+
+  /** As their descriptions name them. */
+  private final Map<String, String> timelines = new HashMap<>();
 
   final Set<String> damaged = new HashSet<>();
 
@@ -92,7 +97,10 @@ final class Buckets {
   StoredBackup store(BackupOrder order, DataDir snapshot) {
     BackupName name = new BackupName(DIRECTORY, order.at(), snapshot.revision);
     Backup backup = new Backup(name.snapshot(), order.at(), snapshot.revision);
-    StoredBackup stored = store(backup, name.files(), snapshot, order.place());
+    StoredBackup stored =
+        Copy.with(
+            store(backup, name.files(), snapshot, order.place()), "timeline", order.timeline());
+    order.timeline().ifPresent(timeline -> timelines.put(backup.name(), timeline));
     Set<String> left = files(order.place());
     for (String file : new Retention(order.retention()).expired(left, name)) {
       world.report.count("files of old backups deleted");
@@ -132,6 +140,7 @@ final class Buckets {
   void vanish() {
     vanished.add(current);
     files(current).clear();
+    world.logs.vanish(current);
   }
 
   /** Why the backup or copy of this name cannot be restored; empty if it can. */
@@ -141,6 +150,15 @@ final class Buckets {
       return Optional.of(Cause.BACKUP_MISSING);
     }
     return damaged.contains(source.file()) ? Optional.of(Cause.BACKUP_DAMAGED) : Optional.empty();
+  }
+
+  /**
+   * Replays the log that continues the backup or copy of this name; empty if it names no timeline.
+   */
+  Optional<Replayed> replay(String name, DataDir copy) {
+    BackupRecord.Source source = record.source(name);
+    return Optional.ofNullable(timelines.get(source.file()))
+        .map(timeline -> world.logs.replay(copy, source.place().orElse(current), timeline));
   }
 
   DataDir contentOf(String name) {

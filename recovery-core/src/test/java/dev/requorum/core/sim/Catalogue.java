@@ -333,6 +333,24 @@ final class Catalogue {
             "a rebuild that loses writes keeps the leases of sessions",
             "internal.rebuild.Sessions",
             "recovery().longestSession();",
-            "recovery().longestSession().filter(Duration::isZero);"));
+            "recovery().longestSession().filter(Duration::isZero);"),
+        new PlantedBug(
+            "any timeline",
+            "a survivor is topped up from the log on record, even if that is from before a rebuild",
+            "internal.rebuild.SurvivorTopUp",
+            "log.isOf(context.known.dataDirectory())",
+            "true"),
+        new PlantedBug(
+            "log believed",
+            "the account names the end of the log on record, not the revision that was replayed",
+            "internal.account.LossAccount",
+            ".map(Replayed::revision)",
+            ".map(any -> Math.max(survivor.revision(), reached(record).max().orElse(0)))"),
+        new PlantedBug(
+            "log required",
+            "a top-up that fails is tried again and again",
+            "internal.rebuild.FailedRestore",
+            "if (SurvivorTopUp.fails(pod, tried)) {",
+            "if (pod == null) {"));
   }
 }

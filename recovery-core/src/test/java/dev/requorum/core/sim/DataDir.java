@@ -190,6 +190,16 @@ final class DataDir {
     }
   }
 
+  /** Keeps only so many entries, all of which its database has. */
+  void cutTo(int size) {
+    truncate(size);
+    commit = size;
+    revision =
+        base.map(Base::revision).orElse(revision)
+            + log.stream().filter(one -> one.write() >= 0).count();
+    flush();
+  }
+
   /** Takes over so many entries of the leader's log. False if that would undo a commit. */
   @SuppressWarnings("ReferenceEquality") // Two logs agree only where they hold the same object.
   boolean follow(DataDir leader, int most) {

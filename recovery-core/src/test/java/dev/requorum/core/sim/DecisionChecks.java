@@ -153,6 +153,7 @@ final class DecisionChecks {
     world.report.count("starts from a backup");
     BitSet later = (BitSet) world.durability.newest.required.clone();
     later.andNot(world.buckets.contentOf(backup.name()).flushedWrites());
+    world.kube.restore.ifPresent(pod -> later.andNot(pod.writes));
     Predicate<DataDir> hasLater = data -> !data.databaseDamaged && data.writes.intersects(later);
     Stream<Claim> claims = approved ? volumesOfMembers() : world.kube.claimsWithVolume();
     boolean left =

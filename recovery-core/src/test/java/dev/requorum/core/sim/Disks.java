@@ -9,6 +9,7 @@ import dev.requorum.ports.kubernetes.VolumeMarks;
 import dev.requorum.ports.kubernetes.VolumeMarks.KeptDirectory;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.RecoveryRecord;
+import dev.requorum.ports.record.Replayed;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -81,6 +82,11 @@ final class Disks {
       pod.cause = Cause.DRAIN_FAILED;
       return Optional.of("the log cannot be applied");
     }
+    if (!killed && pod.logLocation.isPresent() && world.logs.topUpsCrash) {
+      world.report.count("top-ups that crashed");
+      pod.cause = Cause.TOP_UP_FAILED;
+      return Optional.of("out of memory");
+    }
     if (from.databaseDamaged && !forces) {
       return Optional.of("invalid database");
     }
@@ -99,22 +105,41 @@ final class Disks {
     if (open) {
       claim.torn.add(to);
     }
+    make(pod, from);
+    return Optional.empty();
+  }
+
+  private void make(RestorePod pod, DataDir from) {
+    RestoreOrder order = pod.order;
     DataDir copy = from.copy();
     if (order.drains()) {
       world.report.count("logs drained");
       copy.commitTo(copy.log.size());
       copy.flush();
     }
-    claim.directories.put(
-        to,
-        forces
-            ? copy
-            : newCluster(copy, order.drains() ? from.revision : from.flushedRevision, order));
+    pod.replayed =
+        order
+            .backup()
+            .flatMap(name -> world.buckets.replay(name, copy))
+            .or(
+                () ->
+                    pod.logLocation.map(
+                        location ->
+                            world.logs.topUp(
+                                copy, from, location, order.timeline().orElseThrow())));
+    pod.writes = copy.flushedWrites();
+    long committed =
+        pod.replayed
+            .filter(log -> log.receivedAt().isPresent())
+            .map(Replayed::revision)
+            .orElse(order.drains() ? from.revision : from.flushedRevision);
+    pod.claim.directories.put(
+        order.directory(),
+        order.newCluster().isEmpty() ? copy : newCluster(copy, committed, order));
     world.durability.offered(order.directory(), from);
     if (order.longestSession().isPresent()) {
-      world.durability.withoutSessions.add(to);
+      world.durability.withoutSessions.add(order.directory());
     }
-    return Optional.empty();
   }
 
   /** Up to the revision {@code committed}, the data is what clients were told. */

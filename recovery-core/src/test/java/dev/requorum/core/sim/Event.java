@@ -120,6 +120,25 @@ record Event(Kind kind, int a, int b, int c) {
     CHANGE_BUCKET(
         "backups are to be stored in bucket %d", (w, e) -> w.buckets.current = Buckets.place(e.a)),
     LOSE_BUCKET("the bucket is deleted", (w, e) -> w.buckets.vanish()),
+    KEEP_LOG("the owner asks for backups and a continuous log", (w, e) -> w.keepLog()),
+    UNTIL_LOG(
+        e -> e.who() + " takes turns until the pod of the log follows a member",
+        (w, e) -> w.operator(e.a).stepUntil(w.shippers::follows)),
+    KILL_LOG("the pod of the log is killed", (w, e) -> w.shippers.kill()),
+    POWER_OFF_LOG(
+        "the machine with the pod of the log loses power",
+        (w, e) -> w.shippers.machine().ifPresent(w.kubelets::powerOff)),
+    CUT_OFF_LOG(
+        "the machine with the pod of the log does not reach the API server",
+        (w, e) -> w.shippers.machine().ifPresent(one -> w.net.cut(one.place, Network.API))),
+    OVERTAKE_LOG("a compaction overtakes the log", (w, e) -> w.shippers.overtake()),
+    LOSE_SEGMENT(
+        "the revision of the log that has %d later ones is deleted", (w, e) -> w.logs.lose(e.a)),
+    SILENCE_BUCKET(
+        "the bucket neither takes nor gives a segment in time", (w, e) -> w.logs.silent = true),
+    WAKE_BUCKET("the bucket takes and gives segments", (w, e) -> w.logs.silent = false),
+    CRASH_TOP_UPS("each container that tops up crashes", (w, e) -> w.logs.topUpsCrash = true),
+    CHANGE_USERS("a user of etcd is changed", (w, e) -> w.shippers.revisionOfUsers++),
     FRAGMENT("the databases have much free space", (w, e) -> fragment(w)),
     UNTIL_DEFRAGMENTATION(
         e -> e.who() + " takes turns until a member is defragmented",

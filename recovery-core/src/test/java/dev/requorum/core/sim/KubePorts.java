@@ -3,9 +3,11 @@ package dev.requorum.core.sim;
 import static dev.requorum.ports.Outcome.done;
 import static dev.requorum.ports.Outcome.refused;
 
+import dev.requorum.core.backup.ContinuousLog;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Fact;
 import dev.requorum.ports.Outcome;
+import dev.requorum.ports.backup.LogRecord;
 import dev.requorum.ports.kubernetes.InitialCluster;
 import dev.requorum.ports.kubernetes.OrdinalWindow;
 import dev.requorum.ports.kubernetes.PersistentVolumeView;
@@ -198,7 +200,7 @@ record KubePorts(World world, ControlPlane kube, OperatorProcess operator)
       used.add(volume.claimUid);
     }
     Optional<Remains> remains = Optional.empty();
-    List<Backup> backups = world.buckets.remembered();
+    List<Backup> backups = ContinuousLog.forRebuild(world.buckets.record, world.logs.record);
     Map<String, String> copies = world.buckets.record.copies(world.buckets.current);
     for (int i = backups.size() - 1; i >= 0; i--) {
       Optional<String> copy = Optional.ofNullable(copies.get(backups.get(i).name()));
@@ -208,6 +210,11 @@ record KubePorts(World world, ControlPlane kube, OperatorProcess operator)
     return remains
         .map(found -> kube.fact(WorkloadPart.VOLUMES, found))
         .orElse(Fact.known(Remains.nothing()));
+  }
+
+  @Override
+  public Fact<Optional<LogRecord.Chain>> log(ClusterRef cluster) {
+    return Fact.known(world.logs.chain());
   }
 
   @Override
@@ -237,7 +244,10 @@ record KubePorts(World world, ControlPlane kube, OperatorProcess operator)
     }
     world.rebuildChecks.restores(operator, order.survivor());
     String uid = kube.nextUid("uid");
-    kube.restore = Optional.of(new RestorePod(order, uid, kube.ensureClaim(order.survivor())));
+    RestorePod pod = new RestorePod(order, uid, kube.ensureClaim(order.survivor()));
+    pod.logLocation =
+        order.timeline().flatMap(any -> world.logs.chain()).map(LogRecord.Chain::location);
+    kube.restore = Optional.of(pod);
     return done();
   }
 

@@ -49,12 +49,15 @@ record LivenessChecks(World world) {
   }
 
   /**
-   * A healthy cluster gets its backup and its new CA. No pod is restarted during an alarm, while
-   * voters differ, or while its claim would go with it.
+   * A healthy cluster gets its backup, its log and its new CA. No pod is restarted during an alarm,
+   * while voters differ, or while its claim would go with it.
    */
   private Optional<String> unfinishedUpkeep() {
     if (world.backsUp && !world.backupChecks.backedUp) {
       return Optional.of("the cluster has no recent backup");
+    }
+    if (world.keepsLog && !logIsCurrent()) {
+      return Optional.of("the log does not get on");
     }
     boolean restarts =
         world.etcd.alarms.isEmpty()
@@ -65,6 +68,19 @@ record LivenessChecks(World world) {
         : Optional.empty();
   }
 
+  /** The record may be a minute behind, and a story has at most one write a second. */
+  private boolean logIsCurrent() {
+    long revision = world.leaders().get(0).data.revision;
+    return world.shippers.follows()
+        && world
+            .logs
+            .chain()
+            .filter(
+                log ->
+                    !log.ended() && log.isOf(world.directory()) && log.revision() >= revision - 60)
+            .isPresent();
+  }
+
   private void endAllFaults() {
     world.net.healAll();
     world.etcd.expired = false;
@@ -72,6 +88,7 @@ record LivenessChecks(World world) {
     world.kube.refusesPods = false;
     world.disks.restoresKilled = 0;
     world.buckets.vanished.clear();
+    world.logs.silent = false;
     world.keepsLooks = false;
     world.chosen = Optional.empty();
     for (Machine machine : world.kube.machines) {

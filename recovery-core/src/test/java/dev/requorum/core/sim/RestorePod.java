@@ -4,6 +4,8 @@ import dev.requorum.ports.kubernetes.RestoreOrder;
 import dev.requorum.ports.kubernetes.RestoreView;
 import dev.requorum.ports.kubernetes.RestoreView.Cause;
 import dev.requorum.ports.kubernetes.RestoreView.State;
+import dev.requorum.ports.record.Replayed;
+import java.util.BitSet;
 import java.util.Optional;
 import java.util.OptionalInt;
 
@@ -16,6 +18,15 @@ final class RestorePod extends Pod {
   final RestoreOrder order;
   int deletions;
   Cause cause = Cause.OTHER;
+
+  /** Those of the directory that it has made. */
+  BitSet writes = new BitSet();
+
+  Optional<Replayed> replayed = Optional.empty();
+
+  /** Where it reads the log from which it tops up; empty if it does not. */
+  Optional<String> logLocation = Optional.empty();
+
   private State state = State.UNDER_WAY;
 
   RestorePod(RestoreOrder order, String uid, Claim claim) {
@@ -46,6 +57,8 @@ final class RestorePod extends Pod {
         order.drains(),
         state == State.SUCCEEDED && order.longestSession().isPresent()
             ? OptionalInt.of(SESSIONS)
-            : OptionalInt.empty());
+            : OptionalInt.empty(),
+        replayed,
+        logLocation.isPresent());
   }
 }

@@ -104,7 +104,7 @@ public final class Simulator {
     return report;
   }
 
-  private static void begin(World world, OperatorProcess operator) {
+  static void begin(World world, OperatorProcess operator) {
     for (int turn = 0; turn < TURNS_TO_BEGIN && !isSteady(world); turn++) {
       operator.step();
     }

@@ -12,7 +12,7 @@ import java.util.SplittableRandom;
  * Makes a story of a seed: calm, faults that cost the quorum, and more while it comes back. The
  * story of a negative seed ends with the loss of all volumes, and with trouble in the restore of a
  * backup. One story in five also has {@link UpkeepScenarios}. In three of four the operator reads
- * disks, and half of these have {@link DiskScenarios}.
+ * disks, and half of these have {@link DiskScenarios}. One in four has {@link LogScenarios}.
  */
 final class StoryGenerator {
 
@@ -52,6 +52,12 @@ final class StoryGenerator {
         new DiskScenarios(new StoryBuilder(disks.chance(), story.setup(), damage)).play();
         story.events().addAll(disks.onceIn(3) ? story.events().size() : 1, damage);
       }
+    }
+    StoryBuilder log =
+        new StoryBuilder(
+            new SplittableRandom(Long.rotateLeft(~seed, 17)), story.setup(), story.events());
+    if (log.onceIn(4)) {
+      new LogScenarios(log).play();
     }
     return new Story(seed, story.setup(), story.events());
   }

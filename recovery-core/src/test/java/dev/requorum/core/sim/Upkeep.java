@@ -3,6 +3,8 @@ package dev.requorum.core.sim;
 import dev.requorum.core.backup.BackupEngine;
 import dev.requorum.core.backup.BackupGoal;
 import dev.requorum.core.backup.BackupTurn;
+import dev.requorum.core.backup.LogDecision;
+import dev.requorum.core.backup.LogEngine;
 import dev.requorum.core.database.DatabaseUpkeep;
 import dev.requorum.core.database.UpkeepGoal;
 import dev.requorum.core.database.UpkeepStep;
@@ -13,6 +15,8 @@ import dev.requorum.core.trust.OwnCa;
 import dev.requorum.ports.Fact;
 import dev.requorum.ports.backup.BackupPods;
 import dev.requorum.ports.backup.BackupRecord;
+import dev.requorum.ports.backup.LogPods;
+import dev.requorum.ports.backup.LogRecord;
 import dev.requorum.ports.etcd.Membership;
 import dev.requorum.ports.kubernetes.Workload;
 import java.time.Duration;
@@ -24,12 +28,14 @@ import java.util.Optional;
 
 /**
  * What one process of the operator does around the turns of its engine, in the order of the real
- * one: the CA before a turn, and backups and defragmentation after it. A subject is played once the
- * story has asked for it.
+ * one: the CA before a turn, and backups, the log and defragmentation after it. A subject is played
+ * once the story has asked for it.
  */
 final class Upkeep {
 
   static final Duration EVERY = Duration.ofSeconds(24);
+
+  private static final Duration LOG_EVERY = Duration.ofSeconds(3);
 
   private final World world;
   private final OperatorProcess operator;
@@ -99,12 +105,13 @@ final class Upkeep {
   /** Returns whether work is under way, for which the next turn comes soon. */
   boolean afterTurn(Turn turn) {
     boolean backingUp = world.backsUp && backUp(turn);
+    boolean logChanges = world.keepsLog && keepLog(turn);
     Optional<UpkeepStep> step =
         world.defragments
             ? databases.advance(UpkeepGoal.DEFAULT, turn, !backingUp)
             : Optional.empty();
     step.ifPresent(one -> world.report.detail("%s", one.words()));
-    return backingUp || step.isPresent();
+    return backingUp || logChanges || step.isPresent();
   }
 
   private boolean backUp(Turn cluster) {
@@ -122,5 +129,27 @@ final class Upkeep {
       world.backupChecks.stored(stored, turn, cluster);
     }
     return turn.decision().isUnderWay();
+  }
+
+  private boolean keepLog(Turn cluster) {
+    if (!operator.reachesApiServer()) {
+      return false;
+    }
+    BackupRecord backups = world.buckets.record;
+    Optional<LogRecord> stored = world.logs.record;
+    LogDecision decision =
+        new LogEngine(operator.wrap(LogPods.class, world.shippers), clock)
+            .turn(goal(), Optional.of(LOG_EVERY), backups, stored, Optional.of(cluster));
+    if (!decision.next().equals(stored) || decision.start().isPresent()) {
+      world.report.detail(
+          "log: %s", decision.start().isPresent() ? decision.start() : decision.next());
+    }
+    if (operator.reachesApiServer()
+        && world.buckets.record.equals(backups)
+        && world.logs.record.equals(stored)) {
+      world.buckets.record = decision.backups();
+      world.logs.store(decision.next());
+    }
+    return decision.discard().isPresent() || !decision.backups().equals(backups);
   }
 }

@@ -55,6 +55,8 @@ final class World {
   final GrowthChecks growthChecks = new GrowthChecks(this);
   final Buckets buckets = new Buckets(this);
   final BackupTries tries = new BackupTries(this);
+  final StoredLogs logs = new StoredLogs(this);
+  final LogShippers shippers = new LogShippers(this);
   final Certificates certificates = new Certificates(this);
   final BackupChecks backupChecks;
   final List<Look> looks = new ArrayList<>();
@@ -72,6 +74,7 @@ final class World {
   RecoveryWish.Mode mode;
   Strategy strategy;
   boolean backsUp;
+  boolean keepsLog;
   boolean defragments;
   Optional<String> acknowledged = Optional.empty();
   Optional<String> approved = Optional.empty();
@@ -119,6 +122,11 @@ final class World {
         .comparingAfter(compareAfter);
   }
 
+  void keepLog() {
+    backsUp = true;
+    keepsLog = true;
+  }
+
   void acknowledgeLoss() {
     acknowledged = unacknowledged().findFirst().or(() -> acknowledged);
   }
@@ -158,6 +166,7 @@ final class World {
       write();
     }
     tries.second();
+    shippers.second();
     if (certificates.askedSince.isPresent()) {
       certificates.second();
     }

@@ -1,0 +1,223 @@
+package dev.requorum.core.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.requorum.core.sim.Event.Kind;
+import dev.requorum.ports.record.DataLoss;
+import dev.requorum.ports.record.Incident;
+import dev.requorum.ports.record.Strategy;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.From;
+import net.jqwik.api.Label;
+import net.jqwik.api.Property;
+import net.jqwik.api.PropertyDefaults;
+import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
+import net.jqwik.api.constraints.IntRange;
+import net.jqwik.api.constraints.Size;
+import net.jqwik.api.lifecycle.AfterTry;
+
+@Label("A cluster with a continuous log")
+@PropertyDefaults(tries = 15)
+class LogProperties {
+
+  private static final int TURNS = 300;
+
+  private World world;
+
+  @AfterTry
+  void noHarmWasDone() {
+    assertThat(world.report.wrongs).isEmpty();
+  }
+
+  @Property
+  @Tag("L01")
+  @Tag("S06")
+  @Label(
+      "A survivor that was cut off, even as the leader, gets every acknowledged write, wherever the operator dies. The account names the last revision")
+  void toppedUp(
+      @ForAll @IntRange(max = 2) int survivor,
+      @ForAll @IntRange(min = 1, max = 5) int missed,
+      @ForAll boolean readsDisks,
+      @ForAll @IntRange(max = 40) int turn,
+      @ForAll Interruption.Point point) {
+    given(Strategy.RESTORE, readsDisks);
+    long latest = leaveBehind(survivor, missed);
+
+    loseAllBut(survivor);
+    IntStream.range(0, turn).forEach(any -> operator().step());
+    operator().interruption = Optional.of(new Interruption(point, true, Interruption.How.DIES, 1));
+    DataLoss loss = recovered(1);
+
+    assertThat(world.durability.newest.lostWrites).isZero();
+    assertThat(loss.retainedRevision()).isEqualTo(latest);
+    assertThat(loss.message()).contains("and the continuous log");
+  }
+
+  @Property
+  @Tag("L01")
+  @Tag("S20")
+  @Label(
+      "A bucket or a top-up that fails costs no attempt. The account says that the log was not used, and counts its revisions as lost")
+  void withoutIt(@ForAll @IntRange(min = 1, max = 5) int missed, @ForAll boolean crashes) {
+    given(Strategy.RESTORE, true);
+    leaveBehind(2, missed);
+
+    happens(crashes ? Kind.CRASH_TOP_UPS : Kind.SILENCE_BUCKET);
+    loseAllBut(2);
+    DataLoss loss = recovered(1);
+
+    assertThat(loss.lostAtLeast()).isEqualTo(missed);
+    assertThat(loss.message()).contains("without the continuous log");
+  }
+
+  @Property
+  @Tag("L02")
+  @Tag("S27")
+  @Label(
+      "If all volumes are lost, it comes back with the log up to its end or its first gap, and the account is exact")
+  void allLost(
+      @ForAll @IntRange(min = 4, max = 8) int writes,
+      @ForAll @IntRange(min = -1, max = 3) int gap) {
+    given(Strategy.RESTORE, true);
+    IntStream.range(0, writes).forEach(any -> world.write());
+    long latest = revision();
+    awaitLogged(latest);
+
+    loseAllBut(-1);
+    if (gap >= 0) {
+      world.logs.lose(gap);
+    }
+
+    long backedUp = world.buckets.remembered().get(0).revision();
+    long kept = backedUp < latest - gap ? latest - gap - 1 : latest;
+    assertThat(recovered(1))
+        .extracting(DataLoss::retainedRevision, DataLoss::lostAtLeast)
+        .containsExactly(kept, latest - kept);
+  }
+
+  @Property
+  @Tag("L02")
+  @Label(
+      "What ForceNewCluster has lost does not come back from the former log in a later rebuild, although its revisions fit")
+  void formerTimeline(@ForAll @IntRange(min = 1, max = 5) int missed) {
+    given(Strategy.FORCE_NEW_CLUSTER, true);
+    long kept = leaveBehind(2, missed) - missed;
+    loseAllBut(2);
+    world.buckets.vanished.add(world.buckets.current); // no backup begins another log
+    recovered(1);
+
+    world.strategy = Strategy.RESTORE;
+    until(world::isWhole);
+    loseAllBut(2);
+
+    assertThat(recovered(2).retainedRevision()).isEqualTo(kept);
+    assertThat(world.report.times("revisions replayed")).isZero();
+  }
+
+  @Property
+  @Tag("L03")
+  @Label(
+      "Whatever becomes of its pod or its bucket, the log goes on or begins again, and its record never claims a revision that was not stored")
+  void goesOn(@ForAll @Size(min = 1, max = 4) List<@From("faults") Kind> faults) {
+    given(Strategy.RESTORE, false);
+
+    for (Kind fault : faults) {
+      world.write();
+      happens(fault);
+      world.write();
+      operator().step();
+    }
+    new LivenessChecks(world).play();
+    world.write();
+
+    awaitLogged(revision());
+  }
+
+  @Provide
+  Arbitrary<Kind> faults() {
+    return Arbitraries.of(
+        Kind.KILL_LOG,
+        Kind.POWER_OFF_LOG,
+        Kind.CUT_OFF_LOG,
+        Kind.OVERTAKE_LOG,
+        Kind.SILENCE_BUCKET,
+        Kind.LOSE_BUCKET,
+        Kind.CHANGE_BUCKET,
+        Kind.CHANGE_USERS);
+  }
+
+  private void given(Strategy strategy, boolean readsDisks) {
+    world = new World(Setup.quiet(3, Volume.Kind.LOCAL), 1, new Report(false));
+    world.strategy = strategy;
+    world.readsDisks = readsDisks;
+    Simulator.begin(world, operator());
+    world.keepLog();
+    world.write();
+    until(world.shippers::follows);
+  }
+
+  /** Returns the last acknowledged revision, which is on record as stored. */
+  private long leaveBehind(int member, int missed) {
+    world.net.partition(1 << member, Network.MACHINES);
+    world
+        .running()
+        .filter(one -> one.leads && one.machine.place == member)
+        .forEach(one -> one.data.write(Short.MAX_VALUE));
+    until(() -> !world.leaders().isEmpty());
+    IntStream.range(0, missed).forEach(any -> assertThat(world.write()).isTrue());
+    awaitLogged(revision());
+    return revision();
+  }
+
+  private void loseAllBut(int survivor) {
+    IntStream.range(0, 3)
+        .filter(one -> one != survivor)
+        .forEach(one -> world.member(one).loseVolume());
+    world.second();
+    world.net.healAll();
+  }
+
+  private DataLoss recovered(int attempts) {
+    until(() -> world.record().attempts() >= attempts && world.record().ongoing().isEmpty());
+    assertThat(world.record().attempts()).isEqualTo(attempts);
+    return world.record().incident().flatMap(Incident::dataLoss).orElseThrow();
+  }
+
+  private void awaitLogged(long revision) {
+    until(
+        () ->
+            world
+                .logs
+                .chain()
+                .filter(log -> !log.ended() && log.revision() == revision)
+                .isPresent());
+  }
+
+  private void until(BooleanSupplier reached) {
+    for (int turn = 0; turn < TURNS && !reached.getAsBoolean(); turn++) {
+      operator().step();
+    }
+    assertThat(reached.getAsBoolean())
+        .as(() -> operator().last.message() + world.record().attempts())
+        .isTrue();
+  }
+
+  private void happens(Kind kind) {
+    Event.of(kind, 1).happenTo(world);
+  }
+
+  private long revision() {
+    return world.leaders().get(0).data.revision;
+  }
+
+  private OperatorProcess operator() {
+    return world.operator(0);
+  }
+}

@@ -1,0 +1,65 @@
+package dev.requorum.core.sim;
+
+import dev.requorum.core.sim.Event.Kind;
+import dev.requorum.ports.record.Step;
+import java.util.Collections;
+import java.util.List;
+
+/**
+ * Adds a continuous log to a story: a chapter of its own at the start, in which a member may fall
+ * behind and survive, and faults of the log's pod and of the bucket at any later moment.
+ */
+record LogScenarios(StoryBuilder story) {
+
+  void play() {
+    int start = story.events().get(0).kind() == Kind.READ_DISKS ? 1 : 0;
+    List<Event> rest = story.events().subList(start, story.events().size());
+    List<Event> later = List.copyOf(rest);
+    rest.clear();
+    story.event(Kind.KEEP_LOG);
+    story.event(Kind.UNTIL_LOG, 0);
+    story.turns(story.below(10), 2);
+    for (int losses = story.setup().size() > 2 ? story.below(3) : 0; losses > 0; losses--) {
+      leaveBehind();
+    }
+    for (Event event : later) {
+      if (story.onceIn(50)) {
+        trouble();
+      }
+      story.events().add(event);
+    }
+  }
+
+  /** If that member led, it takes writes that are never committed. */
+  private void leaveBehind() {
+    int survivor = story.member();
+    story.event(Kind.SPLIT, 1 << story.machine(survivor));
+    story.each(Kind.WRITE, Collections.nCopies(story.below(3), 0));
+    story.turns(1 + story.below(8), 0);
+    story.each(Kind.WRITE, Collections.nCopies(story.below(3), 0));
+    if (story.onceIn(3)) {
+      trouble();
+    }
+    story.each(
+        Kind.LOSE_VOLUME, story.everybody().stream().filter(one -> one != survivor).toList());
+    story.event(Kind.HEAL_ALL);
+    story.event(Kind.UNTIL, 0, Step.values().length, 60);
+    story.turns(story.below(40), story.onceIn(2) ? 0 : 5);
+  }
+
+  private void trouble() {
+    switch (story.below(11)) {
+      case 0 -> story.event(Kind.KILL_LOG);
+      case 1 -> story.event(Kind.POWER_OFF_LOG);
+      case 2 -> story.event(Kind.CUT_OFF_LOG);
+      case 3 -> story.event(Kind.OVERTAKE_LOG);
+      case 4 -> story.event(Kind.LOSE_SEGMENT, story.below(6));
+      case 5 -> story.event(Kind.SILENCE_BUCKET);
+      case 6 -> story.event(Kind.WAKE_BUCKET);
+      case 7 -> story.event(Kind.CRASH_TOP_UPS);
+      case 8 -> story.event(Kind.CHANGE_USERS);
+      case 9 -> story.event(Kind.CHANGE_BUCKET, story.below(3));
+      default -> story.event(Kind.LOSE_BUCKET);
+    }
+  }
+}

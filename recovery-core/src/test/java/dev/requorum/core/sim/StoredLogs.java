@@ -1,0 +1,200 @@
+package dev.requorum.core.sim;
+
+import dev.requorum.ports.backup.BackupPlace;
+import dev.requorum.ports.backup.LogRecord;
+import dev.requorum.ports.record.Replayed;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+
+/** The continuous logs in all buckets, and what the pod of a restore makes of them. */
+final class StoredLogs {
+
+  /**
+   * One revision. A real one has only the write: the rest is for the checks.
+   *
+   * @param history stands for all writes up to and including this one
+   */
+  record Revision(long number, int write, long history, Epoch epoch) {}
+
+  private record Directory(String location, String timeline) {}
+
+  /** As it is stored in the status. */
+  Optional<LogRecord> record = Optional.empty();
+
+  /** Whether the buckets answer nobody who stores or reads a log. */
+  boolean silent;
+
+  /** Whether the container that tops up runs out of memory. */
+  boolean topUpsCrash;
+
+  private final Map<Directory, NavigableMap<Long, Revision>> files = new HashMap<>();
+  private final Map<Directory, Set<Long>> everStored = new HashMap<>();
+  private final World world;
+
+  StoredLogs(World world) {
+    this.world = world;
+  }
+
+  Optional<LogRecord.Chain> chain() {
+    return record.flatMap(LogRecord::chain);
+  }
+
+  /** The revisions that this data has applied since its base. */
+  static NavigableMap<Long, Revision> revisionsOf(DataDir data) {
+    DataDir.Base base = data.base.orElseThrow();
+    NavigableMap<Long, Revision> all = new TreeMap<>();
+    long history = history(base.writes());
+    for (DataDir.Entry entry : data.log.subList(0, data.commit)) {
+      if (entry.write() >= 0) {
+        history += mixed(entry.write());
+        long number = base.revision() + all.size() + 1;
+        all.put(number, new Revision(number, entry.write(), history, data.epoch));
+      }
+    }
+    return all;
+  }
+
+  private static long history(BitSet writes) {
+    return writes.stream().mapToLong(StoredLogs::mixed).sum();
+  }
+
+  private static long mixed(int write) {
+    return new SplittableRandom(write).nextLong();
+  }
+
+  /** Returns whether the bucket took them. */
+  boolean add(BackupPlace place, String timeline, List<Revision> segment) {
+    if (silent || world.buckets.vanished.contains(place)) {
+      return false;
+    }
+    world.report.count("segments");
+    Directory directory = new Directory(place.location(), timeline);
+    for (Revision one : segment) {
+      filesIn(directory).putIfAbsent(one.number(), one);
+      everStored.computeIfAbsent(directory, any -> new HashSet<>()).add(one.number());
+    }
+    return true;
+  }
+
+  private NavigableMap<Long, Revision> filesIn(Directory directory) {
+    return files.computeIfAbsent(directory, any -> new TreeMap<>());
+  }
+
+  void vanish(BackupPlace place) {
+    files.keySet().removeIf(one -> one.location().equals(place.location()));
+  }
+
+  /** Deletes the revision that has so many later ones in the log on record. */
+  void lose(int later) {
+    chain()
+        .map(chain -> filesIn(new Directory(chain.location(), chain.timeline())))
+        .ifPresent(log -> log.remove(log.isEmpty() ? 0 : log.lastKey() - later));
+  }
+
+  /** An operator stores the record. */
+  void store(Optional<LogRecord> next) {
+    Optional<LogRecord.Chain> before = chain();
+    record = next;
+    for (LogRecord.Chain chain :
+        chain().filter(one -> !before.equals(Optional.of(one))).stream().toList()) {
+      Set<Long> stored =
+          everStored.getOrDefault(new Directory(chain.location(), chain.timeline()), Set.of());
+      for (long revision = chain.revision(); revision > chain.after(); revision--) {
+        if (!stored.contains(revision)) {
+          world.report.wrong(
+              "the record of the log claims revision %d, which was never stored", revision);
+          return;
+        }
+      }
+    }
+  }
+
+  /** Replays the log of a backup onto a copy of it. */
+  Replayed replay(DataDir copy, BackupPlace place, String timeline) {
+    NavigableMap<Long, Revision> log = filesIn(new Directory(place.location(), timeline));
+    return firstDifference(copy, log, copy.revision).isPresent()
+        ? new Replayed(copy.revision, Optional.empty(), Optional.of("log and backup differ"))
+        : append(copy, log, OptionalLong.empty());
+  }
+
+  /**
+   * Tops up a copy of a member's data, as the command of that name does.
+   *
+   * @param own the original, whose database has only what was committed
+   */
+  Replayed topUp(DataDir copy, DataDir own, String location, String timeline) {
+    NavigableMap<Long, Revision> log = filesIn(new Directory(location, timeline));
+    // The comparison would often hide it.
+    boolean former =
+        log.values().stream().anyMatch(one -> !one.epoch().isOrDescendsFrom(own.epoch));
+    world.forbid(former, "a survivor of %s was given the log of another timeline", own.epoch);
+    long end = own.flushedRevision;
+    while (log.containsKey(end + 1)) {
+      end++;
+    }
+    copy.cutTo(copy.flushed);
+    OptionalLong differsAt = firstDifference(copy, log.headMap(end, true), own.flushedRevision);
+    if (silent || differsAt.equals(OptionalLong.of(own.flushedRevision))) {
+      return new Replayed(
+          0,
+          Optional.empty(),
+          Optional.of(silent ? "the bucket is silent" : "log and member differ"));
+    }
+    if (differsAt.isPresent()) {
+      world.report.count("ends of deposed leaders replaced by the log");
+      copy.cutTo(own.flushed);
+    } else if (end <= copy.revision) {
+      return new Replayed(0, Optional.empty(), gapAfter(end, log));
+    }
+    world.report.count("survivors topped up");
+    return append(copy, log, differsAt);
+  }
+
+  private static OptionalLong firstDifference(DataDir data, Map<Long, Revision> log, long from) {
+    return revisionsOf(data).tailMap(from).values().stream()
+        .filter(own -> log.getOrDefault(own.number(), own).write() != own.write())
+        .mapToLong(Revision::number)
+        .findFirst();
+  }
+
+  private Replayed append(
+      DataDir data, NavigableMap<Long, Revision> log, OptionalLong replacedFrom) {
+    data.cutTo(data.flushed);
+    long began = data.revision;
+    long history = history(data.flushedWrites());
+    while (log.containsKey(data.revision + 1)) {
+      Revision next = log.get(data.revision + 1);
+      history += mixed(next.write());
+      // After ForceNewCluster a pod can go on in its timeline, if the survivor had all of that.
+      boolean continues = next.epoch().isOrDescendsFrom(data.epoch) && next.history() == history;
+      world.forbid(
+          !continues,
+          "replayed a log onto another timeline: revision %d of %s onto %s",
+          next.number(),
+          next.epoch(),
+          data.epoch);
+      data.write(next.write());
+      data.commitTo(data.log.size());
+    }
+    data.flush();
+    world.report.count("revisions replayed", data.revision - began);
+    return new Replayed(
+        data.revision,
+        Optional.of(world.now()).filter(any -> data.revision > began),
+        gapAfter(data.revision, log),
+        replacedFrom);
+  }
+
+  private static Optional<String> gapAfter(long revision, NavigableMap<Long, Revision> log) {
+    return Optional.ofNullable(log.higherKey(revision)).map(any -> "revisions are missing");
+  }
+}
