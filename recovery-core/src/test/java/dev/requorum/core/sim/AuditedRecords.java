@@ -59,7 +59,12 @@ final class AuditedRecords implements RecoveryRecords, Announcer {
       world.report.wrong("attempts went from %d to %d", before.attempts(), next.attempts());
     }
     if (committed) {
-      world.decisionChecks.committed(next.incident().orElseThrow());
+      Incident begun = next.incident().orElseThrow();
+      begun
+          .request()
+          .ifPresentOrElse(
+              any -> world.restores.committed(begun.plan().orElseThrow()),
+              () -> world.decisionChecks.committed(begun));
     }
     next.incident().ifPresent(incident -> auditProgress(before, incident));
     next.incidents().forEach(this::auditAccount);
@@ -81,7 +86,10 @@ final class AuditedRecords implements RecoveryRecords, Announcer {
     }
     boolean couldReturn = world.incident(now.id()).flatMap(Incident::noReturnAt).isEmpty();
     if (couldReturn && now.noReturnAt().isPresent()) {
-      now.plan().flatMap(RecoveryPlan::backup).ifPresent(world.decisionChecks::startsFrom);
+      now.plan()
+          .filter(RecoveryPlan::followsLossOfAllData)
+          .flatMap(RecoveryPlan::backup)
+          .ifPresent(world.decisionChecks::startsFrom);
     }
     boolean rebuilt = now.phase() == Phase.SCALING_OUT || now.phase() == Phase.COMPLETED;
     if (rebuilt && now.dataLoss().isEmpty()) {
@@ -103,6 +111,8 @@ final class AuditedRecords implements RecoveryRecords, Announcer {
       Optional<Epoch> life = world.durability.of(id);
       world.forbid(life.isEmpty(), "incident %s has an account, and nothing was rebuilt", id);
       life.ifPresent(epoch -> mustBeTrue(incident, epoch));
+      life.filter(any -> incident.request().isPresent())
+          .ifPresent(epoch -> world.restores.accounted(incident, epoch));
     }
   }
 

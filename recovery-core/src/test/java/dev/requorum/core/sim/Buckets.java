@@ -155,10 +155,10 @@ final class Buckets {
   /**
    * Replays the log that continues the backup or copy of this name; empty if it names no timeline.
    */
-  Optional<Replayed> replay(String name, DataDir copy) {
+  Optional<Replayed> replay(String name, DataDir copy, long upTo) {
     BackupRecord.Source source = record.source(name);
     return Optional.ofNullable(timelines.get(source.file()))
-        .map(timeline -> world.logs.replay(copy, source.place().orElse(current), timeline));
+        .map(timeline -> world.logs.replay(copy, source.place().orElse(current), timeline, upTo));
   }
 
   DataDir contentOf(String name) {

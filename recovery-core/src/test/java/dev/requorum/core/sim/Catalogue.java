@@ -85,8 +85,8 @@ final class Catalogue {
             "taken for healed",
             "a survivor that was forced and leads itself is taken for a quorum that came back",
             "internal.rebuild.Rebuild",
-            "if (context.isStarted() || context.assessment.verdict() != Verdict.QUORATE) {",
-            "if (context.assessment.verdict() != Verdict.QUORATE) {"),
+            "|| context.isStarted()",
+            ""),
         new PlantedBug(
             "never disarmed",
             "the flag stays in the template",
@@ -351,6 +351,24 @@ final class Catalogue {
             "a top-up that fails is tried again and again",
             "internal.rebuild.FailedRestore",
             "if (SurvivorTopUp.fails(pod, tried)) {",
-            "if (pod == null) {"));
+            "if (pod == null) {"),
+        new PlantedBug(
+            "unapproved restore",
+            "a requested restore begins without an approval",
+            "internal.plan.RestorePlan",
+            "plan.isApproved() && ",
+            ""),
+        new PlantedBug(
+            "restored again",
+            "a request that was called off begins again",
+            "internal.plan.RestorePlan",
+            "now.record().incidentOf(point.request()).isEmpty()",
+            "true"),
+        new PlantedBug(
+            "nothing kept",
+            "a requested restore does not keep the former data",
+            "internal.rebuild.Adoption",
+            "!context.plan.followsLossOfAllData()",
+            "context.plan.backup().isEmpty()"));
   }
 }

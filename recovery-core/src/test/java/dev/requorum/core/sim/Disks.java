@@ -7,7 +7,6 @@ import dev.requorum.ports.kubernetes.RestoreOrder;
 import dev.requorum.ports.kubernetes.RestoreView.Cause;
 import dev.requorum.ports.kubernetes.VolumeMarks;
 import dev.requorum.ports.kubernetes.VolumeMarks.KeptDirectory;
-import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.Replayed;
 import java.util.ArrayList;
@@ -102,11 +101,21 @@ final class Disks {
       claim.inPieces.add(to);
       return Optional.of("killed");
     }
+    if (order.upToRevision().isPresent() && !reaches(order, from.copy())) {
+      pod.cause = Cause.BACKUP_MISSING;
+      return Optional.of("the revision is not stored");
+    }
     if (open) {
       claim.torn.add(to);
     }
     make(pod, from);
     return Optional.empty();
+  }
+
+  private boolean reaches(RestoreOrder order, DataDir backup) {
+    long wanted = order.upToRevision().orElseThrow();
+    world.buckets.replay(order.backup().orElseThrow(), backup, wanted);
+    return backup.revision == wanted;
   }
 
   private void make(RestorePod pod, DataDir from) {
@@ -120,7 +129,9 @@ final class Disks {
     pod.replayed =
         order
             .backup()
-            .flatMap(name -> world.buckets.replay(name, copy))
+            .flatMap(
+                name ->
+                    world.buckets.replay(name, copy, order.upToRevision().orElse(Long.MAX_VALUE)))
             .or(
                 () ->
                     pod.logLocation.map(
@@ -174,7 +185,7 @@ final class Disks {
     Set<Optional<String>> unneeded = new HashSet<>();
     kept.forEach(one -> unneeded.add(one.directory()));
     kept.stream()
-        .filter(one -> world.incident(one.incident()).flatMap(Incident::acknowledgedAt).isEmpty())
+        .filter(one -> !world.record().isAcknowledged(one.incident(), Optional.empty()))
         .forEach(one -> unneeded.remove(one.directory()));
     if (!unneeded.isEmpty() && !world.leaders().isEmpty()) {
       world.report.count("former directories removed");

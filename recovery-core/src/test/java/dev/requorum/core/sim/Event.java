@@ -139,6 +139,13 @@ record Event(Kind kind, int a, int b, int c) {
     WAKE_BUCKET("the bucket takes and gives segments", (w, e) -> w.logs.silent = false),
     CRASH_TOP_UPS("each container that tops up crashes", (w, e) -> w.logs.topUpsCrash = true),
     CHANGE_USERS("a user of etcd is changed", (w, e) -> w.shippers.revisionOfUsers++),
+    ASK_RESTORE(
+        e ->
+            "a human asks for the backup that has %d later ones, and %d revisions of its log"
+                .formatted(e.a, e.b),
+        (w, e) -> w.restores.ask(e.a, e.b, w.now())),
+    APPROVE_RESTORE("a human approves the last request to go back", (w, e) -> w.restores.approve()),
+    DELETE_REQUESTS("somebody deletes the requests to go back", (w, e) -> w.restores.open.clear()),
     FRAGMENT("the databases have much free space", (w, e) -> fragment(w)),
     UNTIL_DEFRAGMENTATION(
         e -> e.who() + " takes turns until a member is defragmented",

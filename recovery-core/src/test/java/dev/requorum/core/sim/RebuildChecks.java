@@ -40,7 +40,9 @@ final class RebuildChecks {
       world.report.count("cuts of the StatefulSet");
       String act = "cut the StatefulSet to " + to;
       mustBeRecorded(act, World.CLUSTER.memberName(to.start()), incident -> true);
-      mustBeLost(act, operator);
+      if (to.replicas() > 0 || world.rebuilding().flatMap(Incident::request).isEmpty()) {
+        mustBeLost(act, operator);
+      }
     }
   }
 

@@ -152,6 +152,19 @@ public final class Sandbox {
     world.buckets.backUp(world.now().plus(clock));
   }
 
+  /** A human asks for the cluster to go back to its newest backup. */
+  public void askForRestore() {
+    world.restores.ask(0, 0, world.now().plus(clock));
+  }
+
+  public void approveRestore() {
+    world.restores.approve();
+  }
+
+  public void deleteRestoreRequests() {
+    world.restores.open.clear();
+  }
+
   /** Damages the backup that has so many later ones. */
   public void damageBackup(int later) {
     world.buckets.damage(later);

@@ -119,8 +119,9 @@ final class StoredLogs {
   }
 
   /** Replays the log of a backup onto a copy of it. */
-  Replayed replay(DataDir copy, BackupPlace place, String timeline) {
-    NavigableMap<Long, Revision> log = filesIn(new Directory(place.location(), timeline));
+  Replayed replay(DataDir copy, BackupPlace place, String timeline, long upTo) {
+    NavigableMap<Long, Revision> log =
+        filesIn(new Directory(place.location(), timeline)).headMap(upTo, true);
     return firstDifference(copy, log, copy.revision).isPresent()
         ? new Replayed(copy.revision, Optional.empty(), Optional.of("log and backup differ"))
         : append(copy, log, OptionalLong.empty());

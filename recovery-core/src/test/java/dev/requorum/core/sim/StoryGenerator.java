@@ -12,7 +12,8 @@ import java.util.SplittableRandom;
  * Makes a story of a seed: calm, faults that cost the quorum, and more while it comes back. The
  * story of a negative seed ends with the loss of all volumes, and with trouble in the restore of a
  * backup. One story in five also has {@link UpkeepScenarios}. In three of four the operator reads
- * disks, and half of these have {@link DiskScenarios}. One in four has {@link LogScenarios}.
+ * disks, and half of these have {@link DiskScenarios}. One in four has {@link LogScenarios}, and
+ * one in five a restore that a human asks for.
  */
 final class StoryGenerator {
 
@@ -59,7 +60,37 @@ final class StoryGenerator {
     if (log.onceIn(4)) {
       new LogScenarios(log).play();
     }
+    StoryBuilder restore =
+        new StoryBuilder(
+            new SplittableRandom(Long.rotateLeft(~seed, 41)), story.setup(), new ArrayList<>());
+    if (restore.onceIn(5)) {
+      goBack(restore);
+      int calm = restore.onceIn(2) ? story.events().size() : Math.min(story.events().size(), 12);
+      story.events().addAll(restore.below(calm + 1), restore.events());
+    }
     return new Story(seed, story.setup(), story.events());
+  }
+
+  /** A human takes the cluster back, perhaps twice, and something happens in the middle. */
+  private static void goBack(StoryBuilder story) {
+    story.turns(2 + story.below(6), 0);
+    for (int requests = 1 + story.below(2); requests > 0; requests--) {
+      story.event(Kind.BACK_UP);
+      story.event(Kind.WRITE);
+      story.turns(story.below(8), 5);
+      story.event(Kind.ASK_RESTORE, story.below(2), story.below(8));
+      story.turns(story.below(4), 10);
+      story.event(Kind.APPROVE_RESTORE);
+      story.event(Kind.UNTIL, story.operator(), story.below(Step.values().length + 1), 30);
+      switch (story.below(8)) {
+        case 0 -> story.event(Kind.DELETE_REQUESTS);
+        case 1 -> story.event(Kind.DAMAGE_BACKUP, 0);
+        case 2 -> story.event(Kind.SCALE, story.setup().size());
+        case 3, 4 -> story.harm(story.member());
+        default -> story.turns(story.below(10), 30);
+      }
+      story.turns(10 + story.below(40), story.onceIn(2) ? 0 : 10);
+    }
   }
 
   private static Setup setup(SplittableRandom chance) {

@@ -2,6 +2,7 @@ package dev.requorum.core.sim;
 
 import dev.requorum.ports.ClusterGoal;
 import dev.requorum.ports.ClusterRef;
+import dev.requorum.ports.Fact;
 import dev.requorum.ports.RecoveryWish;
 import dev.requorum.ports.etcd.Member;
 import dev.requorum.ports.etcd.MemberId;
@@ -57,6 +58,7 @@ final class World {
   final BackupTries tries = new BackupTries(this);
   final StoredLogs logs = new StoredLogs(this);
   final LogShippers shippers = new LogShippers(this);
+  final RestoreRequests restores = new RestoreRequests(this);
   final Certificates certificates = new Certificates(this);
   final BackupChecks backupChecks;
   final List<Look> looks = new ArrayList<>();
@@ -119,7 +121,8 @@ final class World {
             chosen,
             longestSession);
     return new ClusterGoal(CLUSTER, size, ClusterGoal.Scheme.HTTP, acknowledged, wish)
-        .comparingAfter(compareAfter);
+        .comparingAfter(compareAfter)
+        .restoringTo(Fact.known(List.copyOf(restores.open)));
   }
 
   void keepLog() {

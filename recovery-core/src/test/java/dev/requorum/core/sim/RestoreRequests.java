@@ -1,0 +1,95 @@
+package dev.requorum.core.sim;
+
+import dev.requorum.core.internal.plan.RestorePlan;
+import dev.requorum.core.model.Look;
+import dev.requorum.ports.record.Backup;
+import dev.requorum.ports.record.Incident;
+import dev.requorum.ports.record.RecoveryPlan;
+import dev.requorum.ports.record.RestoreRequest;
+import dev.requorum.ports.restore.RestorePoint;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** The humans who want the running cluster to go back, and what they may rely on. */
+final class RestoreRequests {
+  /** Those that are not deleted, with what their checks have found. */
+  final List<RestorePoint> open = new ArrayList<>();
+
+  private final Map<RestoreRequest, RestorePoint> all = new HashMap<>();
+  private final Map<RestoreRequest, String> approvals = new HashMap<>();
+  private final Set<RestoreRequest> begun = new HashSet<>();
+  private final World world;
+
+  RestoreRequests(World world) {
+    this.world = world;
+  }
+
+  /**
+   * Asks for the backup that has so many later ones, and for as many revisions of its log. Nothing
+   * follows if the check fails.
+   */
+  void ask(int later, int revisions, Instant at) {
+    world.buckets.remembered().stream()
+        .skip(later)
+        .findFirst()
+        .filter(backup -> world.buckets.defect(backup.name()).isEmpty())
+        .ifPresent(
+            backup -> {
+              DataDir copy = world.buckets.contentOf(backup.name()).copy();
+              world.buckets.replay(backup.name(), copy, backup.revision() + revisions);
+              var request = new RestoreRequest("restore", "request-" + all.size());
+              var point =
+                  new RestorePoint(
+                      request,
+                      new Backup(backup.name(), backup.takenAt(), copy.revision),
+                      Optional.empty(),
+                      Optional.empty(),
+                      "check",
+                      at);
+              all.put(request, point);
+              open.add(point);
+            });
+  }
+
+  /** Approves the plan of the last request, as it is now. */
+  void approve() {
+    if (!open.isEmpty()) {
+      RestorePoint point = open.get(open.size() - 1);
+      String hash =
+          new RestorePlan(Look.of("3 voters").situation().with(world.record()), point).hash();
+      world.approved = Optional.of(hash);
+      approvals.put(point.request(), hash);
+    }
+  }
+
+  void committed(RecoveryPlan plan) {
+    world.report.count("requested restores begun");
+    RestoreRequest request = plan.request().orElseThrow();
+    world.forbid(
+        !plan.hash().equals(approvals.get(request)), "began a restore that nobody approved");
+    world.forbid(!begun.add(request), "began the restore of %s twice", request.id());
+  }
+
+  void accounted(Incident incident, Epoch epoch) {
+    world.report.count("requested restores done");
+    long asked = all.get(incident.request().orElseThrow()).backup().revision();
+    long began = epoch.origin.orElseThrow().retained();
+    world.forbid(began != asked, "went back to revision %d instead of %d", began, asked);
+    Claim claim = world.kube.claims.get(incident.survivor().orElseThrow().name());
+    boolean unmarked =
+        claim != null
+            && !claim.terminating
+            && claim.marks.kept().stream()
+                .noneMatch(
+                    kept ->
+                        kept.incident().equals(incident.id())
+                            && kept.directory().equals(world.record().lastKnown().dataDirectory()));
+    world.forbid(unmarked, "went back, and does not keep the former data");
+  }
+}

@@ -1,0 +1,96 @@
+package dev.requorum.core.specification;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.requorum.core.model.Watcher.Point;
+import dev.requorum.core.sim.Sandbox;
+import dev.requorum.ports.Announcement;
+import dev.requorum.ports.Reason;
+import dev.requorum.ports.RecoveryWish;
+import dev.requorum.ports.record.Step;
+import java.util.List;
+import java.util.stream.IntStream;
+import net.jqwik.api.Example;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Label;
+import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
+import net.jqwik.api.constraints.IntRange;
+
+@Label("A human takes a running cluster back")
+class RequestedRestoreProperties extends OperatedCluster {
+  private long backedUp;
+
+  @Property
+  @Tag("B08")
+  @Label("Nothing is stopped without an approval, whatever the mode")
+  void needsApproval(@ForAll RecoveryWish.Mode mode) {
+    givenARequestThreeWritesAfterABackup(3).askFor(mode);
+
+    doesNothingFor(30);
+  }
+
+  @Property(tries = 50)
+  @Tag("B08")
+  @Tag("S06")
+  @Label(
+      "With an approval it goes back in any mode, wherever the operator dies. Each claim keeps its former data, and the account counts what was discarded (1 to 5 members)")
+  void goesBack(
+      @ForAll @IntRange(min = 1, max = 5) int size,
+      @ForAll RecoveryWish.Mode mode,
+      @ForAll @IntRange(min = 1, max = 30) int turn,
+      @ForAll Point point) {
+    givenARequestThreeWritesAfterABackup(size).askFor(mode);
+    List<String> claims = IntStream.range(0, size).mapToObj(world::claimUid).toList();
+
+    world.approveRestore();
+    operatorDies(turn, point);
+
+    endsWellAfterAttempts(1);
+    assertThat(dataLoss().retainedRevision()).isEqualTo(backedUp);
+    assertThat(dataLoss().lostAtLeast()).isEqualTo(3);
+    assertThat(claims).allMatch(claim -> world.keepsFormerData(claim, incident().id()));
+    assertThat(world.announcements()).map(Announcement::reason).doesNotContain(Reason.QUORUM_LOST);
+  }
+
+  @Example
+  @Tag("B08")
+  @Label("The same request, created again beside the former approval, does nothing")
+  void once() {
+    givenARequestThreeWritesAfterABackup(3).approveRestore();
+    endsWellAfterAttempts(1);
+
+    world.deleteRestoreRequests();
+    world.askForRestore();
+
+    doesNothingFor(30);
+  }
+
+  @Property
+  @Tag("B08")
+  @Label(
+      "If the request is deleted or the backup turns out damaged, the members run again with all writes, and no second try follows")
+  void calledOff(@ForAll @IntRange(min = 1, max = 5) int size, @ForAll boolean deleted) {
+    givenARequestThreeWritesAfterABackup(size).approveRestore();
+    until(Step.STOP);
+
+    if (deleted) {
+      world.deleteRestoreRequests();
+    } else {
+      world.damageBackup(0);
+    }
+
+    endsWellAfterAttempts(1);
+    assertThat(world.timesRebuilt()).isZero();
+    assertThat(world.revision()).contains(backedUp + 3);
+    doesNothingFor(30);
+  }
+
+  private Sandbox givenARequestThreeWritesAfterABackup(int size) {
+    givenHealthy(size).backUp();
+    backedUp = world.revision().orElseThrow();
+    IntStream.range(0, 3).forEach(write -> world.write());
+    world.askForRestore();
+    return world;
+  }
+}
