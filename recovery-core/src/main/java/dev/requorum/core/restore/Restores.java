@@ -157,9 +157,10 @@ public final class Restores {
       return planned(
           plan,
           Phase.AWAITING_APPROVAL,
-          "The cluster goes back to %s, and discards %s%s. To approve that, %s%s"
+          "The cluster goes back to revision %d of %s, and discards %s%s. To approve that, %s%s"
               .formatted(
-                  Words.moment(point.backup()),
+                  point.backup().revision(),
+                  point.backup().takenAt(),
                   Words.atLeast(plan.discards()),
                   point
                       .whyNoLater()

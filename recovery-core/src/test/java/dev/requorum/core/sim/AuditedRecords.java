@@ -139,7 +139,10 @@ final class AuditedRecords implements RecoveryRecords, Announcer {
             || incident.restore().flatMap(RestoreTry::replayed).isPresent();
     boolean untrue = exact ? kept != began : kept > began;
     world.forbid(untrue, "told to keep revision %d, but %s began at %d", kept, epoch, began);
-    long lost = Math.max(0, epoch.committedBefore - kept + epoch.raised - told.revisionBump());
+    long lost =
+        Math.max(
+            world.restores.missingIn(epoch),
+            epoch.committedBefore - kept + epoch.raised - told.revisionBump());
     long least = told.lostAtLeast();
     world.forbid(least > lost, "told to have lost at least %d revisions, but lost %d", least, lost);
   }

@@ -9,6 +9,7 @@ import dev.requorum.ports.record.RestoreRequest;
 import dev.requorum.ports.restore.RestorePoint;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -74,6 +75,26 @@ final class RestoreRequests {
     world.forbid(
         !plan.hash().equals(approvals.get(request)), "began a restore that nobody approved");
     world.forbid(!begun.add(request), "began the restore of %s twice", request.id());
+  }
+
+  /**
+   * After a cluster has gone back, a backup may be ahead of it and still lack its writes. So
+   * revisions no longer tell what a life has lost, and its writes are compared.
+   */
+  long missingIn(Epoch epoch) {
+    BitSet missing = new BitSet();
+    Epoch parent = epoch.origin.orElseThrow().parent();
+    world
+        .disks
+        .all()
+        .filter(data -> data.epoch == parent && !begun.isEmpty())
+        .forEach(data -> missing.or(data.writes));
+    world
+        .disks
+        .all()
+        .filter(data -> data.epoch == epoch)
+        .forEach(data -> missing.andNot(data.writes));
+    return missing.cardinality();
   }
 
   void accounted(Incident incident, Epoch epoch) {

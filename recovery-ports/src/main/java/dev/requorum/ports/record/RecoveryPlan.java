@@ -146,8 +146,13 @@ public record RecoveryPlan(
 
   /** What the cluster is rebuilt from, in words: the name of its survivor, or the backup. */
   public String source() {
-    String kind = request.isPresent() ? "the data of " : "the backup of ";
-    return backup.map(one -> kind + one.takenAt()).orElseGet(survivor::name);
+    return backup
+        .map(
+            one ->
+                (request.isPresent() ? "revision " + one.revision() : "the backup")
+                    + " of "
+                    + one.takenAt())
+        .orElseGet(survivor::name);
   }
 
   /** Whether it uses a backup because no member has its data. */

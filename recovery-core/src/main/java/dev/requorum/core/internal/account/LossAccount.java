@@ -78,7 +78,7 @@ public final class LossAccount {
     String message =
         plan.request().isPresent()
             ? "The cluster went back to %s, as was asked for, and discarded %s"
-                .formatted(Words.moment(plan.backup().orElseThrow()), Words.atLeast(atLeast))
+                .formatted(plan.source(), Words.atLeast(atLeast))
             : kept.equals(Optional.of(Kept.ALL_ACKNOWLEDGED)) && atLeast == 0
                 ? "The cluster was rebuilt from %s, the best of a majority of the disks. No acknowledged write is lost"
                     .formatted(plan.source())

@@ -3,7 +3,6 @@ package dev.requorum.core.internal.account;
 import dev.requorum.core.Messages;
 import dev.requorum.ports.Fact;
 import dev.requorum.ports.etcd.MemberStatus;
-import dev.requorum.ports.record.Backup;
 import dev.requorum.ports.record.PassedOver;
 import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.Survivor;
@@ -115,16 +114,12 @@ public final class Words {
     return "%s serves again, and the other members are added".formatted(survivor);
   }
 
-  public static String moment(Backup backup) {
-    return "revision %d of %s".formatted(backup.revision(), backup.takenAt());
-  }
-
   public static String atLeast(long revisions) {
     return "at least %d %s".formatted(revisions, revisions == 1 ? "revision" : "revisions");
   }
 
   public static String goesBack(RecoveryPlan plan) {
     return "All members stop, and the cluster goes back to %s, as %s asks"
-        .formatted(moment(plan.backup().orElseThrow()), quote(plan.request().orElseThrow().name()));
+        .formatted(plan.source(), quote(plan.request().orElseThrow().name()));
   }
 }

@@ -100,7 +100,7 @@ class RestorePlanTest {
     RecoveryPlan plan =
         decision.next().incidentOf(Recorded.REQUEST).flatMap(Incident::plan).orElseThrow();
     assertThat(plan.revisionBump()).isEqualTo(RecoveryPolicy.defaults().revisionBump() + 50 - 33);
-    assertThat(plan.source()).isEqualTo("the data of 2026-01-31T11:50:00Z");
+    assertThat(plan.source()).isEqualTo("revision 33 of 2026-01-31T11:50:00Z");
     assertThat(Incidents.begunWithin(Duration.ofHours(1), decision.next(), Look.AT)).isEmpty();
   }
 
