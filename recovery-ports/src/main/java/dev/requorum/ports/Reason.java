@@ -182,6 +182,10 @@ public enum Reason implements Worded {
   BACKED_UP,
   /** The newest backup is recent and can be restored, but no majority has confirmed its data. */
   BACKUP_NOT_COMPARED,
+  /** The newest backup is recent, but could not prove the continuous log before it. */
+  LOG_NOT_PROVEN,
+  /** The newest backup is recent, and found the continuous log before it incomplete or wrong. */
+  LOG_BROKEN,
   /** The first backup is not made yet. */
   BACKUP_AWAITED,
   /** The newest backup is older than twice the interval. */

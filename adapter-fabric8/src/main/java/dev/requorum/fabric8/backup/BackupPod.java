@@ -6,6 +6,9 @@ import dev.requorum.fabric8.task.TaskJson;
 import dev.requorum.fabric8.task.TaskPod;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.backup.BackupOrder;
+import dev.requorum.ports.backup.LogCheck;
+import dev.requorum.ports.task.Destination;
+import dev.requorum.ports.task.ProofOrder;
 import dev.requorum.ports.task.SaveOrder;
 import dev.requorum.ports.task.StoreOrder;
 import dev.requorum.ports.task.TaskCommands;
@@ -17,7 +20,10 @@ import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.VolumeMount;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Builds the pod that makes a backup. It saves a snapshot, compares it with the members, restores
@@ -48,6 +54,9 @@ record BackupPod(ClusterRef cluster, String image, BackupPodSettings settings, B
    * reuse its pages until its snapshot is read.
    */
   static final EnvVar FULL_COMPILER = new EnvVar("_JAVA_OPTIONS", "-XX:TieredStopAtLevel=4", null);
+
+  /** For the pod of the log to upload a segment, also if it has just been replaced. */
+  private static final Duration UPLOAD = Duration.ofSeconds(30);
 
   /** Kubernetes takes annotations of 256 KB. */
   private static final int MOST_REQUESTS = 5000;
@@ -123,7 +132,9 @@ record BackupPod(ClusterRef cluster, String image, BackupPodSettings settings, B
   private ContainerBuilder store(TaskPod pod, String etcdVersion) {
     BucketAccess bucket =
         new BucketAccess(BackupPlaces.reaching(order.place(), settings.destination()));
-    var key = BackupFiles.mounted(settings.files().keySecret().stream().toList());
+    Optional<String> key = settings.files().keySecret();
+    Optional<String> formerKey = order.logCheck().flatMap(check -> check.former().keySecret());
+    var keys = BackupFiles.mounted(Stream.concat(key.stream(), formerKey.stream()).toList());
     var store =
         new StoreOrder(
             cluster,
@@ -134,11 +145,25 @@ record BackupPod(ClusterRef cluster, String image, BackupPodSettings settings, B
             order.sources(),
             bucket.destination(),
             settings.files().compression(),
-            key.stream().findAny(),
-            order.timeline().filter(any -> settings.files().logged()));
+            key.map(any -> keys.get(0)),
+            order.timeline().filter(any -> settings.files().logged()),
+            order.logCheck().map(check -> proof(check, keys)));
     ContainerBuilder container =
         bucket.container(pod, image, TaskCommands.MAKE_BACKUP, TaskJson.write(store));
-    BackupFiles.mount(key, pod, container);
+    BackupFiles.mount(keys, pod, container);
     return container;
+  }
+
+  /**
+   * The backup is on record only when its pod has ended, so the proof gets a quarter of the time.
+   */
+  private ProofOrder proof(LogCheck check, List<Destination.MountedSecret> keys) {
+    return new ProofOrder(
+        check.former().backup().name(),
+        check.former().backup().revision(),
+        check.stored(),
+        check.every().plus(UPLOAD),
+        order.limit().dividedBy(4),
+        keys);
   }
 }

@@ -4,11 +4,13 @@ import static java.util.Objects.requireNonNullElse;
 
 import com.google.common.base.Splitter;
 import com.google.common.base.Strings;
+import dev.requorum.fabric8.objects.Causes;
 import dev.requorum.fabric8.objects.ClusterReader;
 import dev.requorum.fabric8.spec.BackupPlaces;
 import dev.requorum.fabric8.task.TaskJson;
 import dev.requorum.fabric8.task.TaskResult;
 import dev.requorum.ports.backup.BackupTry;
+import dev.requorum.ports.backup.LogProof;
 import dev.requorum.ports.backup.StoredBackup;
 import dev.requorum.ports.record.Backup;
 import dev.requorum.ports.task.BackupDescription;
@@ -49,13 +51,16 @@ record BackupPodLook(ClusterReader reader, Pod pod) {
 
   private BackupTry.Progress progress() {
     TaskResult run = TaskResult.of(pod);
+    BackupTry.Progress failed = new BackupTry.Failed(run.failure());
+    Optional<String> keySecret =
+        Optional.ofNullable(pod.getMetadata().getAnnotations().get(BackupPod.KEY_SECRET));
     return switch (run.state()) {
       case UNDER_WAY -> step();
-      case SUCCEEDED ->
-          stored(
-              run.result(),
-              Optional.ofNullable(pod.getMetadata().getAnnotations().get(BackupPod.KEY_SECRET)));
-      case STALLED, FAILED -> new BackupTry.Failed(run.failure());
+      case SUCCEEDED -> stored(run.result(), keySecret);
+      // It may have been killed while it proved the log.
+      case FAILED ->
+          stored(run.result(), keySecret) instanceof BackupTry.Stored stored ? stored : failed;
+      case STALLED -> failed;
     };
   }
 
@@ -83,7 +88,16 @@ record BackupPodLook(ClusterReader reader, Pod pod) {
               new StoredBackup.Comparison(
                   unlessEmpty(file.notCompared()), result.mayBeWrong(), file.corruptMembers()),
               keySecret,
-              file.timeline());
+              file.timeline(),
+              result
+                  .logProof()
+                  .map(
+                      proof ->
+                          new LogProof(
+                              proof.result(),
+                              proof.after(),
+                              proof.at(),
+                              proof.why().map(Causes::quote))));
       return new BackupTry.Stored(backup, unlessEmpty(result.notDeleted()));
     } catch (IOException e) {
       return new BackupTry.Failed("the pod does not say what it stored: " + e.getMessage());

@@ -59,8 +59,10 @@ public final class Fabric8BackupPods implements BackupPods {
     Pod member =
         api.find(Pod.class, cluster.namespace(), order.preferred())
             .orElseThrow(() -> new PortFailure("make a backup", order.preferred() + " has no pod"));
-    // for the snapshot, and for the database that is restored from it
-    long needed = 2 * order.databaseBytes();
+    // for the restored database, and for the snapshot or the former backup that takes its place
+    long former =
+        order.logCheck().map(check -> check.former().databaseBytes().orElse(0)).orElse(0L);
+    long needed = order.databaseBytes() + Math.max(order.databaseBytes(), former);
     PodSpec spec =
         new ScratchSpace(api, cluster, asked.scratch(), asked.metadata())
             .provide(draft.spec(member), needed);

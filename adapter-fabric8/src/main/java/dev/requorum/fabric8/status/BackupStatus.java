@@ -72,5 +72,8 @@ public class BackupStatus {
 
     @JsonPropertyDescription("The directory of the log that can continue it.")
     public String timeline;
+
+    @JsonPropertyDescription("What it found when it replayed the log onto a former backup.")
+    public LogProofStatus logProof;
   }
 }

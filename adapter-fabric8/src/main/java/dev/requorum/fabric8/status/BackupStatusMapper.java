@@ -63,6 +63,7 @@ public final class BackupStatusMapper {
         comparison.corruptMembers().isEmpty() ? null : comparison.corruptMembers();
     stored.keySecret = backup.keySecret().orElse(null);
     stored.timeline = backup.timeline().orElse(null);
+    stored.logProof = backup.logProof().map(LogProofStatus::of).orElse(null);
     return stored;
   }
 
@@ -86,7 +87,8 @@ public final class BackupStatusMapper {
                         : OptionalLong.of(stored.databaseBytes),
                     comparison,
                     Optional.ofNullable(stored.keySecret),
-                    Optional.ofNullable(stored.timeline)));
+                    Optional.ofNullable(stored.timeline),
+                    Optional.ofNullable(stored.logProof).flatMap(LogProofStatus::toProof)));
   }
 
   static Optional<Instant> instant(String text) {

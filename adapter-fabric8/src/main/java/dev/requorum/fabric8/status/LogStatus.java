@@ -19,7 +19,8 @@ public class LogStatus {
   @JsonPropertyDescription("From this time until completeAt, a cluster can start from any moment.")
   public String since;
 
-  @JsonPropertyDescription("The revision of the backup with which it began.")
+  @JsonPropertyDescription(
+      "The revision of the backup with which it began, or which found it broken.")
   public Long after;
 
   @JsonPropertyDescription("All revisions up to this one are proven to be stored.")
@@ -28,6 +29,12 @@ public class LogStatus {
   @JsonPropertyDescription(
       "All writes that were acknowledged before this time are proven to be stored.")
   public String completeAt;
+
+  @JsonPropertyDescription("The time of the last backup that replayed it, and got its own data.")
+  public String provenAt;
+
+  @JsonPropertyDescription("The revision of that backup.")
+  public Long provenRevision;
 
   @JsonPropertyDescription("True if no more revisions follow. It begins again with a backup.")
   public Boolean ended;
@@ -58,6 +65,8 @@ public class LogStatus {
     status.snapshotDueAfter = record.snapshotDueAfter().map(Instant::toString).orElse(null);
     record.revisionOfUsers().ifPresent(number -> status.revisionOfUsers = number);
     status.trouble = record.trouble().orElse(null);
+    status.provenAt = record.proven().map(one -> one.at().toString()).orElse(null);
+    status.provenRevision = record.proven().map(LogRecord.Proven::revision).orElse(null);
     return status;
   }
 
@@ -84,6 +93,9 @@ public class LogStatus {
         chain,
         BackupStatusMapper.instant(snapshotDueAfter),
         revisionOfUsers == null ? OptionalLong.empty() : OptionalLong.of(revisionOfUsers),
-        Optional.ofNullable(trouble));
+        Optional.ofNullable(trouble),
+        BackupStatusMapper.instant(provenAt)
+            .filter(any -> provenRevision != null)
+            .map(at -> new LogRecord.Proven(at, provenRevision)));
   }
 }

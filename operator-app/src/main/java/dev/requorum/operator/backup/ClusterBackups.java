@@ -10,6 +10,7 @@ import dev.requorum.core.backup.BackupTurn;
 import dev.requorum.core.backup.ContinuousLog;
 import dev.requorum.core.backup.LogDecision;
 import dev.requorum.core.backup.LogEngine;
+import dev.requorum.core.backup.LogProofs;
 import dev.requorum.core.engine.Turn;
 import dev.requorum.fabric8.BackupSource;
 import dev.requorum.fabric8.backup.BackupPodSettings;
@@ -162,7 +163,12 @@ public final class ClusterBackups {
     List<EtcdBackup> open = requests.open.of(cluster.ref());
     BackupTurn turn =
         engine(asked.podSettings(identities, tokens))
-            .turn(asked.goal(), stored, members, open.stream().map(BackupRequests::view).toList());
+            .turn(
+                asked.goal(),
+                stored,
+                members,
+                open.stream().map(BackupRequests::view).toList(),
+                LogProofs.next(stored, cluster.logRecord(), asked.asked().logEvery()));
     report.set(finding(turn.condition())).backup(status(turn.record(), cluster.logRecord()));
     turn.decision().warnings().forEach(one -> report.warn(one.key(), one.reason(), one.message()));
     requests.answer(open, turn.decision().answers());

@@ -1,6 +1,7 @@
 package dev.requorum.operator.telemetry;
 
 import dev.requorum.core.backup.BackupCondition;
+import dev.requorum.core.backup.LogProofs;
 import dev.requorum.core.database.DiskSpeed;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.backup.ClusterBackups;
@@ -121,7 +122,7 @@ final class ClusterGauges implements MultiCollector {
     long quota = UpkeepAsked.quota(cluster).bytes();
     add("requorum_database_quota_bytes", "The size at which etcd refuses writes", quota);
     ClusterBackups.condition(cluster, now).ifPresent(one -> backups(cluster.backupRecord(), one));
-    cluster.logRecord().ifPresent(this::log);
+    cluster.logRecord().ifPresent(log -> log(log, cluster.backupRecord()));
   }
 
   private void backups(BackupRecord record, BackupCondition condition) {
@@ -136,7 +137,7 @@ final class ClusterGauges implements MultiCollector {
         condition.overdue() ? 1 : 0);
   }
 
-  private void log(LogRecord log) {
+  private void log(LogRecord log, BackupRecord backups) {
     add(
         "requorum_log_complete_timestamp_seconds",
         "All writes before this time are proven to be stored, in seconds since 1970; 0 before the log has begun",
@@ -149,6 +150,14 @@ final class ClusterGauges implements MultiCollector {
         "requorum_log_revision",
         "The last revision that is proven to be stored",
         log.chain().map(LogRecord.Chain::revision));
+    add(
+        "requorum_log_proven_timestamp_seconds",
+        "The time of the last backup that replayed the log and got its own data, in seconds since 1970",
+        log.proven().map(one -> one.at().getEpochSecond()));
+    add(
+        "requorum_log_proof_failing",
+        "1 if the newest backup found the log broken, or the last two could not prove it, else 0",
+        LogProofs.areFailing(backups) ? 1 : 0);
   }
 
   private void corruption(EtcdCluster cluster, Optional<Look> look) {

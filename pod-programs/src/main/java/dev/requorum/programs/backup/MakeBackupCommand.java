@@ -28,8 +28,8 @@ import java.util.Optional;
 /**
  * {@code make-backup}: waits until an etcd serves the restored snapshot, uploads the snapshot, and
  * only then writes its description. Then it deletes old backups of the same cluster, unless that
- * has lost its quorum meanwhile, or the snapshot may be wrong. The last container of a backup's pod
- * runs it.
+ * has lost its quorum meanwhile, or the snapshot may be wrong. Last, it proves the log. The last
+ * container of a backup's pod runs it.
  *
  * <p>If no {@link SaveSnapshotCommand} has compared the snapshot, it does that first.
  */
@@ -39,6 +39,16 @@ record MakeBackupCommand(StoreOrder order) {
   private static final Duration PAUSE = Duration.ofMillis(200);
 
   void run(PodFiles place) throws IOException {
+    StoreResult stored = store(place);
+    if (order.proof().isPresent()) {
+      var prover = new LogProver(order.proof().get(), order.destination(), stored.backup(), place);
+      place.say(Json.write(stored.with(prover.notProven("its pod was killed during the proof"))));
+      stored = stored.with(prover.prove());
+    }
+    place.say(Json.write(stored));
+  }
+
+  private StoreResult store(PodFiles place) throws IOException {
     Instant savedBy =
         Files.exists(place.snapshot())
             ? Files.getLastModifiedTime(place.snapshot()).toInstant()
@@ -83,7 +93,7 @@ record MakeBackupCommand(StoreOrder order) {
       } catch (BackupFailure | PortFailure e) {
         notDeleted = String.valueOf(e.getMessage()); // the new backup still counts
       }
-      place.say(Json.write(new StoreResult(backup, notDeleted, proof.mayBeWrong())));
+      return new StoreResult(backup, notDeleted, proof.mayBeWrong());
     }
   }
 

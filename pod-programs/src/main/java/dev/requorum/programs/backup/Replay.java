@@ -63,6 +63,15 @@ final class Replay {
     return replay.result;
   }
 
+  /** Passes on the changes that {@link #onto} would write, and writes nothing. */
+  static Replayed changes(
+      BoltFile snapshot, StoredLog log, Predicate<Revision> wanted, BoltFile.Entries out)
+      throws IOException {
+    Replay replay = new Replay(log, wanted, new SnapshotData(snapshot).revision());
+    replay.changes(snapshot, out);
+    return replay.result;
+  }
+
   private void write(BoltFile from, BoltWriter to) throws IOException {
     from.forEach(LEASES, (id, lease) -> leases.put(number(id), lease));
     to.bucket(CHANGES, out -> changes(from, out));

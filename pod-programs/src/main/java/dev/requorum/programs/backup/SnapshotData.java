@@ -24,7 +24,7 @@ import java.util.zip.CRC32C;
  */
 final class SnapshotData {
 
-  private static final String CHANGES = "key";
+  static final String CHANGES = "key";
 
   /** A compaction is recorded when it begins, and again when it has ended. */
   private static final Set<String> COMPACTIONS =
@@ -34,7 +34,7 @@ final class SnapshotData {
   private static final int REVISION_BYTES = 17;
 
   /** Bounds the heap: a snapshot with more changes is read several times. */
-  private static final int CHANGES_AT_ONCE = 400_000;
+  static final int CHANGES_AT_ONCE = 400_000;
 
   private interface Changes {
     void accept(int index, long revision, ByteBuffer entry, ByteBuffer value) throws IOException;
@@ -108,10 +108,10 @@ final class SnapshotData {
       Map<Long, Integer> latest = new HashMap<>();
       forEachChange(
           (index, revision, entry, value) -> {
-            long key = Hashing.murmur3_128().hashBytes(keyOf(value)).asLong();
+            long key = keyHash(value);
             if (revision <= last && Math.floorMod(key, parts) == part) {
               Optional.ofNullable(latest.put(key, index)).ifPresent(outdated::set);
-              outdated.set(index, entry.limit() > REVISION_BYTES);
+              outdated.set(index, deletes(entry));
             }
           });
     }
@@ -124,11 +124,20 @@ final class SnapshotData {
         CHANGES, (entry, value) -> each.accept(index[0]++, revisionOf(entry), entry, value));
   }
 
-  private static long revisionOf(ByteBuffer entry) throws IOException {
+  static long revisionOf(ByteBuffer entry) throws IOException {
     if (entry.limit() < REVISION_BYTES) {
       throw new IOException("it has an entry without a revision");
     }
     return entry.duplicate().order(ByteOrder.BIG_ENDIAN).getLong(0);
+  }
+
+  static boolean deletes(ByteBuffer entry) {
+    return entry.limit() > REVISION_BYTES;
+  }
+
+  /** Stands for the key of a change. */
+  static long keyHash(ByteBuffer value) throws IOException {
+    return Hashing.murmur3_128().hashBytes(keyOf(value)).asLong();
   }
 
   /**

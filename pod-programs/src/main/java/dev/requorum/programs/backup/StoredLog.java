@@ -52,6 +52,14 @@ record StoredLog(Bucket bucket, String timeline, AgeKeys keys) implements Segmen
 
   @Override
   public Optional<String> readFrom(long revision, Reader reader) throws IOException {
+    var guard =
+        RefutedRevisions.after(revision, bucket, timeline).map(one -> one.new Guard(reader));
+    return guard.isEmpty()
+        ? readAllFrom(revision, reader)
+        : readAllFrom(revision, guard.get()).or(guard.get()::stoppedBy);
+  }
+
+  private Optional<String> readAllFrom(long revision, Reader reader) throws IOException {
     long has = revision;
     boolean overlapped = false;
     Optional<String> damage = Optional.empty();
@@ -101,6 +109,12 @@ record StoredLog(Bucket bucket, String timeline, AgeKeys keys) implements Segmen
         }
       }
     }
+  }
+
+  /** Whether the name of a segment has this revision or a later one. */
+  boolean reaches(long revision) {
+    return SegmentName.groupsFrom(timeline, revision, bucket.directories(timeline)).stream()
+        .anyMatch(group -> names(group).stream().anyMatch(name -> name.last() >= revision));
   }
 
   boolean exists() {

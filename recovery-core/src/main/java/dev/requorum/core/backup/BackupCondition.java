@@ -2,6 +2,7 @@ package dev.requorum.core.backup;
 
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.backup.BackupRecord;
+import dev.requorum.ports.backup.LogProof;
 import dev.requorum.ports.backup.StoredBackup;
 import dev.requorum.ports.record.Backup;
 import java.time.Instant;
@@ -25,7 +26,7 @@ public record BackupCondition(boolean backedUp, boolean overdue, Reason reason, 
     return record
         .newest()
         .filter(any -> age.isRecent(now) && record.failures() == 0)
-        .flatMap(BackupCondition::warning)
+        .flatMap(one -> warning(one).or(() -> warningOfLog(one)))
         .orElseGet(
             () ->
                 new BackupCondition(
@@ -53,6 +54,27 @@ public record BackupCondition(boolean backedUp, boolean overdue, Reason reason, 
                     false,
                     Reason.BACKUP_NOT_COMPARED,
                     message.formatted(backup.takenAt(), why)));
+  }
+
+  /** Why a recent backup did not prove the log; empty if it did, or was not to. */
+  static Optional<BackupCondition> warningOfLog(StoredBackup stored) {
+    return stored
+        .logProof()
+        .filter(proof -> proof.result() != LogProof.Result.PROVEN)
+        .map(
+            proof -> {
+              boolean broken = proof.result() == LogProof.Result.BROKEN;
+              String message =
+                  "The last backup is from %s and can be restored, but the log between revisions %d and %d is %s: %s"
+                      .formatted(
+                          stored.backup().takenAt(),
+                          proof.after(),
+                          stored.backup().revision(),
+                          broken ? "broken" : "not proven",
+                          proof.why().orElse(""));
+              return new BackupCondition(
+                  true, false, broken ? Reason.LOG_BROKEN : Reason.LOG_NOT_PROVEN, message);
+            });
   }
 
   static String message(BackupRecord record) {

@@ -8,6 +8,7 @@ import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.backup.BackupPods;
 import dev.requorum.ports.backup.BackupRecord;
 import dev.requorum.ports.backup.BackupTry;
+import dev.requorum.ports.backup.LogCheck;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
@@ -29,6 +30,16 @@ public record BackupEngine(BackupPods pods, InstantSource clock) {
    */
   public BackupTurn turn(
       BackupGoal goal, BackupRecord stored, Optional<Turn> cluster, List<BackupRequest> requests) {
+    return turn(goal, stored, cluster, requests, Optional.empty());
+  }
+
+  /** The same for a cluster with a log, which a backup that begins now is to prove. */
+  public BackupTurn turn(
+      BackupGoal goal,
+      BackupRecord stored,
+      Optional<Turn> cluster,
+      List<BackupRequest> requests,
+      Optional<LogCheck> logCheck) {
     Optional<PortFailure> failure = Optional.empty();
     Fact<Optional<BackupTry>> current;
     try {
@@ -38,7 +49,8 @@ public record BackupEngine(BackupPods pods, InstantSource clock) {
       failure = Optional.of(e);
     }
     Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
-    var seen = new BackupObservation(now, goal, cluster, current, requests, Optional.empty());
+    var seen =
+        new BackupObservation(now, goal, cluster, current, requests, Optional.empty(), logCheck);
     BackupDecision decision = Backups.decide(seen, stored);
     try {
       if (perform(goal.cluster(), decision.act()) instanceof Outcome.Refused refused) {

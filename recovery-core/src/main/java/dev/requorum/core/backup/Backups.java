@@ -151,16 +151,23 @@ public final class Backups {
   }
 
   private BackupOrder order(BackupMembers members, List<BackupRequest> waiting) {
+    BackupPlace place = goal.place().value().orElseThrow();
+    Optional<String> timeline = seen.cluster().map(goal::timeline);
     return new BackupOrder(
         seen.at(),
-        goal.place().value().orElseThrow(),
+        place,
         goal.retention(),
         Collections.max(List.of(goal.every().multipliedBy(2), SHORTEST_LIMIT)),
         members.voters(),
         members.sources(),
         members.databaseBytes(),
         waiting.stream().map(BackupRequest::id).toList(),
-        seen.cluster().map(goal::timeline));
+        timeline,
+        seen.logCheck()
+            .filter(
+                check ->
+                    check.former().timeline().equals(timeline)
+                        && !check.former().isOutside(place)));
   }
 
   private Act follow(BackupTry pod) {
@@ -204,7 +211,10 @@ public final class Backups {
             0,
             result.notDeleted(),
             Optional.of(pod.uid()));
-    BackupCondition.warning(backup).ifPresent(found -> warn(found.reason(), found.message()));
+    BackupCondition.warning(backup)
+        .ifPresent(found -> warn("backup-", found.reason(), found.message()));
+    BackupCondition.warningOfLog(backup)
+        .ifPresent(found -> warn("log-", found.reason(), found.message()));
   }
 
   /** Only a backup that is due is tried again. A failed request leaves the schedule as it is. */
@@ -221,7 +231,7 @@ public final class Backups {
   private void report(List<BackupRequest> served) {
     if (record.failures() > 0) {
       answer(served, Phase.FAILED, record.failure().orElse(""));
-      warn(Reason.BACKUP_FAILED, BackupCondition.message(record));
+      warn("backup-", Reason.BACKUP_FAILED, BackupCondition.message(record));
     } else if (record.newest().isPresent()) {
       served.forEach(request -> answers.add(request.answer(record.newest().get())));
     } else {
@@ -229,10 +239,9 @@ public final class Backups {
     }
   }
 
-  private void warn(Reason reason, String message) {
+  private void warn(String topic, Reason reason, String message) {
     warnings.add(
-        new Announcement(
-            "backup-" + record.lastTry().orElseThrow(), true, reason, message, seen.at()));
+        new Announcement(topic + record.lastTry().orElseThrow(), true, reason, message, seen.at()));
   }
 
   private List<BackupRequest> requests(Predicate<BackupRequest> which) {

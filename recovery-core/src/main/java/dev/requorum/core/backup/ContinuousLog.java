@@ -51,10 +51,12 @@ public final class ContinuousLog {
   private Optional<Instant> snapshotDueAfter;
   private OptionalLong revisionOfUsers;
   private Optional<String> trouble;
+  private Optional<LogRecord.Proven> proven;
 
   private ContinuousLog(LogObservation seen, LogRecord stored) {
     this.seen = seen;
-    chain = stored.chain();
+    chain = stored.chain().map(one -> LogProofs.withoutBroken(one, seen.backups()));
+    proven = chain.flatMap(one -> LogProofs.last(one, seen.backups())).or(stored::proven);
     snapshotDueAfter = stored.snapshotDueAfter();
     revisionOfUsers = stored.revisionOfUsers();
     trouble = stored.trouble();
@@ -90,7 +92,7 @@ public final class ContinuousLog {
         .toList();
   }
 
-  private static boolean continues(Chain chain, StoredBackup backup) {
+  static boolean continues(Chain chain, StoredBackup backup) {
     return isOf(backup, chain.timeline(), chain.location())
         && backup.backup().revision() >= chain.after();
   }
@@ -114,7 +116,7 @@ public final class ContinuousLog {
       start = Optional.empty();
     }
     return new LogDecision(
-        Optional.of(new LogRecord(chain, snapshotDueAfter, revisionOfUsers, trouble)),
+        Optional.of(new LogRecord(chain, snapshotDueAfter, revisionOfUsers, trouble, proven)),
         backups(),
         start,
         seen.pod().filter(this::isUseless).map(LogPod::uid));
@@ -224,6 +226,7 @@ public final class ContinuousLog {
                   false));
       snapshotDueAfter = Optional.empty();
       revisionOfUsers = OptionalLong.empty();
+      proven = Optional.empty();
       trouble = Optional.empty();
     }
   }

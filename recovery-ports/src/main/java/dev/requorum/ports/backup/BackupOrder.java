@@ -21,6 +21,7 @@ import java.util.Optional;
  * @param requests the ids of the requests that it serves
  * @param timeline names the history that the members have now. Only a log of the same one continues
  *     the backup
+ * @param logCheck empty if it is not to prove the log
  */
 public record BackupOrder(
     Instant at,
@@ -31,7 +32,31 @@ public record BackupOrder(
     Map<String, URI> sources,
     long databaseBytes,
     List<String> requests,
-    Optional<String> timeline) {
+    Optional<String> timeline,
+    Optional<LogCheck> logCheck) {
+  /** Creates an order for a backup that does not prove the log. */
+  public BackupOrder(
+      Instant at,
+      BackupPlace place,
+      Duration retention,
+      Duration limit,
+      List<String> voters,
+      Map<String, URI> sources,
+      long databaseBytes,
+      List<String> requests,
+      Optional<String> timeline) {
+    this(
+        at,
+        place,
+        retention,
+        limit,
+        voters,
+        sources,
+        databaseBytes,
+        requests,
+        timeline,
+        Optional.empty());
+  }
 
   /** Creates an order for a backup that no log continues. */
   public BackupOrder(

@@ -14,6 +14,7 @@ import java.util.OptionalLong;
  * @param databaseBytes its size once it is unpacked; empty if an earlier release stored it
  * @param keySecret the Secret that had its key when it was made; empty if it is not encrypted
  * @param timeline as in its {@link BackupOrder}
+ * @param logProof empty if it was not to prove the log
  */
 public record StoredBackup(
     Backup backup,
@@ -23,7 +24,29 @@ public record StoredBackup(
     OptionalLong databaseBytes,
     Comparison comparison,
     Optional<String> keySecret,
-    Optional<String> timeline) {
+    Optional<String> timeline,
+    Optional<LogProof> logProof) {
+  /** Creates one that was not to prove the log. */
+  public StoredBackup(
+      Backup backup,
+      Optional<BackupPlace> place,
+      String etcdVersion,
+      long fileBytes,
+      OptionalLong databaseBytes,
+      Comparison comparison,
+      Optional<String> keySecret,
+      Optional<String> timeline) {
+    this(
+        backup,
+        place,
+        etcdVersion,
+        fileBytes,
+        databaseBytes,
+        comparison,
+        keySecret,
+        timeline,
+        Optional.empty());
+  }
 
   /** Creates one that is not encrypted, and that no log continues. */
   public StoredBackup(
@@ -76,6 +99,7 @@ public record StoredBackup(
         databaseBytes,
         comparison,
         keySecret,
-        timeline);
+        timeline,
+        logProof);
   }
 }

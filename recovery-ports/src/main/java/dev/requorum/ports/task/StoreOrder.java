@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param members the client URLs of the voters that run, by their names
  * @param key the Secret with the key of age; empty if the backup is not encrypted
  * @param timeline the directory of the log that continues it
+ * @param proof empty if the log is not to be proven
  */
 public record StoreOrder(
     ClusterRef cluster,
@@ -29,11 +30,38 @@ public record StoreOrder(
     Destination destination,
     Compression compression,
     Optional<Destination.MountedSecret> key,
-    Optional<String> timeline) {
+    Optional<String> timeline,
+    Optional<ProofOrder> proof) {
 
   public StoreOrder {
     // An earlier release names no compression.
     compression = Objects.requireNonNullElse(compression, Compression.GZIP);
+  }
+
+  /** For a backup that does not prove the log. */
+  public StoreOrder(
+      ClusterRef cluster,
+      String uid,
+      Instant takenAt,
+      String etcdVersion,
+      Duration retention,
+      Map<String, URI> members,
+      Destination destination,
+      Compression compression,
+      Optional<Destination.MountedSecret> key,
+      Optional<String> timeline) {
+    this(
+        cluster,
+        uid,
+        takenAt,
+        etcdVersion,
+        retention,
+        members,
+        destination,
+        compression,
+        key,
+        timeline,
+        Optional.empty());
   }
 
   /** For gzip, without encryption and log. */

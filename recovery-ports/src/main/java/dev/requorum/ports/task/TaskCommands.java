@@ -6,7 +6,10 @@ public final class TaskCommands {
   /** Takes a {@link SaveOrder}. */
   public static final String SAVE_SNAPSHOT = "save-snapshot";
 
-  /** Takes a {@link StoreOrder}. Its termination message is a {@link StoreResult}. */
+  /**
+   * Takes a {@link StoreOrder}. Its termination message is a {@link StoreResult} once the backup is
+   * stored, even if it is killed later.
+   */
   public static final String MAKE_BACKUP = "make-backup";
 
   /** Takes a {@link FetchOrder}. Its termination message describes the backup. */
