@@ -1,5 +1,9 @@
 package dev.requorum.jetcd;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import dev.requorum.ports.Fact;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.etcd.DataHash;
@@ -8,22 +12,14 @@ import dev.requorum.ports.etcd.MemberId;
 import io.etcd.jetcd.api.HashKVRequest;
 import io.etcd.jetcd.api.HashKVResponse;
 import io.etcd.jetcd.api.MaintenanceGrpc;
-import io.etcd.jetcd.api.SnapshotRequest;
-import io.etcd.jetcd.api.SnapshotResponse;
 import io.etcd.jetcd.api.StatusRequest;
 import io.etcd.jetcd.api.StatusResponse;
-import io.grpc.Context;
-import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
-import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
-import io.grpc.stub.MetadataUtils;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.file.Files;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Iterator;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
@@ -68,46 +64,36 @@ public record MemberContent(EtcdChannels channels) {
     return EtcdErrors.orFail("ask " + member.name(), startHash(member, revision).join()).hash();
   }
 
+  /** Learns how far a snapshot is. */
+  public interface SnapshotProgress {
+    void saved(long bytes, long of);
+  }
+
   /**
-   * Writes the member's database to a file, as {@code etcdctl snapshot save} does.
+   * Writes the member's database to a file, as {@code etcdctl snapshot save} does. The thread of
+   * the connections writes it, so other calls of these channels wait for the disk.
    *
    * @throws IOException if the file cannot be written
    */
   public void saveSnapshot(MemberEndpoint member, Path file) throws IOException {
-    TimeLimit limit = TimeLimit.of(SNAPSHOT_BOUND);
-    // Closing the context ends a stream that was not read to its end.
-    try (MemberChannel channel = channels.open(member);
-        Context.CancellableContext call = Context.current().withCancellation();
-        OutputStream out = Files.newOutputStream(file)) {
-      Context outer = call.attach();
-      try {
-        var parts = channel.login().call(headers -> beginSnapshot(channel, headers, limit)).join();
-        while (parts.hasNext()) {
-          parts.next().getBlob().writeTo(out);
-        }
-      } catch (StatusRuntimeException | CompletionException e) {
-        throw new PortFailure("save a snapshot", EtcdErrors.describe(e, limit));
-      } finally {
-        call.detach(outer);
-      }
-    }
+    saveSnapshot(member, file, (bytes, of) -> {});
   }
 
-  /** Waits for the first part, with which etcd has accepted the caller. */
-  private static CompletableFuture<Iterator<SnapshotResponse>> beginSnapshot(
-      MemberChannel channel, Metadata headers, TimeLimit limit) {
-    var stub =
-        MaintenanceGrpc.newBlockingStub(channel.channel())
-            .withDeadline(limit.deadline())
-            .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers));
-    try {
-      var parts = stub.snapshot(SnapshotRequest.getDefaultInstance());
-      return parts.hasNext()
-          ? CompletableFuture.completedFuture(parts)
-          : CompletableFuture.failedFuture(
-              Status.DATA_LOSS.withDescription("it is empty").asRuntimeException());
-    } catch (StatusRuntimeException e) {
-      return CompletableFuture.failedFuture(e);
+  /** The same, and tells of each part in that thread. */
+  public void saveSnapshot(MemberEndpoint member, Path file, SnapshotProgress progress)
+      throws IOException {
+    TimeLimit limit = TimeLimit.of(SNAPSHOT_BOUND);
+    try (MemberChannel channel = channels.open(member);
+        FileChannel out = FileChannel.open(file, CREATE, WRITE, TRUNCATE_EXISTING)) {
+      channel
+          .login()
+          .call(headers -> new SnapshotReceiver(out, progress).ask(channel, headers, limit))
+          .join();
+    } catch (CompletionException e) {
+      if (e.getCause() instanceof UncheckedIOException unwritten) {
+        throw unwritten.getCause();
+      }
+      throw new PortFailure("save a snapshot", EtcdErrors.describe(e, limit));
     }
   }
 

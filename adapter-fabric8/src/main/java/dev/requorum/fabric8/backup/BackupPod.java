@@ -55,6 +55,9 @@ record BackupPod(ClusterRef cluster, String image, BackupPodSettings settings, B
    */
   static final EnvVar FULL_COMPILER = new EnvVar("_JAVA_OPTIONS", "-XX:TieredStopAtLevel=4", null);
 
+  /** The second compiler takes a second or two, and makes SHA-256 many times faster. */
+  private static final long WORTH_COMPILING = 128L << 20;
+
   /** For the pod of the log to upload a segment, also if it has just been replaced. */
   private static final Duration UPLOAD = Duration.ofSeconds(30);
 
@@ -151,6 +154,9 @@ record BackupPod(ClusterRef cluster, String image, BackupPodSettings settings, B
     ContainerBuilder container =
         bucket.container(pod, image, TaskCommands.MAKE_BACKUP, TaskJson.write(store));
     BackupFiles.mount(keys, pod, container);
+    if (keys.isEmpty() && order.databaseBytes() >= WORTH_COMPILING) {
+      container.addToEnv(FULL_COMPILER);
+    }
     return container;
   }
 

@@ -6,6 +6,7 @@ import com.google.common.base.Splitter;
 import com.google.common.base.Strings;
 import dev.requorum.fabric8.objects.Causes;
 import dev.requorum.fabric8.objects.ClusterReader;
+import dev.requorum.fabric8.objects.Pods;
 import dev.requorum.fabric8.spec.BackupPlaces;
 import dev.requorum.fabric8.task.TaskJson;
 import dev.requorum.fabric8.task.TaskResult;
@@ -14,10 +15,12 @@ import dev.requorum.ports.backup.LogProof;
 import dev.requorum.ports.backup.StoredBackup;
 import dev.requorum.ports.record.Backup;
 import dev.requorum.ports.task.BackupDescription;
+import dev.requorum.ports.task.BackupReport;
 import dev.requorum.ports.task.StoreResult;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -33,6 +36,9 @@ record BackupPodLook(ClusterReader reader, Pod pod) {
           "restoring it",
           "starting etcd with it",
           "storing it");
+
+  /** A NetworkPolicy may keep the operator out, and then each look takes so long. */
+  private static final Duration LIMIT = Duration.ofMillis(300);
 
   BackupTry view() {
     ObjectMeta metadata = pod.getMetadata();
@@ -71,7 +77,29 @@ record BackupPodLook(ClusterReader reader, Pod pod) {
     return last < 0
         ? new BackupTry.Starting(reader.startTrouble(pod))
         : new BackupTry.Running(
-            "step %d of %d: %s".formatted(last + 1, STEPS.size(), STEPS.get(last)));
+            "step %d of %d: %s%s".formatted(last + 1, STEPS.size(), STEPS.get(last), bytes(last)));
+  }
+
+  /** Only the first and the last container count them. Empty text if the pod does not answer. */
+  private String bytes(int step) {
+    if ((step > 0 && step < STEPS.size() - 1) || Pods.status(pod).getPodIP() == null) {
+      return "";
+    }
+    try {
+      return inWords(PodReport.of(pod, BackupReport.class, LIMIT));
+    } catch (IOException silent) {
+      return "";
+    }
+  }
+
+  private static String inWords(BackupReport report) {
+    long done = report.bytes() >> 20;
+    long total = report.total() >> 20;
+    return switch (report.work()) {
+      case SAVING -> total == 0 ? "" : " (%d of %d MiB saved)".formatted(done, total);
+      case STORING -> total == 0 ? "" : " (%d of %d MiB stored)".formatted(done, total);
+      case PROVING_THE_LOG -> " (stored; proving the log, %d MiB replayed)".formatted(done);
+    };
   }
 
   static BackupTry.Progress stored(String json, Optional<String> keySecret) {

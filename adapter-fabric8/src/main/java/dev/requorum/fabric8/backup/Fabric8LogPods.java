@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.base.Splitter;
 import com.google.common.hash.Hashing;
-import com.google.common.net.HostAndPort;
 import dev.requorum.fabric8.objects.ApiServer;
 import dev.requorum.fabric8.objects.Causes;
 import dev.requorum.fabric8.objects.ClusterReader;
@@ -32,10 +31,6 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.HttpURLConnection;
-import java.net.Proxy;
-import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -55,8 +50,7 @@ public final class Fabric8LogPods implements LogPods {
   private static final String TIMELINE = "operator.etcd.io/timeline";
   private static final String MEMBERS = "operator.etcd.io/members";
   private static final String MADE_FOR = "operator.etcd.io/log-hash";
-  private static final int LIMIT_MILLIS = 2000;
-  private static final int LONGEST_ANSWER = 1 << 14;
+  private static final Duration LIMIT = Duration.ofSeconds(2);
 
   private final ApiServer api;
   private final String image;
@@ -132,24 +126,13 @@ public final class Fabric8LogPods implements LogPods {
   private Fact<LogProgress> ask(Pod pod) {
     Instant asked = clock.instant();
     try {
-      URI url =
-          URI.create(
-              "http://" + HostAndPort.fromParts(pod.getStatus().getPodIP(), TaskPaths.LOG_PORT));
-      var request = (HttpURLConnection) url.toURL().openConnection(Proxy.NO_PROXY);
-      request.setInstanceFollowRedirects(false);
-      request.setConnectTimeout(LIMIT_MILLIS);
-      request.setReadTimeout(LIMIT_MILLIS);
-      try (InputStream answer = request.getInputStream()) {
-        LogProgress said =
-            TaskJson.read(new String(answer.readNBytes(LONGEST_ANSWER), UTF_8), LogReport.class)
-                .askedAt(asked);
-        return Fact.known(
-            new LogProgress(
-                said.revision(),
-                said.completeAt(),
-                said.revisionOfUsers(),
-                said.trouble().map(Causes::quote)));
-      }
+      LogProgress said = PodReport.of(pod, LogReport.class, LIMIT).askedAt(asked);
+      return Fact.known(
+          new LogProgress(
+              said.revision(),
+              said.completeAt(),
+              said.revisionOfUsers(),
+              said.trouble().map(Causes::quote)));
     } catch (IOException e) {
       return Fact.unknown(
           "its pod does not answer at port %d: %s"

@@ -27,6 +27,9 @@ public class BackupStatus {
   @JsonPropertyDescription("The uid of the last pod whose result is in this status.")
   public String pod;
 
+  @JsonPropertyDescription("How far the next backup is, once its pod is ten seconds old.")
+  public String progress;
+
   @JsonPropertyDescription("The continuous log.")
   public LogStatus log;
 

@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.api.model.PodSecurityContext;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.SecretVolumeSourceBuilder;
 import io.fabric8.kubernetes.api.model.SecurityContext;
 import io.fabric8.kubernetes.api.model.SecurityContextBuilder;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
@@ -143,15 +144,20 @@ public final class TaskPod {
 
   /** Adds a Secret to the pod, and returns its mount. */
   public VolumeMount secret(String volume, String secret, String path) {
-    VolumeBuilder source = new VolumeBuilder().withNewSecret().withSecretName(secret).endSecret();
-    return mount(volume, path, source).edit().withReadOnly(true).build();
+    return secret(volume, path, new SecretVolumeSourceBuilder().withSecretName(secret));
   }
 
   /** The same for a Secret that may be missing. Its directory is empty then. */
   public VolumeMount optionalSecret(String volume, String secret, String path) {
-    VolumeBuilder source =
-        new VolumeBuilder().withNewSecret().withSecretName(secret).withOptional(true).endSecret();
-    return mount(volume, path, source).edit().withReadOnly(true).build();
+    return secret(
+        volume, path, new SecretVolumeSourceBuilder().withSecretName(secret).withOptional(true));
+  }
+
+  private VolumeMount secret(String volume, String path, SecretVolumeSourceBuilder source) {
+    return mount(volume, path, new VolumeBuilder().withSecret(source.build()))
+        .edit()
+        .withReadOnly(true)
+        .build();
   }
 
   /** Adds scratch space that all containers share, and returns its mount. */

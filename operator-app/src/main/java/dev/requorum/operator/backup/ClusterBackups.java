@@ -169,7 +169,7 @@ public final class ClusterBackups {
                 members,
                 open.stream().map(BackupRequests::view).toList(),
                 LogProofs.next(stored, cluster.logRecord(), asked.asked().logEvery()));
-    report.set(finding(turn.condition())).backup(status(turn.record(), cluster.logRecord()));
+    report.set(finding(turn.condition())).backup(status(turn, turn.record(), cluster.logRecord()));
     turn.decision().warnings().forEach(one -> report.warn(one.key(), one.reason(), one.message()));
     requests.answer(open, turn.decision().answers());
     if (turn.failure().isPresent()) {
@@ -179,27 +179,30 @@ public final class ClusterBackups {
       report.busy();
     }
     if (asked.asked().logEvery().isPresent() || cluster.logRecord().isPresent()) {
-      log(asked, turn.record(), members, report);
+      log(asked, turn, members, report);
     }
     return turn.decision().isUnderWay();
   }
 
   private void log(
-      ManifestBackups asked, BackupRecord backups, Optional<Turn> members, StatusReport report) {
+      ManifestBackups asked, BackupTurn turn, Optional<Turn> members, StatusReport report) {
+    BackupRecord backups = turn.record();
     EtcdCluster cluster = asked.cluster();
     Optional<Duration> every = asked.asked().logEvery();
     LogDecision decision =
         logEngine(asked.podSettings(identities, tokens), every)
             .turn(asked.goal(), every, backups, cluster.logRecord(), members);
-    report.backup(status(decision.backups(), decision.next()));
+    report.backup(status(turn, decision.backups(), decision.next()));
     logsSeen.put(cluster.uid(), true);
     if (decision.discard().isPresent() || !decision.backups().equals(backups)) {
       report.busy();
     }
   }
 
-  private static BackupStatus status(BackupRecord backups, Optional<LogRecord> log) {
+  private static BackupStatus status(
+      BackupTurn turn, BackupRecord backups, Optional<LogRecord> log) {
     BackupStatus status = BackupStatusMapper.toStatus(backups);
+    status.progress = turn.decision().progress().orElse(null);
     status.log = log.map(LogStatus::of).orElse(null);
     return status;
   }

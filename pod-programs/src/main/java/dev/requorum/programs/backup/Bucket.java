@@ -34,7 +34,7 @@ final class Bucket implements AutoCloseable {
    * The smallest that S3 takes, so that a slow network can send one in time. S3 takes up to 10,000,
    * so a file may have 50 GB.
    */
-  private static final int PART_BYTES = 5 << 20;
+  static final int PART_BYTES = 5 << 20;
 
   /** Some servers copy all parts of a file together when it is complete, which takes longer. */
   private static final int LIMITS_TO_COMPLETE = 10;

@@ -6,6 +6,7 @@ import dev.requorum.ports.backup.LogProof;
 import dev.requorum.ports.backup.LogProof.Result;
 import dev.requorum.ports.record.Replayed;
 import dev.requorum.ports.task.BackupDescription;
+import dev.requorum.ports.task.BackupReport.Work;
 import dev.requorum.ports.task.Destination;
 import dev.requorum.ports.task.FetchOrder;
 import dev.requorum.ports.task.ProofOrder;
@@ -21,6 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Replays the log onto a former backup, and compares the result with the backup that was just
@@ -30,7 +32,11 @@ import java.util.concurrent.TimeoutException;
  * @param backup the new one, whose snapshot is deleted
  */
 record LogProver(
-    ProofOrder order, Destination destination, BackupDescription backup, PodFiles place) {
+    ProofOrder order,
+    Destination destination,
+    BackupDescription backup,
+    PodFiles place,
+    BackupProgress progress) {
   private static final Duration PAUSE = Duration.ofSeconds(1);
 
   /** A termination message has room for some thousand bytes. */
@@ -74,6 +80,7 @@ record LogProver(
   }
 
   private LogProof compare() throws IOException, InterruptedException {
+    progress.at(Work.PROVING_THE_LOG, 0, 0);
     long compacted;
     ChangeHash.Value expected;
     try (BoltFile file = BoltFile.open(place.snapshot())) {
@@ -99,7 +106,7 @@ record LogProver(
         ChangeHash hash = hash(compacted)) {
       var log = new StoredLog(bucket, backup.timeline().orElseThrow(), AgeKeys.all(order.keys()));
       awaitLastRevision(log);
-      Replayed replayed = Replay.changes(file, log, one -> one.number() <= backup.revision(), hash);
+      Replayed replayed = replay(file, log, hash);
       if (replayed.revision() < backup.revision()) {
         return endedEarly(replayed);
       }
@@ -107,6 +114,18 @@ record LogProver(
           ? result(Result.PROVEN, Optional.empty())
           : differs(former, log);
     }
+  }
+
+  private Replayed replay(BoltFile former, StoredLog log, ChangeHash hash) throws IOException {
+    AtomicLong bytes = new AtomicLong();
+    return Replay.changes(
+        former,
+        log,
+        one -> one.number() <= backup.revision(),
+        (position, stored) -> {
+          progress.at(Work.PROVING_THE_LOG, bytes.addAndGet(stored.remaining()), 0);
+          hash.accept(position, stored);
+        });
   }
 
   private ChangeHash hash(long compacted) throws IOException {

@@ -12,10 +12,12 @@ import dev.requorum.jetcd.MemberContent;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.etcd.MemberEndpoint;
 import dev.requorum.ports.task.BackupDescription;
+import dev.requorum.ports.task.BackupReport.Work;
 import dev.requorum.ports.task.StoreOrder;
 import dev.requorum.ports.task.StoreResult;
 import dev.requorum.ports.task.TaskPaths;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.URI;
 import java.nio.file.Files;
@@ -37,18 +39,23 @@ record MakeBackupCommand(StoreOrder order) {
 
   private static final Duration START = Duration.ofMinutes(10);
   private static final Duration PAUSE = Duration.ofMillis(200);
+  private static final int PIECE = 1 << 18;
 
   void run(PodFiles place) throws IOException {
-    StoreResult stored = store(place);
-    if (order.proof().isPresent()) {
-      var prover = new LogProver(order.proof().get(), order.destination(), stored.backup(), place);
-      place.say(Json.write(stored.with(prover.notProven("its pod was killed during the proof"))));
-      stored = stored.with(prover.prove());
+    try (var progress = new BackupProgress(Work.STORING, place)) {
+      StoreResult stored = store(place, progress);
+      if (order.proof().isPresent()) {
+        var prover =
+            new LogProver(
+                order.proof().get(), order.destination(), stored.backup(), place, progress);
+        place.say(Json.write(stored.with(prover.notProven("its pod was killed during the proof"))));
+        stored = stored.with(prover.prove());
+      }
+      place.say(Json.write(stored));
     }
-    place.say(Json.write(stored));
   }
 
-  private StoreResult store(PodFiles place) throws IOException {
+  private StoreResult store(PodFiles place, BackupProgress progress) throws IOException {
     Instant savedBy =
         Files.exists(place.snapshot())
             ? Files.getLastModifiedTime(place.snapshot()).toInstant()
@@ -73,7 +80,9 @@ record MakeBackupCommand(StoreOrder order) {
       var backup =
           bucket.upload(
               name.snapshot(order.format()),
-              out -> pack(place.snapshot(), out, keys, name, proof, savedBy));
+              out ->
+                  describe(
+                      pack(place.snapshot(), out, keys, progress), keys, name, proof, savedBy));
       Catalog catalog = new Catalog(bucket);
       catalog.add(name, backup);
       String notDeleted = "";
@@ -117,15 +126,29 @@ record MakeBackupCommand(StoreOrder order) {
     }
   }
 
-  private BackupDescription pack(
-      Path snapshot, OutputStream out, AgeKeys keys, BackupName name, Proof proof, Instant savedBy)
+  private record Packed(long databaseBytes, long bytes, String sha256) {}
+
+  private Packed pack(Path snapshot, OutputStream out, AgeKeys keys, BackupProgress progress)
       throws IOException {
     HashingOutputStream hashed = new HashingOutputStream(Hashing.sha256(), out);
     CountingOutputStream counted = new CountingOutputStream(hashed);
-    long databaseBytes;
-    try (OutputStream packed = new SnapshotFile(order.format(), keys).packing(counted)) {
-      databaseBytes = Files.copy(snapshot, packed);
+    long size = Files.size(snapshot);
+    try (InputStream in = Files.newInputStream(snapshot);
+        OutputStream behind = new WriteBehind(counted);
+        OutputStream packed = new SnapshotFile(order.format(), keys).packing(behind)) {
+      byte[] piece = new byte[PIECE];
+      long done = 0;
+      for (int length = in.read(piece); length >= 0; length = in.read(piece)) {
+        packed.write(piece, 0, length);
+        done += length;
+        progress.at(Work.STORING, done, size);
+      }
     }
+    return new Packed(size, counted.getCount(), hashed.hash().toString());
+  }
+
+  private BackupDescription describe(
+      Packed file, AgeKeys keys, BackupName name, Proof proof, Instant savedBy) {
     return new BackupDescription(
         BackupDescription.formatOf(order.format()),
         order.cluster().namespace(),
@@ -135,9 +158,9 @@ record MakeBackupCommand(StoreOrder order) {
         order.takenAt(),
         name.revision(),
         order.etcdVersion(),
-        databaseBytes,
-        counted.getCount(),
-        hashed.hash().toString(),
+        file.databaseBytes(),
+        file.bytes(),
+        file.sha256(),
         proof.hash().value(),
         proof.notCompared(),
         proof.voters().corrupt(),

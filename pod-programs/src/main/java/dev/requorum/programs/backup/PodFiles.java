@@ -4,6 +4,7 @@ import dev.requorum.jetcd.EtcdChannels;
 import dev.requorum.jetcd.TlsIdentity;
 import dev.requorum.ports.task.TaskPaths;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -16,15 +17,23 @@ import java.util.Optional;
  *     tls.key} and {@code ca.crt}. It may have a token, too. It does not exist if members need
  *     neither
  * @param message what becomes the termination message of the container
+ * @param reports where the pod of a backup says how far it is; empty for nowhere
  */
-public record PodFiles(Path scratch, Path certificates, Path message) {
+public record PodFiles(
+    Path scratch, Path certificates, Path message, Optional<InetSocketAddress> reports) {
 
   /** The layout of the operator's pods. */
   public static final PodFiles POD =
       new PodFiles(
           Path.of(TaskPaths.SCRATCH),
           Path.of(TaskPaths.CERTIFICATES),
-          Path.of("/dev/termination-log"));
+          Path.of("/dev/termination-log"),
+          Optional.of(new InetSocketAddress(TaskPaths.LOG_PORT)));
+
+  /** For commands that open no port. */
+  public PodFiles(Path scratch, Path certificates, Path message) {
+    this(scratch, certificates, message, Optional.empty());
+  }
 
   public Path snapshot() {
     return scratch.resolve(TaskPaths.SNAPSHOT_FILE);

@@ -4,6 +4,7 @@ import dev.requorum.jetcd.EtcdChannels;
 import dev.requorum.jetcd.MemberContent;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.etcd.MemberEndpoint;
+import dev.requorum.ports.task.BackupReport.Work;
 import dev.requorum.ports.task.SaveOrder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,24 +27,28 @@ record SaveSnapshotCommand(SaveOrder order) {
 
   void run(PodFiles place) throws IOException {
 
-    try (EtcdChannels channels = place.channels()) {
+    try (var progress = new BackupProgress(Work.SAVING, place);
+        EtcdChannels channels = place.channels()) {
       var all =
           new Voters(
               new MemberContent(channels),
               order.voters(),
               Voters.endpoints(order.cluster(), order.sources()));
-      Files.writeString(place.proof(), Json.write(save(all, place.snapshot())));
+      Files.writeString(place.proof(), Json.write(save(all, place.snapshot(), progress)));
     }
   }
 
-  private static Proof save(Voters voters, Path snapshot) throws IOException {
+  private static Proof save(Voters voters, Path snapshot, BackupProgress progress)
+      throws IOException {
     Deque<MemberEndpoint> usable = new ArrayDeque<>(voters.running());
     String failure = "no voter runs";
     int compared = 0;
     while (!usable.isEmpty()) {
       MemberEndpoint source = usable.remove();
       try {
-        voters.content().saveSnapshot(source, snapshot);
+        voters
+            .content()
+            .saveSnapshot(source, snapshot, (bytes, of) -> progress.at(Work.SAVING, bytes, of));
         Proof proof = Proof.of(snapshot, Set.of(source.name()), voters);
         compared++;
         if (compared == TRIES || proof.leavesNothingOpen(voters.running().size())) {

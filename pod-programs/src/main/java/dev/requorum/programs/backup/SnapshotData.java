@@ -42,8 +42,7 @@ final class SnapshotData {
 
   private final BoltFile file;
   private long compacted = -1;
-  private long lastChange = 1;
-  private int changes;
+  private final long lastChange;
 
   SnapshotData(BoltFile file) throws IOException {
     this.file = file;
@@ -54,11 +53,8 @@ final class SnapshotData {
             compacted = Math.max(compacted, revisionOf(value));
           }
         });
-    forEachChange(
-        (index, revision, entry, value) -> {
-          lastChange = revision;
-          changes = index + 1;
-        });
+    Optional<ByteBuffer> last = file.lastKey(CHANGES);
+    lastChange = last.isPresent() ? revisionOf(last.get()) : 1;
   }
 
   /** The revision with which etcd starts on it. A compaction can remove the last change. */
@@ -84,9 +80,10 @@ final class SnapshotData {
     if (asCompacted < compacted) {
       return Optional.empty();
     }
-    BitSet outdated = asCompacted > 0 ? outdatedAt(revision()) : new BitSet();
+    int changes = file.count(CHANGES);
+    BitSet outdated = asCompacted > 0 ? outdatedAt(revision(), changes) : new BitSet();
     // etcd skips the old values that are outdated now. Without any key, it skips none that it has.
-    BitSet skipped = outdated.cardinality() < changes ? outdated : outdatedAt(asCompacted);
+    BitSet skipped = outdated.cardinality() < changes ? outdated : outdatedAt(asCompacted, changes);
     CRC32C crc = new CRC32C();
     crc.update(CHANGES.getBytes(UTF_8));
     forEachChange(
@@ -100,7 +97,7 @@ final class SnapshotData {
   }
 
   /** The changes that are not the value of a key at this revision: deletions, and former values. */
-  private BitSet outdatedAt(long last) throws IOException {
+  private BitSet outdatedAt(long last, int changes) throws IOException {
     BitSet outdated = new BitSet(changes);
     int parts = changes / CHANGES_AT_ONCE + 1;
     for (int next = 0; next < parts; next++) {

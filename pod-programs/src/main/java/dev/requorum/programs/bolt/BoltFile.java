@@ -128,6 +128,18 @@ public final class BoltFile implements Closeable {
     }
   }
 
+  /** The number of entries in a bucket. Of the pages with entries, it reads only the headers. */
+  public int count(String name) throws IOException {
+    ByteBuffer bucket = buckets.get(name);
+    int[] entries = {0};
+    if (bucket != null && root(bucket) != 0) {
+      walk(root(bucket), leaf -> entries[0] += count(header(leaf)));
+    } else {
+      forEach(name, (key, value) -> entries[0]++);
+    }
+    return entries[0];
+  }
+
   /**
    * The greatest key of a bucket; empty if it has none. It reads only the pages that lead there.
    */

@@ -4,6 +4,7 @@ import dev.requorum.ports.Announcement;
 import dev.requorum.ports.backup.BackupOrder;
 import dev.requorum.ports.backup.BackupRecord;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What to do next about a cluster's backups.
@@ -11,9 +12,19 @@ import java.util.List;
  * @param next the record to store
  * @param answers to the requests
  * @param warnings each is to be announced once
+ * @param progress what a try that takes long is doing
  */
 public record BackupDecision(
-    BackupRecord next, Act act, List<BackupRequest.Answer> answers, List<Announcement> warnings) {
+    BackupRecord next,
+    Act act,
+    List<BackupRequest.Answer> answers,
+    List<Announcement> warnings,
+    Optional<String> progress) {
+  /** Without a word on progress. */
+  public BackupDecision(
+      BackupRecord next, Act act, List<BackupRequest.Answer> answers, List<Announcement> warnings) {
+    this(next, act, answers, warnings, Optional.empty());
+  }
 
   public BackupDecision {
     answers = List.copyOf(answers);

@@ -47,12 +47,16 @@ public final class Backups {
 
   private static final Duration SHORTEST_LIMIT = Duration.ofHours(1);
 
+  /** Most tries end sooner, and their steps are not worth a write of the status. */
+  private static final Duration QUIET = Duration.ofSeconds(10);
+
   private final BackupObservation seen;
   private final BackupGoal goal;
   private final BackupSchedule schedule;
   private final List<Answer> answers = new ArrayList<>();
   private final List<Announcement> warnings = new ArrayList<>();
   private BackupRecord record;
+  private Optional<String> step = Optional.empty();
 
   private Backups(BackupObservation seen, BackupRecord stored) {
     this.seen = seen;
@@ -74,7 +78,7 @@ public final class Backups {
             .value()
             .map(found -> found.map(this::follow).orElseGet(this::begin))
             .orElseGet(Idle::new);
-    return new BackupDecision(record, act, answers, warnings);
+    return new BackupDecision(record, act, answers, warnings, step);
   }
 
   /**
@@ -191,6 +195,8 @@ public final class Backups {
     }
     if (progress instanceof Running running) {
       answer(served, Phase.RUNNING, running.step());
+      step =
+          Optional.of(running.step()).filter(any -> seen.at().isAfter(pod.createdAt().plus(QUIET)));
     } else if (progress instanceof Stored stored) {
       succeed(pod, stored);
       report(served);

@@ -3,7 +3,10 @@ package dev.requorum.ports.task;
 /** The commands of the operator's image that pods run, and their exit codes. */
 public final class TaskCommands {
 
-  /** Takes a {@link SaveOrder}. */
+  /**
+   * Takes a {@link SaveOrder}. This and the next serve a {@link BackupReport} at {@link
+   * TaskPaths#LOG_PORT}.
+   */
   public static final String SAVE_SNAPSHOT = "save-snapshot";
 
   /**

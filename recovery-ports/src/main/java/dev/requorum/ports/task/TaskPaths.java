@@ -25,7 +25,10 @@ public final class TaskPaths {
   /** Beside the certificates, if the members take a token. */
   public static final String TOKEN_FILE = "token";
 
-  /** Where the pod of a log says how far it is. The operator's NetworkPolicy allows this port. */
+  /**
+   * Where the pod of a log or a backup says how far it is. The operator's NetworkPolicy allows this
+   * port.
+   */
   public static final int LOG_PORT = 2381;
 
   private TaskPaths() {}

@@ -1,0 +1,42 @@
+package dev.requorum.programs.backup;
+
+import com.google.common.base.Suppliers;
+import dev.requorum.ports.task.BackupReport;
+import dev.requorum.ports.task.BackupReport.Work;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Says how far a container of a backup's pod is. Safe for use by many threads. */
+final class BackupProgress implements AutoCloseable {
+  /** The operator writes each new answer into a status. */
+  private static final Duration SAME_ANSWER = Duration.ofSeconds(5);
+
+  private volatile BackupReport report;
+  private final Optional<ReportServer> server;
+
+  BackupProgress(Work first, PodFiles place) {
+    report = new BackupReport(first, 0, 0);
+    server = place.reports().flatMap(this::serve);
+  }
+
+  /** If a sidecar has the port, the backup goes on without reports. */
+  private Optional<ReportServer> serve(InetSocketAddress address) {
+    try {
+      return Optional.of(
+          new ReportServer(address, Suppliers.memoizeWithExpiration(() -> report, SAME_ANSWER)));
+    } catch (IOException taken) {
+      return Optional.empty();
+    }
+  }
+
+  void at(Work work, long bytes, long total) {
+    report = new BackupReport(work, bytes, total);
+  }
+
+  @Override
+  public void close() {
+    server.ifPresent(ReportServer::close);
+  }
+}
