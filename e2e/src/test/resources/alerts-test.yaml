@@ -83,3 +83,9 @@ tests:
     promql_expr_test:
       - {expr: &LogBehind 'count by (namespace, name) (ALERTS{alertname="RequorumLogBehind", alertstate="firing"})', eval_time: 37m}
       - {expr: *LogBehind, eval_time: 38m, exp_samples: [{labels: '{namespace="etcd", name="demo"}', value: 1}]}
+  - interval: 1m
+    input_series:
+      - {series: 'requorum_log_proof_failing{namespace="etcd", name="demo", pod="a"}', values: 0 0 1 1 0}
+    promql_expr_test:
+      - {expr: &LogNotProven 'count by (namespace, name) (ALERTS{alertname="RequorumLogNotProven", alertstate="firing"})', eval_time: 2m}
+      - {expr: *LogNotProven, eval_time: 3m, exp_samples: [{labels: '{namespace="etcd", name="demo"}', value: 1}]}

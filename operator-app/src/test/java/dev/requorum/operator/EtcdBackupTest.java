@@ -3,6 +3,7 @@ package dev.requorum.operator;
 import static dev.requorum.operator.world.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpServer;
 import dev.requorum.fabric8.status.BackupStatus;
 import dev.requorum.jetcd.TlsIdentities;
 import dev.requorum.jetcd.Tokens;
@@ -18,6 +19,7 @@ import dev.requorum.ports.ClusterRef;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
@@ -49,11 +51,20 @@ class EtcdBackupTest {
 
   @Test
   @DisplayName("is served by the next pod, tells its steps, and keeps its result")
-  void served() {
+  void served() throws IOException {
     cluster.askForBackup("second");
     pod.begin("save");
     await("first", "Running: step 1 of 4: saving a snapshot");
     await("second", "Pending: waiting for another backup to end");
+    HttpServer reports =
+        pod.report("{\"work\": \"SAVING\", \"bytes\": 3145728, \"total\": 8388608}");
+    try {
+      await(
+          "first",
+          "Running: step 1 of 4: saving a snapshot, and comparing it with the members (3 of 8 MiB saved)");
+    } finally {
+      reports.stop(0);
+    }
     pod.begin("save", "restore");
     await("first", "Running: step 2 of 4: restoring it");
 

@@ -11,19 +11,29 @@ import dev.requorum.fabric8.spec.DestinationSpec;
 import dev.requorum.fabric8.task.TaskJson;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.PortFailure;
+import dev.requorum.ports.backup.BackupOrder;
 import dev.requorum.ports.backup.BackupPlace;
 import dev.requorum.ports.backup.BackupPods;
 import dev.requorum.ports.backup.BackupPodsContract;
 import dev.requorum.ports.backup.BackupTry;
 import dev.requorum.ports.backup.BackupWorld;
+import dev.requorum.ports.backup.LogCheck;
+import dev.requorum.ports.backup.LogProof;
 import dev.requorum.ports.backup.StoredBackup;
+import dev.requorum.ports.record.Backup;
 import dev.requorum.ports.task.BackupDescription;
 import dev.requorum.ports.task.StoreResult;
 import io.fabric8.kubernetes.api.model.Binding;
+import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.VolumeMount;
+import java.net.URI;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -34,6 +44,10 @@ class Fabric8BackupPodsTest extends BackupPodsContract implements BackupWorld {
       "spec: {nodeName: silent, containers: [{name: etcd, image: 'etcd:v3.6.16'}]}";
   private static final String ENDED =
       "status: {containerStatuses: [{name: make-backup, state: {terminated: {exitCode: %d, message: %s}}}]}";
+
+  private static final BackupDescription FILE =
+      new BackupDescription(
+          1, "etcd", "demo", "uid", "a.db.gz", Instant.EPOCH, 7, "v3.6.16", 9, 5, "ab", 7);
 
   private final ClusterRef cluster = Kubectl.newCluster();
   private final Kubectl kubectl = new Kubectl(cluster);
@@ -72,10 +86,8 @@ class Fabric8BackupPodsTest extends BackupPodsContract implements BackupWorld {
 
   @Override
   public void succeed() {
-    var file =
-        new BackupDescription(
-            1, "etcd", "demo", "uid", "a.db.gz", Instant.EPOCH, 7, "v3.6.16", 9, 5, "ab", 7);
-    end(0, TaskJson.write(new StoreResult(file, "")));
+
+    end(0, TaskJson.write(new StoreResult(FILE, "")));
   }
 
   @Override
@@ -101,6 +113,51 @@ class Fabric8BackupPodsTest extends BackupPodsContract implements BackupWorld {
     assertThatThrownBy(() -> pods().find(cluster))
         .isInstanceOf(PortFailure.class)
         .hasMessageContaining("belongs to no controller");
+  }
+
+  @Test
+  @DisplayName("A backup counts although its pod was killed while it proved the log")
+  void killedInProof() {
+    var former =
+        new StoredBackup(
+            new Backup("former.db.gz.age", Instant.EPOCH, 3),
+            Optional.of(place()),
+            "v3.6.16",
+            1,
+            OptionalLong.of(9),
+            StoredBackup.Comparison.AGREED,
+            Optional.of("former-key"),
+            Optional.of("t/"));
+    var check = new LogCheck(former, 5, Duration.ofSeconds(5));
+    pods()
+        .start(
+            cluster,
+            new BackupOrder(
+                Instant.EPOCH,
+                place(),
+                Duration.ofDays(1),
+                Duration.ofHours(1),
+                List.of("demo-0"),
+                Map.of("demo-0", URI.create("http://demo-0:2379")),
+                9,
+                List.of(),
+                Optional.of("t/"),
+                Optional.of(check)));
+    Container last = kubectl.pod("demo-backup").require().getSpec().getContainers().get(0);
+    assertThat(last.getArgs().get(1))
+        .contains("former.db.gz.age", "/age-keys/former-key")
+        .doesNotContain("\"key\":{");
+    assertThat(last.getVolumeMounts())
+        .map(VolumeMount::getMountPath)
+        .contains("/age-keys/former-key");
+    var proof = new LogProof(LogProof.Result.NOT_PROVEN, 3, Instant.EPOCH, Optional.of("killed"));
+
+    end(137, TaskJson.write(new StoreResult(FILE, "").with(proof)));
+
+    assertThat(pods().find(cluster).orElseThrow().progress())
+        .isInstanceOfSatisfying(
+            BackupTry.Stored.class,
+            stored -> assertThat(stored.backup().logProof()).contains(proof));
   }
 
   @Test

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.requorum.ports.backup.BackupRecord;
+import dev.requorum.ports.backup.LogProof;
+import dev.requorum.ports.backup.LogRecord;
 import dev.requorum.ports.backup.StoredBackup;
 import dev.requorum.ports.record.Backup;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -52,6 +54,29 @@ class BackupStatusMapperTest {
     assertThat(BackupStatusMapper.toRecord(status).backups())
         .map(one -> one.backup().revision())
         .containsExactly(4711L);
+  }
+
+  @Test
+  @DisplayName("keeps the proof of the log, and leaves out a result that it does not know")
+  void logProof() {
+    var proof = new LogProof(LogProof.Result.NOT_PROVEN, 3, Instant.EPOCH, Optional.of("why"));
+    BackupStatus status = read("backups-with-places.json", BackupStatus.class);
+    status.latest.logProof = LogProofStatus.of(proof);
+    var log =
+        new LogRecord(
+            Optional.empty(),
+            Optional.empty(),
+            OptionalLong.empty(),
+            Optional.empty(),
+            Optional.of(new LogRecord.Proven(Instant.EPOCH, 7)));
+
+    BackupStatus again = BackupStatusMapper.toStatus(BackupStatusMapper.toRecord(status));
+
+    assertThat(again.latest.logProof.result).isEqualTo("NotProven");
+    assertThat(again.latest.logProof.toProof()).contains(proof);
+    assertThat(LogStatus.of(log).toRecord()).isEqualTo(log);
+    again.latest.logProof.result = "Later";
+    assertThat(again.latest.logProof.toProof()).isEmpty();
   }
 
   private static BackupRecord record(String file) {

@@ -1,7 +1,5 @@
 package dev.requorum.e2e.bench;
 
-import com.google.common.collect.Iterables;
-import com.google.common.util.concurrent.Uninterruptibles;
 import dev.requorum.e2e.clients.Member;
 import dev.requorum.e2e.fixture.LocalSite;
 import dev.requorum.e2e.fixture.Program;
@@ -9,54 +7,32 @@ import dev.requorum.e2e.fixture.TestCluster;
 import dev.requorum.e2e.fixture.TestMember;
 import dev.requorum.e2e.world.BackupBucket;
 import dev.requorum.e2e.world.World;
-import dev.requorum.e2e.world.WorldProcess;
-import dev.requorum.fabric8.controlplane.Binaries;
-import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.client.dsl.PodResource;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 /**
- * {@code make bench}: recoveries of clusters that lost all disks; then backups of a large cluster
- * by hand and by the operator in turn, while a client writes; then its rebuild from a survivor, and
- * its defragmentation.
+ * {@code make bench}: recoveries of clusters that lost all disks; then backups of two large
+ * clusters by hand and by the operator in turn, while a client writes; then the rebuild of one from
+ * a survivor, and its defragmentation.
  */
 public final class BackupBench {
   private static final int RUNS = Program.count("RUNS", 3);
   private static final int MEBIBYTES = Program.count("BACKUP_MIB", 1024);
-  private static final Duration CALM = Duration.ofSeconds(10);
 
   /** The operator defragments a member only if that frees 205 MiB. */
   private static final int WORTH_DEFRAGMENTING = 300;
 
-  /** gzip packs as fast as it can, as the operator does. */
-  private static final String BY_HAND =
-      """
-      cd "$(mktemp -d -p /run)"
-      "$ETCDCTL" --endpoints="http://$MEMBER:2379" snapshot save snapshot.db
-      gzip --fast snapshot.db
-      curl -fsS --aws-sigv4 aws:amz:us-east-1:s3 --user "$KEYS" \\
-        -H "x-amz-content-sha256: UNSIGNED-PAYLOAD" -T snapshot.db.gz "$BUCKET/by-hand.db.gz"
-      rm snapshot.db.gz
-      """;
+  /**
+   * As often as Kubernetes. The usual five seconds are over before a large snapshot is saved, and
+   * then no member can confirm it.
+   */
+  private static final String COMPACTION = "etcdOptions: null, compaction: {keep: 5m}";
 
   private final Bench bench;
   private final TestCluster cluster;
   private final BackupBucket bucket;
-  private final Figure byHand = new Figure("s");
-  private final Figure ours = new Figure("s");
-  private final Figure memory = new Figure("MB");
-  private final Figure slowBefore = new Figure("ms");
-  private final Figure slowMeanwhile = new Figure("ms");
-  private final Figure refused = new Figure("writes");
-  private final Figure growth = new Figure("%");
 
   private BackupBench(Bench bench) {
     this.bench = bench;
@@ -75,8 +51,8 @@ public final class BackupBench {
     }
     times.writesBack.print("all disks lost: writes accepted again", "", 15);
     times.allVoters.print("all disks lost: three voters again", "", 25);
-    bench.applications.start(cluster, Bench.SPEC, "storageSpec: {volumeSizeRequest: 8Gi}");
-    measureBackups();
+    measureDigits();
+    measureText();
     if (MEBIBYTES >= WORTH_DEFRAGMENTING) {
       measureRebuild();
       measureDefragmentation();
@@ -87,70 +63,31 @@ public final class BackupBench {
     bench.applications.assertAsExpected();
   }
 
-  private void measureBackups() {
-    TestMember leader = anyMember(true);
-    KubernetesText.write(new Member(leader), MEBIBYTES);
-    try (SteadyWriter writer = new SteadyWriter(List.of(leader))) {
-      for (int i = 1; i <= RUNS; i++) {
-        writer.take();
-        Uninterruptibles.sleepUninterruptibly(CALM);
-        slowBefore.add(writer.take().millis().at(99));
-        backUpByHand();
-        backUpByOperator(writer);
-        System.out.printf("up to backup %d: by hand %s, by the operator %s%n", i, byHand, ours);
-      }
-    }
+  private void measureDigits() {
+    TestCluster digits = bench.cluster("digits");
+    filled(digits, Filling.RANDOM_DIGITS)
+        .measure(RUNS, "zstd")
+        .get(0)
+        .printTime("backup of %d MiB of random digits with zstd".formatted(MEBIBYTES), 1);
+    bench.applications.delete(digits);
+  }
+
+  private void measureText() {
+    List<BackupFigures.Ours> both =
+        filled(cluster, Filling.KUBERNETES_TEXT).measure(RUNS, "gzip", "zstd");
     String backup = "backup of %d MiB".formatted(MEBIBYTES);
-    ours.printRatio(backup, "by hand", byHand, 1.5);
-    memory.print(backup + ": memory, without the page cache", "", 200);
-    slowMeanwhile.printRatio(backup + ": 99th percentile of writes", "before", slowBefore, 2);
-    refused.printWorst(backup + ": refused writes", 0);
-    growth.printWorst(backup + ": growth of the database", 10);
+    both.get(0).printTime(backup, 1.5);
+    both.get(0).printCosts(backup);
+    both.get(1).printTime(backup + " of text with zstd", 1);
+    both.get(1).printCosts(backup + " of text with zstd");
   }
 
-  private void backUpByHand() {
-    Map<String, String> environment =
-        Map.of(
-            "ETCDCTL", Binaries.path("etcdctl-" + Bench.VERSION).toString(),
-            "MEMBER", anyMember(false).local().address(),
-            "BUCKET", bucket.url(),
-            "KEYS", BackupBucket.ACCESS_KEY + ":" + BackupBucket.SECRET_KEY);
-    Instant start = Instant.now();
-    WorldProcess shell =
-        bench.site.world().startProcess("by-hand", List.of("sh", "-euc", BY_HAND), environment);
-    if (shell.awaitEnd(TestCluster.LIMIT) != 0) {
-      throw new IllegalStateException("no backup by hand:\n" + shell.log());
-    }
-    byHand.addSecondsSince(start);
-  }
-
-  /** Counts from the creation of the pod to the end of its container. */
-  private void backUpByOperator(SteadyWriter writer) {
-    String name = cluster.name() + "-backup";
-    PodResource pod = cluster.client().pods().withName(name);
-    List<Long> before = databases();
-    pod.waitUntilCondition(Objects::isNull, TestCluster.LIMIT.toSeconds(), TimeUnit.SECONDS);
-    CompletableFuture<?> stored = pod.informOnCondition(BackupBench::hasSucceeded);
-    cluster.change(bucket.backup("2m"));
-    pod.waitUntilCondition(Objects::nonNull, TestCluster.LIMIT.toSeconds(), TimeUnit.SECONDS);
-    Instant start = Instant.now();
-    writer.take();
-    List<Long> bytes = new ArrayList<>();
-    cluster.await(
-        "the backup is stored",
-        () -> {
-          bytes.add(bench.site.world().pod(cluster.namespace(), name).anonymousBytes());
-          return stored.isDone();
-        });
-    stored.join();
-    ours.addSecondsSince(start);
-    SteadyWriter.Writes writes = writer.take();
-    slowMeanwhile.add(writes.millis().at(99));
-    refused.add(writes.refused());
-    memory.add(Collections.max(bytes) / 1e6);
-    List<Long> after = databases();
-    List.of(0, 1, 2).forEach(i -> growth.add(100.0 * after.get(i) / before.get(i) - 100));
-    cluster.change("backup: null");
+  private BackupFigures filled(TestCluster empty, Filling values) {
+    bench.applications.start(
+        empty, Bench.SPEC, COMPACTION, "storageSpec: {volumeSizeRequest: 8Gi}");
+    var figures = new BackupFigures(empty, bucket);
+    values.write(new Member(figures.anyMember(true)), MEBIBYTES);
+    return figures;
   }
 
   private void measureRebuild() {
@@ -186,25 +123,7 @@ public final class BackupBench {
     }
   }
 
-  private TestMember anyMember(boolean leads) {
-    return Iterables.find(cluster.members(), member -> member.status().leads() == leads);
-  }
-
-  /** The size of each member's database, in bytes. */
-  private List<Long> databases() {
-    return cluster.each(member -> member.etcdctl("endpoint", "status", "-w", "json")).stream()
-        .map(json -> Long.valueOf(json.replaceAll("(?s).*\"dbSize\":(\\d+).*", "$1")))
-        .toList();
-  }
-
   private long mebibytes() {
-    return Collections.max(databases()) >> 20;
-  }
-
-  private static boolean hasSucceeded(List<Pod> pods) {
-    return pods.stream()
-        .flatMap(pod -> pod.getStatus().getContainerStatuses().stream())
-        .map(container -> container.getState().getTerminated())
-        .anyMatch(end -> end != null && end.getExitCode() == 0);
+    return Collections.max(BackupFigures.databases(cluster)) >> 20;
   }
 }

@@ -2,12 +2,17 @@ package dev.requorum.operator.fleet;
 
 import static dev.requorum.operator.world.OperatorWorld.patchStatus;
 import static dev.requorum.operator.world.TestCluster.eventually;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpServer;
 import dev.requorum.operator.world.TestCluster;
+import dev.requorum.ports.task.TaskPaths;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.dsl.Resource;
+import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -54,6 +59,23 @@ public record PlayedBackup(TestCluster cluster) {
   public void begin(String... containers) {
     var running = Stream.of(containers).map("{name: %s, state: {running: {}}}"::formatted);
     patchStatus(pod(), "initContainerStatuses: " + running.toList());
+  }
+
+  /** Its containers answer with this report until the server is stopped. */
+  public HttpServer report(String json) throws IOException {
+    String address = PlayedMembers.address(0, 0);
+    HttpServer server = HttpServer.create(new InetSocketAddress(address, TaskPaths.LOG_PORT), 0);
+    server.createContext(
+        "/",
+        request -> {
+          try (request) {
+            request.sendResponseHeaders(200, 0);
+            request.getResponseBody().write(json.getBytes(UTF_8));
+          }
+        });
+    server.start();
+    patchStatus(pod(), "podIP: %1$s, podIPs: [{ip: %1$s}]".formatted(address));
+    return server;
   }
 
   public void succeed(long revision) {

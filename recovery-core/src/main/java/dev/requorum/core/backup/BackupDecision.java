@@ -20,7 +20,7 @@ public record BackupDecision(
     List<BackupRequest.Answer> answers,
     List<Announcement> warnings,
     Optional<String> progress) {
-  /** Without a word on progress. */
+  /** Creates one without progress. */
   public BackupDecision(
       BackupRecord next, Act act, List<BackupRequest.Answer> answers, List<Announcement> warnings) {
     this(next, act, answers, warnings, Optional.empty());

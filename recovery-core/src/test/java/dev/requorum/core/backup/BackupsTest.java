@@ -20,6 +20,7 @@ import dev.requorum.ports.Fact;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.backup.BackupOrder;
 import dev.requorum.ports.backup.BackupRecord;
+import dev.requorum.ports.backup.BackupTry;
 import dev.requorum.ports.backup.BackupTry.Failed;
 import dev.requorum.ports.backup.BackupTry.Running;
 import dev.requorum.ports.backup.BackupTry.Starting;
@@ -238,5 +239,14 @@ class BackupsTest extends BackupFixture {
 
   private static List<String> answers(BackupDecision decision) {
     return decision.answers().stream().map(one -> one.id() + " " + one.phase()).toList();
+  }
+
+  @Test
+  @DisplayName("say how far a try is once it has lasted for ten seconds")
+  void progress() {
+    current = Optional.of(attempt(new BackupTry.Running("storing it")));
+
+    assertThat(decide(due(), NOW.plusSeconds(10)).progress()).isEmpty();
+    assertThat(decide(due(), NOW.plusSeconds(11)).progress()).contains("storing it");
   }
 }

@@ -2,16 +2,24 @@ package dev.requorum.e2e.scenario.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.requorum.core.backup.SegmentName;
 import dev.requorum.e2e.fixture.AgeKey;
+import dev.requorum.e2e.fixture.BackupOnDemand;
 import dev.requorum.e2e.fixture.TestCluster;
 import dev.requorum.e2e.fixture.TestMember;
 import dev.requorum.e2e.stage.InOrder;
 import dev.requorum.e2e.stage.Scenario;
 import dev.requorum.e2e.world.BackupBucket;
+import dev.requorum.fabric8.status.BackupStatus.Stored;
 import dev.requorum.fabric8.status.LogStatus;
+import dev.requorum.operator.api.EtcdBackup;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
@@ -96,6 +104,41 @@ class ContinuousLogTest extends Scenario {
 
   @Test
   @Order(3)
+  @DisplayName("a backup proves it, also with a former key. A gap moves since, and costs no backup")
+  void proven() throws IOException {
+    cluster.change(
+        "backup: {%s}".formatted(AgeKey.create().storeIn(cluster, "next-key", "key.txt")));
+    member(0).writeSixKeys();
+    Stored whole = backUp();
+    assertThat(whole.logProof.result).as(whole.logProof.why).isEqualTo("Proven");
+    cluster.await("the proof is on record", () -> whole.revision.equals(log().provenRevision));
+    String since = log().since;
+
+    member(0).writeSixKeys();
+    awaitStored();
+    try (Stream<Path> files = Files.walk(bucket.directory().resolve(log().timeline))) {
+      for (Path file : files.toList()) {
+        if (SegmentName.of(file.toString())
+            .filter(name -> name.first() <= whole.revision + 1 && name.last() > whole.revision)
+            .isPresent()) {
+          Files.delete(file);
+        }
+      }
+    }
+    Stored broken = backUp();
+
+    assertThat(broken.logProof.result).as(broken.logProof.why).isEqualTo("Broken");
+    cluster.awaitMessage("BackedUp", "is broken");
+    cluster.awaitEvents("LogBroken");
+    cluster.await("since has moved", () -> log().since.equals(broken.logProof.at));
+    assertThat(log().since).isGreaterThan(since);
+    assertThat(log())
+        .extracting("after", "provenRevision")
+        .containsExactly(broken.revision, whole.revision);
+  }
+
+  @Test
+  @Order(4)
   @DisplayName("the last write before all disks were lost is kept, and a new timeline begins")
   void allDisksLost() {
     String timeline = log().timeline;
@@ -113,7 +156,7 @@ class ContinuousLogTest extends Scenario {
   }
 
   @Test
-  @Order(4)
+  @Order(5)
   @DisplayName(
       "authentication causes a backup, and the log goes on. Without the field, its pod goes")
   void users() {
@@ -127,6 +170,12 @@ class ContinuousLogTest extends Scenario {
 
     cluster.await(
         "the log is gone", () -> log() == null && client.pods().withName("demo-log").get() == null);
+  }
+
+  private Stored backUp() {
+    Stored stored = new BackupOnDemand(cluster).request("Succeeded").stored;
+    client.resources(EtcdBackup.class).withName("demo").delete();
+    return stored;
   }
 
   private LogStatus log() {

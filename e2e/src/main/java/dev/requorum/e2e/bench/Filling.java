@@ -5,11 +5,13 @@ import java.util.HexFormat;
 import java.util.Random;
 import java.util.stream.IntStream;
 
-/**
- * Text like the objects of Kubernetes, in values of 2 to 100 KB. gzip makes it four to five times
- * smaller.
- */
-final class KubernetesText {
+/** What a large cluster is filled with, in values of 2 to 100 KB. */
+enum Filling {
+  /** Like the objects of Kubernetes. gzip makes it four to five times smaller. */
+  KUBERNETES_TEXT,
+  /** Decimal ones. gzip halves them, and is at its slowest. */
+  RANDOM_DIGITS;
+
   private static final String OBJECT =
       """
       {"apiVersion":"v1","kind":"Pod","metadata":{"name":"web-%1$s","namespace":"team-%2$d",\
@@ -22,27 +24,28 @@ final class KubernetesText {
       "name":"web","ready":true,"containerID":"containerd://%12$s%13$s%14$s%15$s"}]}}
       """;
 
-  private KubernetesText() {}
-
   /** Writes a quarter under each of the prefixes {@code /registry/pods/0} to {@code 3}. */
-  static void write(Member member, int mebibytes) {
+  void write(Member member, int mebibytes) {
     long bytes = ((long) mebibytes << 20) / 4;
     IntStream.range(0, 4).parallel().forEach(quarter -> write(member, quarter, bytes));
   }
 
-  private static void write(Member member, int quarter, long bytes) {
+  private void write(Member member, int quarter, long bytes) {
     Random random = new Random(quarter);
     long written = 0;
     for (int i = 0; written < bytes; i++) {
-      String value = value(random);
+      int length = random.nextInt(2_000, 100_000);
+      String value =
+          this == RANDOM_DIGITS
+              ? new String(random.ints(length, '0', '9' + 1).toArray(), 0, length)
+              : text(random, length);
       if (member.put("/registry/pods/%d-%d".formatted(quarter, i), value)) {
         written += value.length();
       }
     }
   }
 
-  private static String value(Random random) {
-    int length = random.nextInt(2_000, 100_000);
+  private static String text(Random random, int length) {
     StringBuilder text = new StringBuilder();
     while (text.length() < length) {
       Object[] details = random.longs(15).mapToObj(HexFormat.of()::toHexDigits).toArray();
