@@ -142,6 +142,24 @@ spec:
                     description: The Secret that had its key when it was made. Absent
                       if it is not encrypted.
                     type: string
+                  logProof:
+                    description: What it found when it replayed the log onto a former
+                      backup.
+                    properties:
+                      after:
+                        description: The revision of the former backup.
+                        type: integer
+                      at:
+                        description: Nothing that was written later is in the new
+                          backup.
+                        type: string
+                      result:
+                        description: Proven, NotProven or Broken.
+                        type: string
+                      why:
+                        description: Why the log is not proven, or what is broken.
+                        type: string
+                    type: object
                   mayBeWrong:
                     description: True if it was not compared and hashes differed.
                       A rebuild from it needs an approval.
@@ -3683,6 +3701,24 @@ spec:
                           description: The Secret that had its key when it was made.
                             Absent if it is not encrypted.
                           type: string
+                        logProof:
+                          description: What it found when it replayed the log onto
+                            a former backup.
+                          properties:
+                            after:
+                              description: The revision of the former backup.
+                              type: integer
+                            at:
+                              description: Nothing that was written later is in the
+                                new backup.
+                              type: string
+                            result:
+                              description: Proven, NotProven or Broken.
+                              type: string
+                            why:
+                              description: Why the log is not proven, or what is broken.
+                              type: string
+                          type: object
                         mayBeWrong:
                           description: True if it was not compared and hashes differed.
                             A rebuild from it needs an approval.
@@ -3740,6 +3776,24 @@ spec:
                         description: The Secret that had its key when it was made.
                           Absent if it is not encrypted.
                         type: string
+                      logProof:
+                        description: What it found when it replayed the log onto a
+                          former backup.
+                        properties:
+                          after:
+                            description: The revision of the former backup.
+                            type: integer
+                          at:
+                            description: Nothing that was written later is in the
+                              new backup.
+                            type: string
+                          result:
+                            description: Proven, NotProven or Broken.
+                            type: string
+                          why:
+                            description: Why the log is not proven, or what is broken.
+                            type: string
+                        type: object
                       mayBeWrong:
                         description: True if it was not compared and hashes differed.
                           A rebuild from it needs an approval.
@@ -3762,7 +3816,8 @@ spec:
                     description: The continuous log.
                     properties:
                       after:
-                        description: The revision of the backup with which it began.
+                        description: The revision of the backup with which it began,
+                          or which found it broken.
                         type: integer
                       completeAt:
                         description: All writes that were acknowledged before this
@@ -3775,6 +3830,13 @@ spec:
                       location:
                         description: Identifies the bucket.
                         type: string
+                      provenAt:
+                        description: The time of the last backup that replayed it,
+                          and got its own data.
+                        type: string
+                      provenRevision:
+                        description: The revision of that backup.
+                        type: integer
                       revision:
                         description: All revisions up to this one are proven to be
                           stored.
@@ -3803,6 +3865,10 @@ spec:
                     type: string
                   pod:
                     description: The uid of the last pod whose result is in this status.
+                    type: string
+                  progress:
+                    description: How far the next backup is, once its pod is ten seconds
+                      old.
                     type: string
                 type: object
               clientURL:

@@ -128,6 +128,24 @@ spec:
                     description: "The Secret that had its key when it was made. Absent\
                       \ if it is not encrypted."
                     type: "string"
+                  logProof:
+                    description: "What it found when it replayed the log onto a former\
+                      \ backup."
+                    properties:
+                      after:
+                        description: "The revision of the former backup."
+                        type: "integer"
+                      at:
+                        description: "Nothing that was written later is in the new\
+                          \ backup."
+                        type: "string"
+                      result:
+                        description: "Proven, NotProven or Broken."
+                        type: "string"
+                      why:
+                        description: "Why the log is not proven, or what is broken."
+                        type: "string"
+                    type: "object"
                   mayBeWrong:
                     description: "True if it was not compared and hashes differed.\
                       \ A rebuild from it needs an approval."

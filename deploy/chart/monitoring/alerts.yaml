@@ -58,6 +58,13 @@ spec:
           annotations:
             summary: The continuous log of etcd cluster {{ $labels.namespace }}/{{ $labels.name }} lacks the latest writes.
             runbook_url: https://github.com/requorum/requorum/blob/main/docs/quorum-lost.md#the-log-is-behind
+        - alert: RequorumLogNotProven
+          expr: max by (namespace, name) (requorum_log_proof_failing) == 1
+          for: 1m
+          labels: {severity: warning}
+          annotations:
+            summary: A backup of etcd cluster {{ $labels.namespace }}/{{ $labels.name }} found its continuous log broken, or could not prove it.
+            runbook_url: https://github.com/requorum/requorum/blob/main/docs/quorum-lost.md#the-log-is-not-proven
         - alert: RequorumManifestRefused
           expr: max by (namespace, name) (requorum_manifest_refused) == 1
           for: 15m
