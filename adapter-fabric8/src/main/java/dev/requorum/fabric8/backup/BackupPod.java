@@ -56,7 +56,7 @@ record BackupPod(ClusterRef cluster, String image, BackupPodSettings settings, B
   static final EnvVar FULL_COMPILER = new EnvVar("_JAVA_OPTIONS", "-XX:TieredStopAtLevel=4", null);
 
   /** The second compiler takes a second or two, and makes SHA-256 many times faster. */
-  private static final long WORTH_COMPILING = 128L << 20;
+  private static final long WORTH_COMPILING = 256L << 20;
 
   /** For the pod of the log to upload a segment, also if it has just been replaced. */
   private static final Duration UPLOAD = Duration.ofSeconds(30);
