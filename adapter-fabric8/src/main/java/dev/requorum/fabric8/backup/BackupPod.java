@@ -55,7 +55,18 @@ record BackupPod(ClusterRef cluster, String image, BackupPodSettings settings, B
    */
   static final EnvVar FULL_COMPILER = new EnvVar("_JAVA_OPTIONS", "-XX:TieredStopAtLevel=4", null);
 
-  /** The second compiler takes a second or two, and makes SHA-256 many times faster. */
+  /**
+   * The second compiler only for the hottest loops, such as that of SHA-256. On the code of the
+   * start, it would spend as much time as it saves on a gigabyte.
+   */
+  private static final EnvVar HOT_LOOPS =
+      new EnvVar(
+          "_JAVA_OPTIONS",
+          FULL_COMPILER.getValue()
+              + " -XX:Tier4InvocationThreshold=300000 -XX:Tier4MinInvocationThreshold=30000"
+              + " -XX:Tier4CompileThreshold=1000000 -XX:Tier4BackEdgeThreshold=3000000",
+          null);
+
   private static final long WORTH_COMPILING = 256L << 20;
 
   /** For the pod of the log to upload a segment, also if it has just been replaced. */
@@ -155,7 +166,7 @@ record BackupPod(ClusterRef cluster, String image, BackupPodSettings settings, B
         bucket.container(pod, image, TaskCommands.MAKE_BACKUP, TaskJson.write(store));
     BackupFiles.mount(keys, pod, container);
     if (keys.isEmpty() && order.databaseBytes() >= WORTH_COMPILING) {
-      container.addToEnv(FULL_COMPILER);
+      container.addToEnv(HOT_LOOPS);
     }
     return container;
   }
