@@ -85,7 +85,7 @@ tests:
       - {expr: *LogBehind, eval_time: 38m, exp_samples: [{labels: '{namespace="etcd", name="demo"}', value: 1}]}
   - interval: 1m
     input_series:
-      - {series: 'requorum_log_proof_failing{namespace="etcd", name="demo", pod="a"}', values: 0 0 1 1 0}
+      - {series: 'requorum_log_proof_failing{namespace="etcd", name="demo", pod="a"}', values: 0+0x20 1+0x5}
     promql_expr_test:
-      - {expr: &LogNotProven 'count by (namespace, name) (ALERTS{alertname="RequorumLogNotProven", alertstate="firing"})', eval_time: 2m}
-      - {expr: *LogNotProven, eval_time: 3m, exp_samples: [{labels: '{namespace="etcd", name="demo"}', value: 1}]}
+      - {expr: &LogNotProven 'count by (namespace, name) (ALERTS{alertname="RequorumLogNotProven", alertstate="firing"})', eval_time: 21m}
+      - {expr: *LogNotProven, eval_time: 22m, exp_samples: [{labels: '{namespace="etcd", name="demo"}', value: 1}]}

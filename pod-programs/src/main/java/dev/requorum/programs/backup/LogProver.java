@@ -1,7 +1,6 @@
 package dev.requorum.programs.backup;
 
 import com.google.common.base.Ascii;
-import com.google.common.util.concurrent.Uninterruptibles;
 import dev.requorum.ports.backup.LogProof;
 import dev.requorum.ports.backup.LogProof.Result;
 import dev.requorum.ports.record.Replayed;
@@ -21,6 +20,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -52,12 +52,15 @@ record LogProver(
     thread.setDaemon(true);
     thread.start();
     try {
-      return Uninterruptibles.getUninterruptibly(proof, order.limit());
+      return proof.get(order.limit().toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException e) {
       return notProven(
           e.getCause() instanceof BackupFailure known
               ? String.valueOf(known.getMessage())
               : String.valueOf(e.getCause()));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return notProven("it was interrupted");
     } catch (TimeoutException e) {
       proof.cancel(true);
       return notProven(

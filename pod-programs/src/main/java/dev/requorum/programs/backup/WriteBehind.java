@@ -8,6 +8,7 @@ import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -72,9 +73,10 @@ final class WriteBehind extends OutputStream {
       try {
         Uninterruptibles.getUninterruptibly(waiting.remove());
       } catch (ExecutionException e) {
-        Throwables.throwIfInstanceOf(e.getCause(), IOException.class);
-        Throwables.throwIfUnchecked(e.getCause());
-        throw new IOException(e.getCause());
+        Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
+        Throwables.throwIfInstanceOf(cause, IOException.class);
+        Throwables.throwIfUnchecked(cause);
+        throw new IOException(cause);
       }
     }
   }
@@ -82,7 +84,7 @@ final class WriteBehind extends OutputStream {
   private boolean writeUnlessFailed(ByteBuffer full) throws IOException {
     if (!failed) {
       failed = true;
-      out.write(full.array(), 0, full.position());
+      out.write(full.array(), full.arrayOffset(), full.position());
       failed = false;
     }
     return failed;
