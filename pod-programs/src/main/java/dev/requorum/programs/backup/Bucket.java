@@ -232,6 +232,7 @@ final class Bucket implements AutoCloseable {
       }
       throw new IllegalStateException(e.getCause());
     } catch (InterruptedException e) {
+      abandoned = true;
       Thread.currentThread().interrupt();
       throw new BackupFailure("interrupted", e);
     }
