@@ -189,7 +189,10 @@ class RestoresTest {
   void incident() {
     point = Optional.of(Recorded.point());
     Look look = Look.of("restore approved");
-    RecoveryRecord calledOff = Recorded.rebuilding(look, Step.ABANDON, Recorded.requestedPlan(), 0);
+    RecoveryRecord calledOff =
+        Look.of("3 voters")
+            .decide(Recorded.rebuilding(look, Step.FENCE, Recorded.requestedPlan(), 0))
+            .next();
     RecoveryRecord completed =
         Recorded.but(
             Recorded.in(look, dev.requorum.ports.record.Phase.COMPLETED, 2),

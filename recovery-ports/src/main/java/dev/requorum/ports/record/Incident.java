@@ -145,6 +145,13 @@ public record Incident(
     return plan.flatMap(RecoveryPlan::request);
   }
 
+  /**
+   * Whether it is a requested restore that was given up while the members had their former data.
+   */
+  public boolean calledOff() {
+    return reason() == Reason.RESTORE_CALLED_OFF;
+  }
+
   /** Whether the survivor was abandoned. The message says why. */
   public boolean abandoned() {
     return commitment.flatMap(Commitment::abandonedAt).isPresent();

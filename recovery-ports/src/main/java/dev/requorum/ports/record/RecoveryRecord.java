@@ -90,9 +90,7 @@ public record RecoveryRecord(
     return incidents()
         .filter(one -> one.id().equals(incidentId))
         .findFirst()
-        .map(
-            one ->
-                one.acknowledgedAt().isPresent() || (one.request().isPresent() && one.abandoned()))
+        .map(one -> one.acknowledgedAt().isPresent() || one.calledOff())
         .orElse(named.equals(Optional.of(incidentId)));
   }
 

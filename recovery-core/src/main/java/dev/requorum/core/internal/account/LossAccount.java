@@ -226,19 +226,19 @@ public final class LossAccount {
   public static long lostAtLeast(RecoveryRecord record, RecoveryPlan plan, long retained) {
     LongStream waitedFor = plan.passedOver().stream().mapToLong(PassedOver::revision);
     long latest = LongStream.concat(reached(record), waitedFor).max().orElse(retained);
-    return plan.backup()
-        .map(backup -> writtenSince(backup, latest - retained, record))
-        .orElse(Math.max(0, latest - retained));
+    return plan.backup().isPresent()
+        ? writtenSince(retained, latest, record)
+        : Math.max(0, latest - retained);
   }
 
   /** Counts the revisions that are certainly lost if the cluster goes back to this backup. */
   public static long lostAtLeast(RecoveryRecord record, Backup backup) {
-    return writtenSince(backup, lead(record, backup), record);
+    return writtenSince(backup.revision(), reached(record).max().orElse(0), record);
   }
 
-  private static long writtenSince(Backup backup, long revisions, RecoveryRecord record) {
-    return hasAllRebuildsSince(backup, record)
-        ? Math.max(0, revisions - raisedSince(backup, record))
+  private static long writtenSince(long kept, long latest, RecoveryRecord record) {
+    return hasAllRebuildsSince(kept, record)
+        ? Math.max(0, latest - kept - raisedSince(kept, record))
         : 0;
   }
 
@@ -246,14 +246,14 @@ public final class LossAccount {
    * A full history may have dropped a rebuild, whose revision bump would then count as lost writes.
    * That does not matter if the data directory was made before the backup.
    */
-  private static boolean hasAllRebuildsSince(Backup backup, RecoveryRecord record) {
+  private static boolean hasAllRebuildsSince(long kept, RecoveryRecord record) {
     Optional<String> directory = record.lastKnown().dataDirectory();
     return record.history().size() < RecoveryRecord.HISTORY_LIMIT
         || directory.isEmpty()
         || record.history().stream()
             .filter(incident -> incident.newDirectory().equals(directory))
             .flatMap(incident -> incident.dataLoss().stream())
-            .anyMatch(loss -> !raisesAbove(backup, loss));
+            .anyMatch(loss -> !raisesAbove(kept, loss));
   }
 
   private static LongStream reached(RecoveryRecord record) {
@@ -270,30 +270,30 @@ public final class LossAccount {
   }
 
   /** Sums the revision bumps since the backup, which the members' revisions include. */
-  private static long raisedSince(Backup backup, RecoveryRecord record) {
-    return record.incidents().mapToLong(incident -> raisedAbove(backup, incident)).sum();
+  private static long raisedSince(long kept, RecoveryRecord record) {
+    return record.incidents().mapToLong(incident -> raisedAbove(kept, incident)).sum();
   }
 
   /**
    * A requested restore may have gone back to before the backup. Only a part of its bump lies above
    * it then.
    */
-  private static long raisedAbove(Backup backup, Incident rebuild) {
+  private static long raisedAbove(long kept, Incident rebuild) {
     return rebuild
         .dataLoss()
-        .filter(loss -> raisesAbove(backup, loss))
+        .filter(loss -> raisesAbove(kept, loss))
         .map(
             loss ->
                 loss.revisionBump()
                     - (rebuild.request().isPresent()
-                        ? Math.max(0, backup.revision() - loss.retainedRevision())
+                        ? Math.max(0, kept - loss.retainedRevision())
                         : 0))
         .orElse(0L);
   }
 
   /** Revisions tell whether a rebuild came after a backup. The clocks of their times may differ. */
-  private static boolean raisesAbove(Backup backup, DataLoss rebuild) {
-    return rebuild.retainedRevision() + rebuild.revisionBump() > backup.revision();
+  private static boolean raisesAbove(long kept, DataLoss rebuild) {
+    return rebuild.retainedRevision() + rebuild.revisionBump() > kept;
   }
 
   /**

@@ -194,7 +194,9 @@ record AbandonedSurvivor(RebuildContext context) {
         .undo(context.incident.reason(), "its survivor was abandoned")
         .or(() -> StoppedVoters.run(context.now.seen(), voters).map(context.now::within))
         .orElseGet(
-            context.isRequested() ? new RequestedRestore(context)::close : this::observeAnew);
+            context.incident.calledOff()
+                ? new RequestedRestore(context)::close
+                : this::observeAnew);
   }
 
   /**

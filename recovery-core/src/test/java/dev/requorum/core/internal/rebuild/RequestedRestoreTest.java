@@ -161,17 +161,13 @@ class RequestedRestoreTest {
   @DisplayName("what it wrote is marked after that, and needs no acknowledgement to be deleted")
   void leftovers() {
     var marking =
-        (Action.MarkVolumes)
-            Rebuilds.next(
-                    look("called off"),
-                    Recorded.rebuilding(look(""), Step.ABANDON, Recorded.requestedPlan(), 1))
-                .action();
+        (Action.MarkVolumes) Rebuilds.next(look("called off"), calledOffAtTry(1)).action();
 
     assertThat(marking.marks()).map(VolumeMark::member).containsExactly("demo-2");
     assertThat(marking.marks().get(0).marks().kept())
         .containsExactly(new KeptDirectory(Recorded.INCIDENT, Optional.of("i-1-1")));
-    assertThat(at(Step.ABANDON).isAcknowledged(Recorded.INCIDENT, Optional.empty())).isTrue();
-    assertThat(at(Step.VERIFY).isAcknowledged(Recorded.INCIDENT, Optional.empty())).isFalse();
+    assertThat(calledOffAtTry(1).isAcknowledged(Recorded.INCIDENT, Optional.empty())).isTrue();
+    assertThat(at(Step.ABANDON).isAcknowledged(Recorded.INCIDENT, Optional.empty())).isFalse();
   }
 
   @Table(
@@ -182,11 +178,7 @@ class RequestedRestoreTest {
       """)
   @DisplayName("it ends without a new incident when the quorum is back, or after a minute")
   void ends(String given, boolean ended) {
-    RecoveryRecord after =
-        Rebuilds.next(
-                look(given),
-                Recorded.rebuilding(look(""), Step.ABANDON, Recorded.requestedPlan(), 0))
-            .next();
+    RecoveryRecord after = Rebuilds.next(look(given), calledOffAtTry(0)).next();
 
     assertThat(after.incident().isEmpty()).isEqualTo(ended);
     assertThat(after.incidentOf(Recorded.REQUEST)).isPresent();
@@ -212,6 +204,15 @@ class RequestedRestoreTest {
 
   private static Look look(String given) {
     return Look.of("restore requested; " + given);
+  }
+
+  private static RecoveryRecord calledOffAtTry(int number) {
+    RecoveryRecord abandoned =
+        Recorded.rebuilding(look(""), Step.ABANDON, Recorded.requestedPlan(), number);
+    return Recorded.but(
+        abandoned,
+        "progress",
+        with(abandoned.incident().orElseThrow().progress(), "reason", Reason.RESTORE_CALLED_OFF));
   }
 
   private static RecoveryRecord at(Step step) {
