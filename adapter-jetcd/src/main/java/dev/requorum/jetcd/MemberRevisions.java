@@ -2,6 +2,8 @@ package dev.requorum.jetcd;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Empty;
+import com.google.protobuf.Int64Value;
+import com.google.protobuf.InvalidProtocolBufferException;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.etcd.ClusterId;
 import dev.requorum.ports.etcd.MemberEndpoint;
@@ -13,6 +15,8 @@ import io.etcd.jetcd.api.ResponseHeader;
 import io.grpc.MethodDescriptor;
 import io.grpc.protobuf.ProtoUtils;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
 
 /**
  * Asks a member for what a {@link RevisionStream} does not tell. Each method throws {@link
@@ -21,14 +25,11 @@ import java.time.Duration;
 public record MemberRevisions(EtcdChannels channels, MemberEndpoint member) {
   private static final Duration BOUND = Duration.ofSeconds(3);
 
-  /** jetcd 0.8.7 lacks this call. Its answer has {@code uint64 authRevision = 3}. */
-  private static final MethodDescriptor<Empty, Empty> AUTH_STATUS =
-      MethodDescriptor.newBuilder(
-              ProtoUtils.marshaller(Empty.getDefaultInstance()),
-              ProtoUtils.marshaller(Empty.getDefaultInstance()))
-          .setType(MethodDescriptor.MethodType.UNARY)
-          .setFullMethodName("etcdserverpb.Auth/AuthStatus")
-          .build();
+  /** Its answer has {@code uint64 authRevision = 3}. */
+  private static final MethodDescriptor<Empty, Empty> AUTH_STATUS = lacking("Auth/AuthStatus");
+
+  /** Its answer has {@code repeated LeaseStatus leases = 2}, each with {@code int64 ID = 1}. */
+  private static final MethodDescriptor<Empty, Empty> LEASES = lacking("Lease/LeaseLeases");
 
   /** No write that was acknowledged before the question has a later revision. */
   public record Confirmed(ClusterId cluster, long revision) {}
@@ -48,6 +49,23 @@ public record MemberRevisions(EtcdChannels channels, MemberEndpoint member) {
         .getGrantedTTL();
   }
 
+  /** The ids of all leases that this member has. */
+  public Set<Long> leases() {
+    Set<Long> ids = new HashSet<>();
+    try {
+      for (ByteString lease :
+          ask(LEASES, Empty.getDefaultInstance())
+              .getUnknownFields()
+              .getField(2)
+              .getLengthDelimitedList()) {
+        ids.add(Int64Value.parseFrom(lease).getValue());
+      }
+    } catch (InvalidProtocolBufferException e) {
+      throw new PortFailure("ask " + member.name(), "its list of leases is not understood");
+    }
+    return ids;
+  }
+
   /**
    * A number that each change of a user or a role raises. Asking for it adds an entry to the raft
    * log.
@@ -64,5 +82,14 @@ public record MemberRevisions(EtcdChannels channels, MemberEndpoint member) {
 
   private <Q, R> R ask(MethodDescriptor<Q, R> method, Q request) {
     return EtcdErrors.orFail("ask " + member.name(), channels.ask(member, method, request, BOUND));
+  }
+
+  /** A call without arguments that jetcd 0.8.7 lacks. All fields of its answer are unknown ones. */
+  private static MethodDescriptor<Empty, Empty> lacking(String name) {
+    var empty = ProtoUtils.marshaller(Empty.getDefaultInstance());
+    return MethodDescriptor.newBuilder(empty, empty)
+        .setType(MethodDescriptor.MethodType.UNARY)
+        .setFullMethodName("etcdserverpb." + name)
+        .build();
   }
 }

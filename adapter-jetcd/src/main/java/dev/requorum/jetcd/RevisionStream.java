@@ -65,16 +65,15 @@ public final class RevisionStream implements AutoCloseable {
 
   /**
    * Begins with this revision. If that is the one of a compaction, some of its changes may be
-   * missing.
+   * missing. The member must have just answered {@link MemberRevisions#confirmed}, which finds out
+   * whether it takes a token.
    *
    * @param largest the most bytes that a revision may have
-   * @throws PortFailure if the member does not answer, or has no leader
    */
   public RevisionStream(
       EtcdChannels channels, MemberEndpoint member, long from, int largest, InstantSource clock) {
     what = "watch " + member.name();
     this.largest = largest;
-    new MemberRevisions(channels, member).confirmed(); // also finds out how the member knows us
     channel = channels.open(member);
     call =
         channel
@@ -117,6 +116,9 @@ public final class RevisionStream implements AutoCloseable {
     if (next == null) {
       return List.of();
     }
+    if (isTooLarge(next.end())) {
+      throw new Unavailable("etcd has sent more than %d MiB at once".formatted(largest >> 20));
+    }
     WatchResponse answer =
         next.answer().orElseThrow(() -> new PortFailure(what, next.end().toString()));
     if (answer.getCompactRevision() > 0) {
@@ -143,6 +145,12 @@ public final class RevisionStream implements AutoCloseable {
       whole.add(finish(next.at()));
     }
     return whole;
+  }
+
+  /** etcd does not split a change, and its fragments are as large as its largest request. */
+  private static boolean isTooLarge(Status end) {
+    return end.getCode() == Status.Code.RESOURCE_EXHAUSTED
+        && String.valueOf(end.getDescription()).contains("exceeds maximum size");
   }
 
   private Revision finish(Instant at) {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import com.exceptionfactory.jagged.RecipientStanzaReader;
 import com.exceptionfactory.jagged.RecipientStanzaWriter;
+import com.exceptionfactory.jagged.UnsupportedRecipientStanzaException;
 import com.exceptionfactory.jagged.framework.stream.StandardDecryptingChannelFactory;
 import com.exceptionfactory.jagged.framework.stream.StandardEncryptingChannelFactory;
 import com.exceptionfactory.jagged.x25519.X25519KeyFactory;
@@ -123,18 +124,40 @@ final class AgeKeys {
   }
 
   /** Empty if none of the keys opens the header, which may also be damaged. */
-  Optional<InputStream> decrypting(InputStream in) throws IOException {
+  Optional<InputStream> decrypting(InputStream in) {
+    try {
+      return Optional.of(opening(in));
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** A file has a whole header, which was made for other keys. */
+  static final class NoKey extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    NoKey() {
+      super("no key opens it");
+    }
+  }
+
+  /** Throws {@link NoKey}, or another {@link IOException} if the header is damaged. */
+  InputStream opening(InputStream in) throws IOException {
+    if (keys.isEmpty()) {
+      throw new NoKey();
+    }
     try {
       List<RecipientStanzaReader> readers = new ArrayList<>();
       for (String key : keys.values()) {
         readers.add(X25519RecipientStanzaReaderFactory.newRecipientStanzaReader(key));
       }
-      return Optional.of(
-          Channels.newInputStream(
-              new StandardDecryptingChannelFactory()
-                  .newDecryptingChannel(Channels.newChannel(in), readers)));
+      return Channels.newInputStream(
+          new StandardDecryptingChannelFactory()
+              .newDecryptingChannel(Channels.newChannel(in), readers));
+    } catch (UnsupportedRecipientStanzaException e) {
+      throw new NoKey();
     } catch (GeneralSecurityException | IllegalArgumentException | BufferUnderflowException e) {
-      return Optional.empty();
+      throw new IOException("it has no valid header of age", e);
     }
   }
 }

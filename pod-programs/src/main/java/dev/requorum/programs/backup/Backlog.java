@@ -8,11 +8,13 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -32,6 +34,9 @@ final class Backlog {
   /** The times at which a quorum had no later revision, by that revision. */
   private final NavigableMap<Long, Instant> confirmed = new TreeMap<>();
 
+  /** The TTLs of leases that no revision names. They wait for a segment, and cause none. */
+  private final Map<Long, Long> keyless = new HashMap<>();
+
   private long bytes;
   private long stored;
   private Optional<Instant> completeAt = Optional.empty();
@@ -47,6 +52,20 @@ final class Backlog {
     waiting.add(new Waiting(revision, leases));
     bytes += Segment.weight(revision);
     notifyAll();
+  }
+
+  synchronized void addLease(long id, long ttl) {
+    keyless.put(id, ttl);
+  }
+
+  /** Forgets the leases without keys that have ended. */
+  synchronized void keepLeases(Set<Long> living) {
+    keyless.keySet().retainAll(living);
+  }
+
+  /** Notes that another pod has stored all up to this revision. Nothing may wait. */
+  synchronized void skipTo(long revision) {
+    stored = revision;
   }
 
   /** Notes that no write that was acknowledged before this time has a later revision. */
@@ -78,7 +97,7 @@ final class Backlog {
       wait(Math.max(1, patience.minus(waited.elapsed()).toMillis()));
     }
     List<Revision> revisions = new ArrayList<>();
-    SortedMap<Long, Long> leases = new TreeMap<>();
+    SortedMap<Long, Long> leases = new TreeMap<>(keyless);
     long size = 0;
     for (Waiting next : waiting) {
       size += Segment.weight(next.revision());
@@ -94,6 +113,7 @@ final class Backlog {
   synchronized void stored(Segment segment) {
     segment.revisions().forEach(any -> bytes -= Segment.weight(waiting.remove().revision()));
     stored = segment.last().number();
+    keyless.keySet().removeAll(segment.leases().keySet());
     urgent &= !waiting.isEmpty();
     settle();
     notifyAll();

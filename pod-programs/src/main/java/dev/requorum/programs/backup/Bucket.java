@@ -154,15 +154,34 @@ final class Bucket implements AutoCloseable {
     try {
       return send(path, content);
     } catch (BackupFailure e) {
-      if (abandoned || !BucketErrors.demandsChecksum(e)) {
-        throw e;
-      }
-      options.put("checksum_algorithm", "crc32c");
-      BucketClient refused = client;
-      client = connect();
-      refused.close();
+      addChecksumsAfter(e);
       return send(path, content);
     }
+  }
+
+  /**
+   * Writes a file with one request. After a failure it may be there, and a reader may rely on it
+   * already, so it is not deleted.
+   */
+  void put(String path, byte[] content) {
+    Request write = () -> client.repeating().write(path, content);
+    try {
+      run("write " + path, limit, write);
+    } catch (BackupFailure e) {
+      addChecksumsAfter(e);
+      run("write " + path, limit, write);
+    }
+  }
+
+  /** Throws the failure again, unless it demands them. */
+  private void addChecksumsAfter(BackupFailure failure) {
+    if (abandoned || !BucketErrors.demandsChecksum(failure)) {
+      throw failure;
+    }
+    options.put("checksum_algorithm", "crc32c");
+    BucketClient refused = client;
+    client = connect();
+    refused.close();
   }
 
   private <T> T send(String path, Content<T> content) throws IOException {
@@ -238,7 +257,8 @@ final class Bucket implements AutoCloseable {
     }
     throw new BackupFailure(
         "the %s did not answer within %d s, or is too slow: cannot %s. Check its server, the proxy and network policies"
-            .formatted(destination.name(), time.toSeconds(), attempt));
+            .formatted(destination.name(), time.toSeconds(), attempt),
+        new TimeoutException());
   }
 
   @Override

@@ -1,8 +1,6 @@
 package dev.requorum.programs.backup;
 
 import com.google.common.base.Stopwatch;
-import com.google.common.cache.Cache;
-import com.google.common.cache.CacheBuilder;
 import dev.requorum.jetcd.EtcdChannels;
 import dev.requorum.jetcd.MemberRevisions;
 import dev.requorum.jetcd.Revision;
@@ -10,15 +8,13 @@ import dev.requorum.jetcd.RevisionStream;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.etcd.ClusterId;
 import dev.requorum.ports.etcd.MemberEndpoint;
+import dev.requorum.ports.task.ShipOrder;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /** Follows one member at a time, and adds its revisions to the backlog, without a gap. */
 final class LogFollower {
@@ -43,17 +39,29 @@ final class LogFollower {
   private final EtcdChannels channels;
   private final ClusterId clusterId;
   private final Backlog backlog;
-  private final Cache<Long, Long> ttls = CacheBuilder.newBuilder().maximumSize(10_000).build();
+  private final Duration every;
+  private final LeaseTtls ttls = new LeaseTtls();
   private long last;
-  private Optional<Set<Integer>> lastChanges = Optional.empty();
+  private Optional<Revision> lastRevision = Optional.empty();
+  private Optional<Revision> inBucket = Optional.empty();
+  private Instant leasesDue = Instant.MIN;
   private Instant usersDue = Instant.MIN;
   private volatile OptionalLong revisionOfUsers = OptionalLong.empty();
 
-  LogFollower(EtcdChannels channels, ClusterId clusterId, long after, Backlog backlog) {
+  LogFollower(EtcdChannels channels, ShipOrder order, Backlog backlog) {
     this.channels = channels;
-    this.clusterId = clusterId;
-    this.last = after;
+    this.clusterId = order.clusterId();
+    this.every = order.every();
+    this.last = order.after();
     this.backlog = backlog;
+  }
+
+  /**
+   * Begins after this revision, up to which the bucket has all, unless the cluster turns out to be
+   * behind it. The bucket then has the end of a log that has ended.
+   */
+  void resumeAfter(Revision stored) {
+    inBucket = Optional.of(stored);
   }
 
   OptionalLong revisionOfUsers() {
@@ -98,6 +106,14 @@ final class LogFollower {
       throw new Ended(
           "the cluster went back from revision %d to %d".formatted(last, answer.revision()));
     }
+    inBucket
+        .filter(end -> end.number() > last && end.number() <= answer.revision())
+        .ifPresent(this::skipTo);
+    inBucket = Optional.empty();
+    if (asked.isAfter(leasesDue)) {
+      ttls.search(questions, backlog);
+      leasesDue = asked.plus(every);
+    }
     backlog.confirm(answer.revision(), asked);
     if (asked.isAfter(usersDue)) {
       revisionOfUsers = OptionalLong.of(questions.revisionOfUsers());
@@ -105,11 +121,17 @@ final class LogFollower {
     }
   }
 
+  private void skipTo(Revision stored) {
+    last = stored.number();
+    lastRevision = Optional.of(stored);
+    backlog.skipTo(last);
+  }
+
   private void take(Revision revision, MemberRevisions questions) throws Ended {
-    Set<Integer> changes =
-        revision.changes().stream().map(Revision.Change::hashCode).collect(Collectors.toSet());
     if (revision.number() == last) {
-      if (lastChanges.filter(before -> !before.containsAll(changes)).isPresent()) {
+      if (lastRevision
+          .filter(before -> !Set.copyOf(before.changes()).containsAll(revision.changes()))
+          .isPresent()) {
         throw new Ended("the cluster has another revision %d than before".formatted(last));
       }
       return;
@@ -120,22 +142,8 @@ final class LogFollower {
     if (Segment.weight(revision) > Segment.MOST_BYTES / 2) {
       throw new Ended("revision %d has too many changes".formatted(revision.number()));
     }
-    Map<Long, Long> leases = new HashMap<>();
-    revision.changes().stream()
-        .map(Revision.Change::lease)
-        .filter(id -> id != 0)
-        .forEach(id -> leases.put(id, ttl(id, questions)));
-    backlog.add(revision, leases);
+    backlog.add(revision, ttls.of(revision, questions));
     last = revision.number();
-    lastChanges = Optional.of(changes);
-  }
-
-  private long ttl(long lease, MemberRevisions questions) {
-    Long known = ttls.getIfPresent(lease);
-    if (known == null) {
-      known = questions.grantedTtl(lease);
-      ttls.put(lease, known);
-    }
-    return known;
+    lastRevision = Optional.of(revision);
   }
 }

@@ -11,6 +11,8 @@ import java.time.Duration;
 import java.util.Iterator;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Stores the revisions of a cluster as they are written. While the bucket is slow it reads no more
@@ -19,25 +21,38 @@ import java.util.Optional;
  * <p>Safe for use by many threads.
  */
 final class LogShipper {
-  /** If the bucket takes nothing for so long, the log ends. */
-  static final Duration BUCKET_PATIENCE = Duration.ofMinutes(10);
+  /**
+   * How long it waits for the bucket.
+   *
+   * @param request for one request, with its retries
+   * @param backlog for a full backlog to be stored. Then the log ends
+   * @param atEnd for what waits when the pod ends. Kubernetes gives it 30 s
+   */
+  record Patience(Duration request, Duration backlog, Duration atEnd) {
+    static final Patience USUAL =
+        new Patience(Duration.ofMinutes(1), Duration.ofMinutes(10), Duration.ofSeconds(20));
+  }
 
-  /** Within the time that Kubernetes gives a pod to end. */
-  private static final Duration LAST_UPLOAD = Duration.ofSeconds(20);
+  /** Each keeps a thread and a copy of its segment until it is answered, or the process ends. */
+  private static final int MOST_UNANSWERED = 10;
 
   private static final Duration PAUSE = Duration.ofMillis(200);
   private static final Duration AFTER_FAILED_UPLOAD = Duration.ofSeconds(2);
 
   private final ShipOrder order;
+  private final Patience patience;
   private final Backlog backlog;
+
   private final LogFollower follower;
+  private final AtomicInteger unanswered = new AtomicInteger();
   private volatile Optional<String> memberTrouble = Optional.empty();
   private volatile Optional<String> bucketTrouble = Optional.empty();
 
-  LogShipper(ShipOrder order, EtcdChannels channels) {
+  LogShipper(ShipOrder order, EtcdChannels channels, Patience patience) {
+    this.patience = patience;
     this.order = order;
     backlog = new Backlog(order.timeline(), order.after());
-    follower = new LogFollower(channels, order.clusterId(), order.after(), backlog);
+    follower = new LogFollower(channels, order, backlog);
   }
 
   LogProgress progress() {
@@ -47,8 +62,11 @@ final class LogShipper {
   /**
    * Runs until the log ends, and returns why it did. Before it returns or is interrupted, it stores
    * what it has.
+   *
+   * @throws BackupFailure if another pod has to go on
    */
   String run() throws InterruptedException {
+    resume();
     Thread uploads = new Thread(this::store, "uploads");
     uploads.setDaemon(true);
     uploads.start();
@@ -56,8 +74,23 @@ final class LogShipper {
       return follow();
     } finally {
       backlog.hurry();
-      backlog.awaitEmpty(LAST_UPLOAD);
+      backlog.awaitEmpty(patience.atEnd());
       uploads.interrupt();
+    }
+  }
+
+  /** The order may be a minute behind the bucket, and etcd may have compacted that minute. */
+  private void resume() {
+    try (Bucket bucket = new Bucket(order.destination(), patience.request())) {
+      new StoredLog(bucket, order.timeline(), AgeKeys.all(order.key().stream().toList()))
+          .readFrom(
+              order.after(),
+              segment -> {
+                follower.resumeAfter(segment.last());
+                return true;
+              });
+    } catch (IOException | BackupFailure e) {
+      // What cannot be read is stored again.
     }
   }
 
@@ -67,10 +100,11 @@ final class LogShipper {
     MemberEndpoint member = members.next();
     while (true) {
       try {
-        follower.follow(member, () -> memberTrouble = Optional.empty());
-        if (!backlog.awaitEmpty(BUCKET_PATIENCE)) {
+        follower.follow(member, this::confirmed);
+        backlog.hurry();
+        if (!backlog.awaitEmpty(patience.backlog())) {
           return "the bucket did not take it within %d minutes: %s"
-              .formatted(BUCKET_PATIENCE.toMinutes(), bucketTrouble.orElse("it is too slow"));
+              .formatted(patience.backlog().toMinutes(), bucketTrouble.orElse("it is too slow"));
         }
       } catch (PortFailure e) {
         memberTrouble = Optional.ofNullable(e.getMessage());
@@ -83,15 +117,27 @@ final class LogShipper {
     }
   }
 
+  /** Only with a quorum may the pod end: etcd then has all that waits. */
+  private void confirmed() {
+    memberTrouble = Optional.empty();
+    if (unanswered.get() >= MOST_UNANSWERED) {
+      throw new BackupFailure(bucketTrouble.orElse("the bucket does not answer"));
+    }
+  }
+
   /** A bucket whose request has timed out cannot be used again. */
   private void store() {
     try {
       while (true) {
-        try (Bucket bucket = new Bucket(order.destination())) {
+        try (Bucket bucket = new Bucket(order.destination(), patience.request())) {
           store(bucket);
         } catch (IOException | RuntimeException e) {
           bucketTrouble = Optional.of(Objects.requireNonNullElse(e.getMessage(), e.toString()));
-          Thread.sleep(AFTER_FAILED_UPLOAD.toMillis());
+          if (e.getCause() instanceof TimeoutException) {
+            unanswered.incrementAndGet();
+          } else {
+            Thread.sleep(AFTER_FAILED_UPLOAD.toMillis());
+          }
         }
       }
     } catch (InterruptedException e) {

@@ -108,6 +108,17 @@ final class Replay {
   }
 
   private boolean add(Segment segment, BoltFile.Entries out) throws IOException {
+    boolean whole = addRevisions(segment, out);
+    if (result.stoppedBy().isEmpty() && result.revision() >= segment.first()) {
+      // A lease without keys belongs to no revision.
+      segment.leases().keySet().stream()
+          .filter(id -> !leases.containsKey(id))
+          .forEach(id -> grant(id, segment));
+    }
+    return whole;
+  }
+
+  private boolean addRevisions(Segment segment, BoltFile.Entries out) throws IOException {
     for (Revision revision : segment.revisions()) {
       if (revision.number() == base && !isSame(revision)) {
         result =

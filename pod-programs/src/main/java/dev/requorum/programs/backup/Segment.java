@@ -21,11 +21,11 @@ import java.util.TreeMap;
 
 /**
  * Revisions that follow each other, as a file of the log has them before it is compressed.
- * docs/log-format.md describes it.
+ * docs/continuous-log.md describes it.
  *
  * @param timeline a segment that was copied to another one is not taken for a part of that
- * @param leases the TTLs in seconds of leases by their ids: all that its changes name. 0 for one
- *     that had ended when it was asked for
+ * @param leases the TTLs in seconds of leases by their ids: all that its changes name, and new ones
+ *     without keys. 0 for one that had ended when it was asked for
  * @param revisions at least one
  */
 record Segment(String timeline, SortedMap<Long, Long> leases, List<Revision> revisions) {

@@ -31,7 +31,7 @@ record ShipLogCommand(ShipOrder order) {
                   Uninterruptibles.awaitUninterruptibly(ended);
                 }));
     try (EtcdChannels channels = place.channels()) {
-      LogShipper shipper = new LogShipper(order, channels);
+      LogShipper shipper = new LogShipper(order, channels, LogShipper.Patience.USUAL);
       var server =
           new ReportServer(
               new InetSocketAddress(TaskPaths.LOG_PORT),

@@ -31,10 +31,7 @@ record SnapshotFile(SnapshotFormat format, AgeKeys keys) {
    * This, and reading the result, throw {@link IOException} if the file is damaged or no key fits.
    */
   InputStream unpacking(InputStream file) throws IOException {
-    InputStream in =
-        format.encrypted()
-            ? keys.decrypting(file).orElseThrow(() -> new IOException("no key opens it"))
-            : file;
+    InputStream in = format.encrypted() ? keys.opening(file) : file;
     return switch (format.compression()) {
       case GZIP -> new GZIPInputStream(in, BUFFER);
       case ZSTD -> new ZstdInputStreamNoFinalizer(in);

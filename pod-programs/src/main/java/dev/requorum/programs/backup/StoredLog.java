@@ -2,6 +2,7 @@ package dev.requorum.programs.backup;
 
 import dev.requorum.core.backup.SegmentName;
 import dev.requorum.ports.task.SnapshotFormat;
+import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,12 +12,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The segments of one timeline in a bucket. Two pods may have stored the same revisions, and one
- * may have left a part of a file. A segment that no key opens counts as damaged. Methods throw
- * {@link BackupFailure} if the bucket fails.
+ * may have left a part of a file. Methods throw {@link BackupFailure} if the bucket fails, or the
+ * next segment needs a key that is missing. A human can mend both.
  *
  * @param timeline its directory
  */
@@ -40,14 +40,11 @@ record StoredLog(Bucket bucket, String timeline, AgeKeys keys) implements Segmen
             segment.last().number(),
             segment.last().receivedAt(),
             format);
-    bucket.upload(
-        name.path(),
-        file -> {
-          try (OutputStream out = new SnapshotFile(format, keys).packing(file)) {
-            segment.writeTo(out);
-          }
-          return name;
-        });
+    ByteArrayOutputStream file = new ByteArrayOutputStream();
+    try (OutputStream out = new SnapshotFile(format, keys).packing(file)) {
+      segment.writeTo(out);
+    }
+    bucket.put(name.path(), file.toByteArray());
   }
 
   @Override
@@ -62,11 +59,11 @@ record StoredLog(Bucket bucket, String timeline, AgeKeys keys) implements Segmen
   private Optional<String> readAllFrom(long revision, Reader reader) throws IOException {
     long has = revision;
     boolean overlapped = false;
-    Optional<String> damage = Optional.empty();
+    Optional<Unreadable> damage = Optional.empty();
     for (String group : SegmentName.groupsFrom(timeline, revision, bucket.directories(timeline))) {
       for (SegmentName name : names(group)) {
         if (name.first() > has + 1) {
-          return damage.or(missing(has + 1, name.first() - 1));
+          return damage.map(Unreadable::why).or(missing(has + 1, name.first() - 1));
         }
         if (name.last() < has || (name.last() == has && overlapped)) {
           continue;
@@ -80,14 +77,11 @@ record StoredLog(Bucket bucket, String timeline, AgeKeys keys) implements Segmen
             return Optional.empty();
           }
         } catch (Unreadable e) {
-          damage =
-              name.last() > has
-                  ? Optional.of("%s is damaged: %s".formatted(name.path(), e.getMessage()))
-                  : damage;
+          damage = name.last() > has ? Optional.of(e) : damage;
         }
       }
     }
-    return damage;
+    return damage.map(Unreadable::why);
   }
 
   /**
@@ -144,15 +138,30 @@ record StoredLog(Bucket bucket, String timeline, AgeKeys keys) implements Segmen
       }
       return segment;
     } catch (IOException e) {
-      throw new Unreadable(e instanceof EOFException ? "it ends too early" : e.getMessage());
+      throw new Unreadable(name, e);
     }
   }
 
   private static final class Unreadable extends Exception {
     private static final long serialVersionUID = 1L;
 
-    Unreadable(@Nullable String why) {
-      super(why);
+    private final IOException failure;
+
+    Unreadable(SegmentName name, IOException failure) {
+      super(name.path());
+      this.failure = failure;
+    }
+
+    String why() {
+      if (failure instanceof AgeKeys.NoKey) {
+        throw new BackupFailure(
+            "no key opens a segment of the log. Add its key to the Secret in encryption.secretRef, or stop before it by deleting "
+                + getMessage());
+      }
+      return "%s is damaged: %s"
+          .formatted(
+              getMessage(),
+              failure instanceof EOFException ? "it ends too early" : failure.getMessage());
     }
   }
 }

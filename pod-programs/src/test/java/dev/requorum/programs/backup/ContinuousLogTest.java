@@ -1,11 +1,13 @@
 package dev.requorum.programs.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.requorum.core.backup.SegmentName;
 import dev.requorum.fabric8.controlplane.Await;
 import dev.requorum.jetcd.MemberRevisions;
+import dev.requorum.jetcd.RevisionStream;
 import dev.requorum.ports.record.Replayed;
 import dev.requorum.ports.task.Compression;
 import dev.requorum.ports.task.Destination;
@@ -21,10 +23,13 @@ import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.RequestOp;
 import io.etcd.jetcd.api.TxnRequest;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
@@ -52,7 +57,8 @@ class ContinuousLogTest {
   private final ExecutorService pods = Executors.newCachedThreadPool();
   private final Path scratch;
   private final Path claim;
-  private final Destination destination;
+  private Destination destination;
+  private LogShipper.Patience patience = LogShipper.Patience.USUAL;
   @AutoClose private final Bucket bucket;
   @AutoClose private LoneEtcd etcd;
   private KVGrpc.KVBlockingStub keys;
@@ -88,6 +94,9 @@ class ContinuousLogTest {
     ship(base + 20);
     long lease = grant(3600);
     put("leased", 10, lease);
+    long keyless = grant(1800);
+    awaitStored();
+    awaitStored();
     long small = etcd.confirmed().revision();
     put("large", 10_000_000, 0);
     long last = awaitStored();
@@ -101,6 +110,8 @@ class ContinuousLogTest {
       assertThat(restored.hash(last)).isEqualTo(etcd.hash(last));
       assertThat(new MemberRevisions(restored.channels, restored.endpoint).grantedTtl(lease))
           .isEqualTo(3600);
+      assertThat(new MemberRevisions(restored.channels, restored.endpoint).grantedTtl(keyless))
+          .isEqualTo(1800);
       keys = KVGrpc.newBlockingStub(restored.channel);
       deleteAll("");
       keys.compact(CompactionRequest.newBuilder().setRevision(last + 1).setPhysical(true).build());
@@ -132,13 +143,15 @@ class ContinuousLogTest {
   void quiet() throws IOException {
     start("3.6.16");
 
+    grant(600);
     assertThat(awaitStored()).isEqualTo(base);
     assertThat(claim).isEmptyDirectory();
     assertThat(shipper.progress().revisionOfUsers()).isPresent();
   }
 
   @Test
-  @DisplayName("ends if a compaction has overtaken it, but not if that is at its last revision")
+  @DisplayName(
+      "goes on from the end of the bucket, and ends only if a compaction has overtaken that")
   void compacted() throws IOException {
     start("3.6.16");
     work(20);
@@ -146,9 +159,10 @@ class ContinuousLogTest {
     keys.compact(CompactionRequest.newBuilder().setRevision(last).build());
 
     end.cancel(true);
-    ship(last);
+    ship(base);
     put("later", 1, 0);
     assertThat(awaitStored()).isEqualTo(last + 1);
+    bucket.list(TIMELINE).forEach(bucket::delete);
     ship(last - 1);
 
     assertThat(end)
@@ -157,7 +171,8 @@ class ContinuousLogTest {
   }
 
   @Test
-  @DisplayName("says why the bucket fails, proves nothing meanwhile, and goes on afterwards")
+  @DisplayName(
+      "says why the bucket fails, proves nothing and leaves etcd alone meanwhile, and goes on afterwards")
   void brokenBucket() throws IOException {
     start("3.6.16");
     Path obstacle = Files.createFile(claim.resolve("default"));
@@ -166,9 +181,51 @@ class ContinuousLogTest {
         "it says why", LIMIT, () -> shipper.progress().trouble().isPresent(), shipper::progress);
     assertThat(shipper.progress().revision()).isEqualTo(base);
 
+    assertThat(etcd.watchers()).isOne();
+    fillBacklog();
+    Await.until("it no longer watches", LIMIT, () -> etcd.watchers() == 0, shipper::progress);
+
     Files.delete(obstacle);
 
-    assertThat(awaitStored()).isEqualTo(base + 1);
+    long last = etcd.confirmed().revision();
+    assertThat(awaitStored()).isEqualTo(last);
+    try (BoltFile file = BoltFile.open(replay(last, last))) {
+      assertThat(new SnapshotData(file).hash()).isEqualTo(etcd.hash(last));
+    }
+  }
+
+  @Test
+  @DisplayName("has limits: for requests without an answer, for a full backlog, and for one change")
+  void limits() throws IOException, InterruptedException, RevisionStream.Unavailable {
+    start("3.6.16");
+    end.cancel(true);
+    try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+      destination = SilentServerTest.bucketAt(silent);
+      patience =
+          new LogShipper.Patience(Duration.ofMillis(50), Duration.ofMillis(50), Duration.ZERO);
+      put("key", 1, 0);
+      ship(base);
+      assertThat(end)
+          .failsWithin(LIMIT)
+          .withThrowableThat()
+          .withMessageContaining("did not answer");
+
+      fillBacklog();
+      ship(base);
+      assertThat(end).succeedsWithin(LIMIT).asString().startsWith("the bucket did not take it");
+    }
+    long last = etcd.confirmed().revision();
+    try (var stream =
+        new RevisionStream(etcd.channels, etcd.endpoint, last, 1 << 20, InstantSource.system())) {
+      assertThat(stream.next(LIMIT)).isEmpty();
+      assertThatThrownBy(() -> stream.next(LIMIT)).isInstanceOf(RevisionStream.Unavailable.class);
+    }
+  }
+
+  private void fillBacklog() {
+    for (int i = 0; i < 4; i++) {
+      put("large", Backlog.SEGMENT_BYTES, 0);
+    }
   }
 
   @Test
@@ -231,7 +288,7 @@ class ContinuousLogTest {
             destination,
             Compression.GZIP,
             Optional.empty());
-    shipper = new LogShipper(order, etcd.channels);
+    shipper = new LogShipper(order, etcd.channels, patience);
     end = pods.submit(shipper::run);
   }
 

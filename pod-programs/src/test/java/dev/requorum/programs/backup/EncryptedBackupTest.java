@@ -164,7 +164,7 @@ class EncryptedBackupTest {
     }
   }
 
-  private static String newKey() throws GeneralSecurityException {
+  static String newKey() throws GeneralSecurityException {
     return new String(
         new X25519KeyPairGenerator().generateKeyPair().getPrivate().getEncoded(), UTF_8);
   }

@@ -193,7 +193,8 @@ class LogProverTest {
             destination,
             Compression.GZIP,
             Optional.empty());
-    Future<String> unused = pod.submit(new LogShipper(order, etcd.channels)::run);
+    Future<String> unused =
+        pod.submit(new LogShipper(order, etcd.channels, LogShipper.Patience.USUAL)::run);
   }
 
   private StoredLog log() {

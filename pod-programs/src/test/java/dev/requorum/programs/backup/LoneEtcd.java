@@ -15,6 +15,8 @@ import dev.requorum.ports.etcd.MemberEndpoint;
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
@@ -90,6 +92,20 @@ final class LoneEtcd implements AutoCloseable {
 
   MemberRevisions.Confirmed confirmed() {
     return new MemberRevisions(channels, endpoint).confirmed();
+  }
+
+  int watchers() {
+    String name = "etcd_debugging_mvcc_watcher_total ";
+    try (InputStream metrics = endpoint.clientUrl().resolve("/metrics").toURL().openStream()) {
+      return new String(metrics.readAllBytes(), UTF_8)
+          .lines()
+          .filter(line -> line.startsWith(name))
+          .mapToInt(line -> Integer.parseInt(line.substring(name.length())))
+          .findAny()
+          .orElseThrow();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   DataHash hash(long revision) {

@@ -2,16 +2,20 @@ package dev.requorum.programs.backup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.requorum.core.backup.SegmentName;
 import dev.requorum.jetcd.Revision;
+import dev.requorum.ports.task.Compression;
 import dev.requorum.ports.task.Destination;
 import dev.requorum.ports.task.SnapshotFormat;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -112,6 +116,36 @@ class SegmentTest {
           .get()
           .asString()
           .endsWith("it has other revisions than its name says");
+    }
+  }
+
+  @Test
+  @DisplayName("that needs another key fails the reading. One with a damaged header only ends it")
+  void key(@TempDir Path claim, @TempDir Path secret) throws IOException, GeneralSecurityException {
+    var mounted = new Destination.MountedSecret("key", secret.toString());
+    Files.writeString(secret.resolve(AgeKeys.CURRENT), EncryptedBackupTest.newKey());
+    AgeKeys right = AgeKeys.current(mounted);
+    Files.writeString(secret.resolve(AgeKeys.CURRENT), EncryptedBackupTest.newKey());
+    try (Bucket bucket =
+        new Bucket(new Destination("claim backups", "", "fs", Map.of("root", claim.toString())))) {
+      StoredLog log = new StoredLog(bucket, "t/", right);
+      log.add(segment("t/", 5, AT), new SnapshotFormat(Compression.GZIP, true));
+      String file = bucket.list("t/").get(0);
+
+      for (AgeKeys wrong : List.of(AgeKeys.none(), AgeKeys.current(mounted))) {
+        assertThatThrownBy(() -> new StoredLog(bucket, "t/", wrong).readFrom(4, any -> true))
+            .isInstanceOf(BackupFailure.class)
+            .hasMessageContainingAll("no key opens", "encryption.secretRef", file);
+      }
+      byte[] whole = Files.readAllBytes(claim.resolve(file));
+      for (int length = 0; length < whole.length; length += 7) {
+        Files.write(claim.resolve(file), Arrays.copyOf(whole, length));
+        assertThat(log.readFrom(4, any -> true))
+            .as("%d bytes", length)
+            .get()
+            .asString()
+            .contains("is damaged");
+      }
     }
   }
 

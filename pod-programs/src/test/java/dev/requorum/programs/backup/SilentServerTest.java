@@ -25,7 +25,11 @@ class SilentServerTest {
 
   SilentServerTest() throws IOException {
     silent = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
-    // With keys, so that OpenDAL looks for none.
+    bucket = new Bucket(bucketAt(silent), Duration.ofSeconds(1));
+  }
+
+  /** With keys, so that OpenDAL looks for none. */
+  static Destination bucketAt(ServerSocket silent) {
     Map<String, String> options =
         Map.of(
             "bucket", "b",
@@ -35,7 +39,7 @@ class SilentServerTest {
             "secret_access_key", "not-a-secret",
             "disable_config_load", "true",
             "disable_ec2_metadata", "true");
-    bucket = new Bucket(new Destination("bucket b", "", "s3", options), Duration.ofSeconds(1));
+    return new Destination("bucket b", "", "s3", options);
   }
 
   @Test
