@@ -25,6 +25,7 @@ import dev.requorum.ports.task.ShipOrder;
 import dev.requorum.ports.task.TaskCommands;
 import dev.requorum.ports.task.TaskPaths;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
+import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -51,6 +52,16 @@ public final class Fabric8LogPods implements LogPods {
   private static final String MEMBERS = "operator.etcd.io/members";
   private static final String MADE_FOR = "operator.etcd.io/log-hash";
   private static final Duration LIMIT = Duration.ofSeconds(2);
+
+  /**
+   * The pod runs for hours and keeps little. So its heap follows what it needs, and Java's second
+   * compiler stays off, also for encryption. glibc would keep freed memory for each thread.
+   */
+  private static final List<EnvVar> LITTLE_MEMORY =
+      List.of(
+          TaskPod.variable(
+              "_JAVA_OPTIONS", "-Xms16m -Xmn4m -XX:MinHeapFreeRatio=10 -XX:MaxHeapFreeRatio=20"),
+          TaskPod.variable("MALLOC_ARENA_MAX", "1"));
 
   private final ApiServer api;
   private final String image;
@@ -202,6 +213,7 @@ public final class Fabric8LogPods implements LogPods {
     ContainerBuilder container =
         bucket.container(pod, image, TaskCommands.SHIP_LOG, TaskJson.write(ship));
     BackupFiles.mount(key, pod, container);
+    container.removeFromEnv(BackupPod.FULL_COMPILER).addAllToEnv(LITTLE_MEMORY);
     if (!settings.clientFiles().isEmpty()) {
       container.addToVolumeMounts(ClientSecret.mount(pod, name(cluster), order.at()));
     }

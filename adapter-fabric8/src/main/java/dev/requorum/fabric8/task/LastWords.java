@@ -29,8 +29,12 @@ final class LastWords {
 
   private static final Pattern STACK_FRAME = Pattern.compile("(?m)^\t(at |\\S+\\.(go|s):[0-9]+)");
 
-  /** Each entry in a log of etcd and its tools names a line of the source. */
-  private static final Pattern LOG_ENTRY = Pattern.compile("\\.go:[0-9]+.*");
+  /**
+   * Each entry in a log of etcd and its tools names a line of the source. Java logs options from
+   * its environment.
+   */
+  private static final Pattern LOG_ENTRY =
+      Pattern.compile("\\.go:[0-9]+.*|Picked up _JAVA_OPTIONS.*");
 
   private LastWords() {}
 

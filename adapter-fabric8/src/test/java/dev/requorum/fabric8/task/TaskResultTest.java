@@ -144,6 +144,7 @@ class TaskResultTest {
 
     assertThat(failedWith(137, log).failure())
         .isEqualTo("container fetch ended with exit code 137 (Error)");
+    assertThat(failedWith(137, "Picked up _JAVA_OPTIONS: -Xms16m\n").words()).isEmpty();
   }
 
   @Test
