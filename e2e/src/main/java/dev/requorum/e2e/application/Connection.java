@@ -42,7 +42,11 @@ final class Connection implements AutoCloseable {
   Connection(Endpoint endpoint, Duration patience) {
     this.patience = patience;
     var address = new InetSocketAddress(endpoint.url().getHost(), endpoint.url().getPort());
-    var builder = NettyChannelBuilder.forAddress(address).directExecutor().disableRetry();
+    var builder =
+        NettyChannelBuilder.forAddress(address)
+            .directExecutor()
+            .disableRetry()
+            .maxInboundMessageSize(16 << 20);
     endpoint
         .tls()
         .ifPresentOrElse(

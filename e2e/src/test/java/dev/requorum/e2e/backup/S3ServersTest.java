@@ -37,7 +37,7 @@ class S3ServersTest {
   @Tag(Scenario.ASSURANCE)
   void garage() throws IOException {
     assumeTrue(GarageServer.isThere(), "garage is missing: e2e/binaries/ensure.sh garage");
-    try (GarageServer server = GarageServer.start(directory, ACCESS, BUCKET)) {
+    try (GarageServer server = GarageServer.start("127.0.0.1", directory, ACCESS, BUCKET)) {
       check(server.endpoint());
     }
   }
