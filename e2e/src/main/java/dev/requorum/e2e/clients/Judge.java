@@ -176,15 +176,24 @@ public final class Judge {
    * overwritten.
    */
   public List<String> goneThoughHeld(Predicate<Request> onSurvivingDisk) {
+    return gone(write -> onSurvivingDisk.test(write.by().request()), "a surviving disk");
+  }
+
+  /** The same for a continuous log that ends with this revision. */
+  public List<String> goneThoughLogged(long end) {
+    return gone(write -> write.revision() <= end, "the continuous log");
+  }
+
+  private List<String> gone(Predicate<Write> held, String holder) {
     Map<String, Entry> all = store.orElseThrow();
     return history.writes(0).stream()
-        .filter(write -> write.by().isAcknowledged() && onSurvivingDisk.test(write.by().request()))
+        .filter(write -> write.by().isAcknowledged() && held.test(write))
         .filter(
             write ->
                 Optional.ofNullable(all.get(write.entry().key()))
                     .filter(now -> now.revision() >= write.revision())
                     .isEmpty())
-        .map(write -> "%s; it is gone, though a surviving disk holds it".formatted(write.by()))
+        .map(write -> "%s; it is gone, though %s holds it".formatted(write.by(), holder))
         .toList();
   }
 }

@@ -36,7 +36,9 @@ public record Loss(
   /** The account of an incident that has one. */
   public static Loss of(IncidentStatus incident, long detectedAt, long committedAt) {
     DataLossStatus loss = incident.dataLoss;
-    boolean drained = incident.restore != null && incident.restore.drains != null;
+    // A continuous log has only what was committed, and ends with a known revision.
+    boolean replayed = incident.restore != null && incident.restore.replayed != null;
+    boolean drained = !replayed && incident.restore != null && incident.restore.drains != null;
     return new Loss(
         incident.id,
         loss.clusterIdBefore,
@@ -44,7 +46,8 @@ public record Loss(
         loss.memberId,
         loss.lastSeen.stream().map(seen -> seen.memberId).collect(Collectors.toSet()),
         loss.retainedRevision,
-        !Survivor.Basis.LAST_SEEN.word().equals(incident.plan.survivor.basis) && !drained,
+        replayed
+            || (!Survivor.Basis.LAST_SEEN.word().equals(incident.plan.survivor.basis) && !drained),
         drained,
         loss.revisionBump,
         loss.lostRevisionsAtLeast,

@@ -5,6 +5,7 @@ import dev.requorum.e2e.application.Application;
 import dev.requorum.e2e.application.Applications;
 import dev.requorum.e2e.clients.Answer;
 import dev.requorum.e2e.clients.Member;
+import dev.requorum.e2e.fixture.LogInBucket;
 import dev.requorum.e2e.fixture.OperatorHandle;
 import dev.requorum.e2e.fixture.Site;
 import dev.requorum.e2e.fixture.TestCluster;
@@ -12,6 +13,7 @@ import dev.requorum.e2e.fixture.TestMember;
 import dev.requorum.e2e.instrumented.ApiProxy;
 import dev.requorum.e2e.instrumented.SharedFiles;
 import dev.requorum.e2e.instrumented.WatchedOperator;
+import dev.requorum.e2e.world.BackupBucket;
 import dev.requorum.e2e.world.Unchecked;
 import dev.requorum.fabric8.status.RecoveryStatus.KnownMember;
 import java.nio.file.Files;
@@ -36,11 +38,21 @@ final class Arena implements AutoCloseable {
   /** The ids of the members whose volumes a fault emptied. */
   final Set<String> emptied = new HashSet<>();
 
+  private BackupBucket bucket;
+
   /** Starts the operator, and no cluster yet. */
   Arena(Site site, Plan plan) {
     cluster = new TestCluster(site, site.createNamespace(plan.name()), "etcd");
     proxy = new ApiProxy(site.world(), plan.seed());
     operator = WatchedOperator.start(site, cluster.namespace(), proxy, files);
+  }
+
+  /** The first call starts the server of its bucket. */
+  LogInBucket log() {
+    if (bucket == null) {
+      bucket = new BackupBucket(cluster.site().world(), cluster.namespace(), false);
+    }
+    return new LogInBucket(cluster, bucket);
   }
 
   /** The members as a quorum last confirmed them. */
@@ -77,6 +89,7 @@ final class Arena implements AutoCloseable {
     operator.close();
     proxy.close();
     cluster.delete();
+    Optional.ofNullable(bucket).ifPresent(BackupBucket::close);
     cluster.site().deleteNamespace(cluster.namespace());
   }
 }

@@ -28,7 +28,11 @@ enum Fault {
   API_CONFLICTS(2, Aim.NOBODY),
   WATCHES_STALLED(2, Aim.NOBODY),
   /** All members are killed, and these come back with a damaged database. */
-  POWER_CUT(0, Aim.MAJORITY_OF_DISKS);
+  POWER_CUT(0, Aim.MAJORITY_OF_DISKS),
+  /** All members are killed at once, and lose their pods and claims. */
+  ALL_DISKS_LOST(0, Aim.NOBODY),
+  /** SIGKILL for the pod of the continuous log, and no other one runs. */
+  LOG_DOWN(0, Aim.NOBODY);
 
   /** Which members a fault strikes. Those that take disks spare the member that a plan spares. */
   enum Aim {

@@ -33,9 +33,11 @@ public final class Histories {
               hunt.play(
                   plan,
                   (arena, judge) ->
-                      Stream.concat(
-                              checker.violations(judge, file).stream(),
-                              goneThoughHeld(plan, arena, judge).stream())
+                      Stream.of(
+                              checker.violations(judge, file),
+                              goneThoughHeld(plan, arena, judge),
+                              judge.goneThoughLogged(plan.logged() ? arena.log().end() : 0))
+                          .flatMap(List::stream)
                           .toList());
           if (holds && !keep) {
             file.toFile().delete();

@@ -17,8 +17,16 @@ import java.util.stream.Stream;
  * machine.
  *
  * @param name of the round's namespace, and of the directory with what a failed round leaves
+ * @param logged whether the cluster has a continuous log
  */
-record Plan(String name, long seed, int size, String version, String strategy, List<Step> steps) {
+record Plan(
+    String name,
+    long seed,
+    int size,
+    String version,
+    String strategy,
+    List<Step> steps,
+    boolean logged) {
   private static final String FIELDS =
       """
     size: %d, version: %s, storageSpec: {%s},
@@ -27,6 +35,11 @@ record Plan(String name, long seed, int size, String version, String strategy, L
       List.of(Moment.AT_ONCE, Moment.DETECTING, Moment.REBUILDING, Moment.SCALING_OUT);
   private static final List<Fault> URN =
       Stream.of(Fault.values()).flatMap(f -> Collections.nCopies(f.weight, f).stream()).toList();
+
+  /** Without a continuous log. */
+  Plan(String name, long seed, int size, String version, String strategy, List<Step> steps) {
+    this(name, seed, size, version, strategy, steps, false);
+  }
 
   /** Three to eight faults of any kind. Mostly, the disk of one member is spared. */
   static Plan chaos(long seed, Set<Fault> leftOut) {
@@ -52,9 +65,13 @@ record Plan(String name, long seed, int size, String version, String strategy, L
 
   /**
    * All members but one are lost, which may be behind the others. In one of five plans there are
-   * two members, of which neither can go on alone. Every third one is a power cut.
+   * two members, of which neither can go on alone. Every third one is a power cut, and every fourth
+   * one is {@link #logged(long)}.
    */
   static Plan history(long seed) {
+    if (seed % 4 == 2) {
+      return logged(seed);
+    }
     Draw draw = new Draw(seed);
     int size = draw.oneIn(5) ? 2 : 3;
     int survivor = draw.below(size);
@@ -70,11 +87,41 @@ record Plan(String name, long seed, int size, String version, String strategy, L
     return new Plan("history-" + seed, seed, size, draw.version(4), draw.strategy(3), steps);
   }
 
+  /**
+   * A cluster with a continuous log loses all disks, or in turn all but that of a member that was
+   * cut off. In half of the plans the log's pod has died before, so that writes are lost.
+   */
+  private static Plan logged(long seed) {
+    Draw draw = new Draw(seed);
+    int survivor = draw.below(3);
+    boolean survives = seed % 8 == 6;
+    List<Step> steps = new ArrayList<>();
+    if (survives) {
+      steps.add(Step.lasting(Fault.CUT, List.of(survivor), Moment.AT_ONCE));
+    }
+    if (draw.oneIn(2)) {
+      steps.add(Step.lasting(Fault.LOG_DOWN, List.of(), Moment.SEEN));
+    }
+    List<Integer> lost =
+        IntStream.range(0, 3).filter(o -> !survives || o != survivor).boxed().toList();
+    steps.add(
+        Step.lasting(
+            survives ? Fault.MAJORITY_LOST : Fault.ALL_DISKS_LOST,
+            lost,
+            draw.oneIn(2) ? Moment.SEEN : Moment.WRITTEN));
+    return new Plan("history-" + seed, seed, 3, draw.version(4), "Restore", steps, true);
+  }
+
   /** The spec of its cluster. */
   String fields() {
     boolean limited = steps.stream().anyMatch(step -> step.fault() == Fault.DISKS_FULL);
     String storage = limited ? "storageClassName: local, volumeSizeRequest: 320Mi" : "";
-    return FIELDS.formatted(size, version, storage, strategy);
+    // A log cannot begin if etcd compacts the revision of its backup before its pod runs.
+    String compaction =
+        logged
+            ? ", etcdOptions: [--auto-compaction-mode=periodic, --auto-compaction-retention=30s]"
+            : "";
+    return FIELDS.formatted(size, version, storage, strategy) + compaction;
   }
 
   /** Where a round leaves what explains its failure. */
@@ -85,6 +132,7 @@ record Plan(String name, long seed, int size, String version, String strategy, L
   @Override
   public String toString() {
     return "%s: %d members of etcd %s, %s".formatted(name, size, version, strategy)
+        + (logged ? ", with a continuous log" : "")
         + steps.stream().map(step -> "\n  " + step).collect(Collectors.joining());
   }
 

@@ -70,6 +70,9 @@ final class Round {
     System.out.println(plan);
     try {
       arena.applications.start(cluster, plan.fields());
+      if (plan.logged()) {
+        arena.log().begin(Duration.ofSeconds(1));
+      }
       try (StatusWatch watch = new StatusWatch(cluster);
           Clients started = new Clients(cluster)) {
         clients = started;

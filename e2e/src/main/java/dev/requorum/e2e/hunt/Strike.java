@@ -50,6 +50,8 @@ final class Strike {
       case MAJORITY_LOST -> loseDisksAgainAndAgain();
       case POWER_CUT ->
           Damage.powerCut(cluster.members(), Maps.toMap(members, any -> Damage.ZEROED_PAGES));
+      case ALL_DISKS_LOST -> DiskLoss.ofAll(cluster);
+      case LOG_DOWN -> lasts(arena.log().pod()::hold, arena.log().pod()::release);
       case CUT -> others().forEach(this::cutFrom);
       case OPERATOR_CUT_OFF -> cutFrom(LocalOperator.party(cluster.namespace()));
       case OPERATOR_KILLED -> lasts(arena.operator::kill, arena.operator::start);

@@ -52,6 +52,19 @@ class JudgeTest {
   }
 
   @Test
+  @DisplayName(
+      "wants each acknowledged write that the continuous log holds, whatever the account says")
+  void heldByTheLog() {
+    Judge judge = begin().lost().end(KEPT, ONCE);
+
+    assertThat(judge.goneThoughLogged(5))
+        .singleElement()
+        .asString()
+        .contains("put k = d", "the continuous log holds it");
+    assertThat(judge.goneThoughLogged(4)).isEmpty();
+  }
+
+  @Test
   @DisplayName("allows more to be kept than reported only if the survivor could not be asked")
   void retainedRevision() {
     refuses(begin().lost().end(LOST, ONCE), "it is there, though it is lost");
