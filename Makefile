@@ -18,6 +18,7 @@ SOURCES := $(shell find pom.xml .mvn */pom.xml */src/main deploy docs/reasons.md
 DEMO := dev.requorum.e2e.demo.Demo
 BENCH := dev.requorum.e2e.bench.Bench
 BACKUP_BENCH := dev.requorum.e2e.bench.BackupBench
+LOG_BENCH := dev.requorum.e2e.bench.LogBench
 CLUSTER_BENCH := dev.requorum.e2e.bench.ClusterBench
 # What the binaries are for; the demo needs one version of etcd.
 WORLD := local
@@ -31,7 +32,7 @@ in_the_world = REQUORUM_BIN="$$(cat $(BIN_FILE))" $(WORLD_JAVA) $(RUN)
 on_a_cluster = scripts/on-cluster $(PLAIN_JAVA) $(RUN)
 fleet = REQUORUM_BIN="$$(cat $(BIN_FILE))" scripts/bench fleet scripts/fleet $(FLEET) $(FLEET_NODES) $(FLEET_SECONDS)
 
-.PHONY: help demo picture test bench bench-fleet binaries package ready image format lint clean tools world-tools cluster cluster-down cluster-tools e2e
+.PHONY: help demo picture test bench bench-fleet bench-log binaries package ready image format lint clean tools world-tools cluster cluster-down cluster-tools e2e
 .PHONY: release install-library assurance scenarios ipv6 recipes sim sim-mutants histories chaos crashpoints upgrades smallest mutation coverage api
 
 help:
@@ -46,10 +47,11 @@ help:
 	@echo 'make image          builds the image of the operator, without Docker: $(IMAGE_TAR)'
 	@echo 'make install-library  puts the libraries for other operators into the local Maven repository (docs/embedding.md)'
 	@echo 'make release        VERSION=1.2.3 writes images, chart, manifests, plugin and libraries into target/release (CONTRIBUTING.md)'
-	@echo 'make bench          measures recoveries, growth, backups, and what 1,000 calm clusters cost. RUNS=3 sets how often, BACKUP_MIB=20'
+	@echo 'make bench          measures recoveries, growth, backups, logs, and what 1,000 calm clusters cost. RUNS=3 sets how often, BACKUP_MIB=20'
 	@echo '                    how large a backup is, FLEET=100 how many clusters, 0 for none, and FLEET_NODES=5000 on how many nodes.'
 	@echo '                    CLUSTER=1 measures on a real Kubernetes. The table has the figures of both'
 	@echo 'make bench-fleet    measures only the 1,000 clusters: calm, and with hourly backups, for FLEET_SECONDS=60 each'
+	@echo 'make bench-log      measures only the continuous log: its cost, its losses, and the replay of LOG_REVISIONS=1000000'
 	@echo 'make smallest       starts each benchmark and hunt of the local world in its smallest form, as make test does'
 	@echo 'make binaries       downloads or builds etcd and Kubernetes into ~/.cache/requorum'
 	@echo 'make clean          removes what the build made, except for ~/.cache/requorum'
@@ -111,12 +113,17 @@ demo: ready
 bench: ready
 	@scripts/bench recovery env $(in_the_world) $(BENCH)
 	@scripts/bench backup env $(in_the_world) $(BACKUP_BENCH)
+	@scripts/bench log env $(in_the_world) $(LOG_BENCH)
 	@[ $(FLEET) = 0 ] || $(fleet)
 	@scripts/bench
 endif
 
 bench-fleet: ready
 	@$(fleet)
+	@scripts/bench
+
+bench-log: ready
+	@scripts/bench log env $(in_the_world) $(LOG_BENCH)
 	@scripts/bench
 
 picture:

@@ -1,0 +1,166 @@
+package dev.requorum.e2e.bench;
+
+import com.google.common.util.concurrent.Uninterruptibles;
+import dev.requorum.e2e.application.BusyClient;
+import dev.requorum.e2e.fixture.LocalSite;
+import dev.requorum.e2e.fixture.LogInBucket;
+import dev.requorum.e2e.fixture.Program;
+import dev.requorum.e2e.fixture.Repeater;
+import dev.requorum.e2e.fixture.TestCluster;
+import dev.requorum.e2e.world.BackupBucket;
+import dev.requorum.e2e.world.World;
+import dev.requorum.e2e.world.WorldPod;
+import dev.requorum.fabric8.task.TaskResult;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+
+/**
+ * {@code make bench-log}: what a continuous log costs, how fast a long one is replayed, and how
+ * much is lost with it.
+ */
+public final class LogBench {
+  private static final int RUNS = Program.count("RUNS", 3);
+  private static final int REVISIONS =
+      Program.number("LOG_REVISIONS", 1, 9_999_999).orElse(1_000_000L).intValue();
+
+  /** With fewer revisions it only shows that it works, on one cluster of one member. */
+  private static final int WORTH_MEASURING = 10_000;
+
+  private static final boolean WHOLE = REVISIONS >= WORTH_MEASURING;
+  private static final Duration WRITING = Duration.ofMillis(WHOLE ? 20_000 : 250);
+  private static final Duration SAMPLE_EVERY = Duration.ofMillis(100);
+
+  /** As docs/continuous-log.md advises. The application's own compactions would end the log. */
+  private static final String COMPACTION = "etcdOptions: null, compaction: {keep: 10m}";
+
+  private final Bench bench;
+  private final BackupBucket bucket;
+  private final LogLoss podLives = new LogLoss(false);
+  private final LogLoss podDies = new LogLoss(true);
+
+  private LogBench(Bench bench) {
+    this.bench = bench;
+    bucket = new BackupBucket(bench.site.world(), bench.namespace, false);
+  }
+
+  public static void main(String[] args) {
+    Program.run(() -> new LogBench(new Bench(LocalSite.in(World.start()))).run());
+  }
+
+  private void run() {
+    LogInBucket log = start("long");
+    measureCost(log);
+    measureReplay(log);
+    bench.applications.delete(log.cluster());
+    if (WHOLE) {
+      for (int i = 1; i <= RUNS; i++) {
+        strike("lost-" + i, podLives::loseAllDisks);
+        strike("lost-with-pod-" + i, podDies::loseAllDisks);
+        strike("stale-" + i, podLives::loseAllButStaleMember);
+        strike("stale-with-pod-" + i, podDies::loseAllButStaleMember);
+      }
+    } else {
+      System.out.println("left out: all other losses, which need LOG_REVISIONS=" + WORTH_MEASURING);
+    }
+    podLives.print();
+    podDies.print();
+  }
+
+  private LogInBucket start(String name) {
+    TestCluster cluster = bench.cluster(name);
+    bench.applications.start(
+        cluster,
+        Bench.SPEC,
+        COMPACTION,
+        "storageSpec: {volumeSizeRequest: 8Gi}",
+        WHOLE ? "size: 3" : "size: 1, recovery: {gracePeriod: 1s}");
+    return new LogInBucket(cluster, bucket);
+  }
+
+  private void strike(String name, Consumer<LogInBucket> loss) {
+    LogInBucket log = start(name);
+    log.begin(LogLoss.EVERY);
+    loss.accept(log);
+    bench.applications.delete(log.cluster());
+  }
+
+  /** Without and with the log in turn. It stays on. */
+  private void measureCost(LogInBucket log) {
+    Figure without = new Figure("ms");
+    Figure with = new Figure("ms");
+    Figure memory = new Figure("MB");
+    TestCluster cluster = log.cluster();
+    try (SteadyWriter writer = new SteadyWriter(cluster.members())) {
+      for (int i = 1; i <= RUNS; i++) {
+        if (i > 1) {
+          cluster.change("backup: {continuous: null}");
+          cluster.await("the log is gone", () -> cluster.status().backup.log == null);
+        }
+        without.add(slowWrites(writer));
+        log.begin(WHOLE ? LogLoss.EVERY : Duration.ofSeconds(1));
+        memory.add(megabytes(log.pod(), () -> with.add(slowWrites(writer))));
+      }
+    }
+    with.printRatio("99th percentile of writes with a continuous log", "without", without, 1.2);
+    memory.printWorst("the log's pod: memory, without the page cache", 96);
+  }
+
+  /** The first half of the time lets compilers settle. */
+  private static double slowWrites(SteadyWriter writer) {
+    Uninterruptibles.sleepUninterruptibly(WRITING);
+    writer.take();
+    Uninterruptibles.sleepUninterruptibly(WRITING);
+    return writer.take().millis().at(99);
+  }
+
+  /** Counts the whole life of the pod that restores: download, replay and etcdutl. */
+  private void measureReplay(LogInBucket log) {
+    TestCluster cluster = log.cluster();
+    long backedUp = cluster.status().backup.latest.revision;
+    Figure shipping = new Figure("MB");
+    Figure restoring = new Figure("MB");
+    Figure time = new Figure("s");
+    Instant begun = Instant.now();
+    try (BusyClient client = new BusyClient(cluster)) {
+      shipping.add(
+          megabytes(
+              log.pod(),
+              () -> {
+                client.flood(REVISIONS);
+                log.awaitStored();
+              }));
+    }
+    long pace = REVISIONS * 1000L / Duration.between(begun, Instant.now()).toMillis();
+    shipping.printWorst("the log's pod at %d revisions a second: memory".formatted(pace), 96);
+
+    var pod = cluster.client().pods().withName(cluster.name() + "-restore");
+    var created = pod.informOnCondition(pods -> !pods.isEmpty()).thenApply(any -> Instant.now());
+    var ended =
+        pod.informOnCondition(pods -> pods.stream().anyMatch(TaskResult::hasEnded))
+            .thenApply(any -> Instant.now());
+    restoring.add(
+        megabytes(
+            bench.site.world().pod(cluster.namespace(), cluster.name() + "-restore"),
+            () -> podLives.loseAllDisks(log)));
+    time.add(Duration.between(created.join(), ended.join()).toMillis() / 1e3);
+
+    long replayed = cluster.recovery().restore.replayed.revision - backedUp;
+    String what = "restore with a log of %d revisions".formatted(replayed);
+    time.printWorst(
+        "%s, %.0f a second".formatted(what, replayed / time.at(100)), (int) (replayed / 10_000));
+    restoring.printWorst(what + ": memory, without the page cache", 512);
+  }
+
+  /** The most that the pod has meanwhile. */
+  private static double megabytes(WorldPod pod, Runnable meanwhile) {
+    AtomicLong most = new AtomicLong();
+    Repeater samples =
+        new Repeater(SAMPLE_EVERY, () -> most.accumulateAndGet(pod.anonymousBytes(), Math::max));
+    try (samples) {
+      meanwhile.run();
+    }
+    return most.get() / 1e6;
+  }
+}
