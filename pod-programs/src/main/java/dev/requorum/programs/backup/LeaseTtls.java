@@ -1,12 +1,10 @@
 package dev.requorum.programs.backup;
 
-import com.google.common.base.Stopwatch;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import dev.requorum.jetcd.MemberRevisions;
 import dev.requorum.jetcd.Revision;
 import dev.requorum.ports.PortFailure;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -17,7 +15,7 @@ final class LeaseTtls {
   private static final int MOST_LISTED = 10_000;
 
   /** No revision is read meanwhile. The next search goes on with the rest. */
-  private static final Duration LONGEST_SEARCH = Duration.ofMillis(100);
+  private static final int MOST_ASKED = 200;
 
   /** Those that the backlog has got. */
   private final Cache<Long, Long> known =
@@ -44,10 +42,9 @@ final class LeaseTtls {
       Set<Long> living = member.leases();
       known.asMap().keySet().retainAll(living);
       backlog.keepLeases(living);
-      Stopwatch spent = Stopwatch.createStarted();
       living.stream()
           .filter(id -> living.size() <= MOST_LISTED && known.getIfPresent(id) == null)
-          .takeWhile(any -> spent.elapsed().compareTo(LONGEST_SEARCH) < 0)
+          .limit(MOST_ASKED)
           .forEach(id -> backlog.addLease(id, ttl(id, member)));
     } catch (PortFailure e) {
       // A list that is too long for one answer must not stop the revisions.

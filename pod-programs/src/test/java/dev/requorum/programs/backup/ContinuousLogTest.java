@@ -96,7 +96,6 @@ class ContinuousLogTest {
     put("leased", 10, lease);
     long keyless = grant(1800);
     awaitStored();
-    awaitStored();
     long small = etcd.confirmed().revision();
     put("large", 10_000_000, 0);
     long last = awaitStored();
