@@ -1,6 +1,7 @@
 package dev.requorum.e2e.application;
 
 import com.google.common.util.concurrent.Futures;
+import com.google.common.util.concurrent.UncheckedExecutionException;
 import com.google.protobuf.ByteString;
 import dev.requorum.e2e.fixture.TestCluster;
 import io.etcd.jetcd.api.DeleteRangeRequest;
@@ -37,6 +38,7 @@ public final class BusyClient implements AutoCloseable {
 
   private static final Duration PATIENCE = Duration.ofSeconds(20);
   private static final int IN_FLIGHT = 200;
+  private static final int FLOOD_KEYS = 10_000;
 
   private final TestCluster cluster;
   private final Random random = new Random();
@@ -87,24 +89,31 @@ public final class BusyClient implements AutoCloseable {
         .getRevision();
   }
 
-  /** Makes so many revisions as fast as it can, with values of 200 bytes. None may fail. */
+  /** Makes at least so many revisions as fast as it can, with values of 200 bytes. */
   public void flood(int revisions) {
-    once(
-        to -> {
-          Queue<Future<?>> sent = new ArrayDeque<>();
-          for (int i = 0; i < revisions; i++) {
-            var call =
-                to.channel()
-                    .newCall(
-                        KVGrpc.getPutMethod(), CallOptions.DEFAULT.withDeadlineAfter(PATIENCE));
-            sent.add(ClientCalls.futureUnaryCall(call, put("flood-" + i % 10_000, 200, 0)));
-            if (sent.size() == IN_FLIGHT) {
-              Futures.getUnchecked(sent.remove());
-            }
-          }
-          sent.forEach(Futures::getUnchecked);
-          return revisions;
-        });
+    for (int left = revisions; left > 0; left -= FLOOD_KEYS) {
+      int keys = Math.min(left, FLOOD_KEYS);
+      insisting(to -> flood(to, keys));
+    }
+  }
+
+  private Object flood(Connection to, int keys) {
+    Queue<Future<?>> sent = new ArrayDeque<>();
+    try {
+      for (int i = 0; i < keys; i++) {
+        var call =
+            to.channel()
+                .newCall(KVGrpc.getPutMethod(), CallOptions.DEFAULT.withDeadlineAfter(PATIENCE));
+        sent.add(ClientCalls.futureUnaryCall(call, put("flood-" + i, 200, 0)));
+        if (sent.size() == IN_FLIGHT) {
+          Futures.getUnchecked(sent.remove());
+        }
+      }
+      sent.forEach(Futures::getUnchecked);
+    } catch (UncheckedExecutionException e) {
+      throw Status.fromThrowable(e).asRuntimeException();
+    }
+    return keys;
   }
 
   public byte[] read(String key) {

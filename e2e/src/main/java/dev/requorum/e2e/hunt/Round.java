@@ -70,12 +70,13 @@ final class Round {
     System.out.println(plan);
     try {
       arena.applications.start(cluster, plan.fields());
-      if (plan.logged()) {
-        arena.log().begin(Duration.ofSeconds(1));
-      }
+
       try (StatusWatch watch = new StatusWatch(cluster);
           Clients started = new Clients(cluster)) {
         clients = started;
+        if (plan.logged()) {
+          arena.log().begin(Duration.ofSeconds(1));
+        }
         clients.awaitWrites(WRITES, cluster.members());
         further.before(arena, clients);
         strikeAll();
