@@ -198,6 +198,7 @@ class ContinuousLogTest {
   void limits() throws IOException, InterruptedException, RevisionStream.Unavailable {
     start("3.6.16");
     end.cancel(true);
+    Destination files = destination;
     try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
       destination = SilentServerTest.bucketAt(silent);
       patience =
@@ -208,11 +209,15 @@ class ContinuousLogTest {
           .failsWithin(LIMIT)
           .withThrowableThat()
           .withMessageContaining("did not answer");
-
-      fillBacklog();
-      ship(base);
-      assertThat(end).succeedsWithin(LIMIT).asString().startsWith("the bucket did not take it");
     }
+
+    destination = files;
+    patience = new LogShipper.Patience(LIMIT, Duration.ofMillis(50), Duration.ZERO);
+    Files.createFile(claim.resolve("default"));
+    fillBacklog();
+    ship(base);
+    assertThat(end).succeedsWithin(LIMIT).asString().startsWith("the bucket did not take it");
+
     long last = etcd.confirmed().revision();
     try (var stream =
         new RevisionStream(etcd.channels, etcd.endpoint, last, 1 << 20, InstantSource.system())) {
