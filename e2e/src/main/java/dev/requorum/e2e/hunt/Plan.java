@@ -117,10 +117,7 @@ record Plan(
     boolean limited = steps.stream().anyMatch(step -> step.fault() == Fault.DISKS_FULL);
     String storage = limited ? "storageClassName: local, volumeSizeRequest: 320Mi" : "";
     // A log cannot begin if etcd compacts the revision of its backup before its pod runs.
-    String compaction =
-        logged
-            ? ", etcdOptions: [--auto-compaction-mode=periodic, --auto-compaction-retention=30s]"
-            : "";
+    String compaction = logged ? ", etcdOptions: null, compaction: {keep: 10m}" : "";
     return FIELDS.formatted(size, version, storage, strategy) + compaction;
   }
 
