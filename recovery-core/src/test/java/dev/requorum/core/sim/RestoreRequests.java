@@ -1,7 +1,6 @@
 package dev.requorum.core.sim;
 
 import dev.requorum.core.internal.plan.RestorePlan;
-import dev.requorum.core.model.Look;
 import dev.requorum.ports.record.Backup;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.RecoveryPlan;
@@ -62,8 +61,7 @@ final class RestoreRequests {
   void approve() {
     if (!open.isEmpty()) {
       RestorePoint point = open.get(open.size() - 1);
-      String hash =
-          new RestorePlan(Look.of("3 voters").situation().with(world.record()), point).hash();
+      String hash = RestorePlan.hash(point, world.record().lastKnown());
       world.approved = Optional.of(hash);
       approvals.put(point.request(), hash);
     }

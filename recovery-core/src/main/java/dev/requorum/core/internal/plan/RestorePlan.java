@@ -11,6 +11,7 @@ import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.etcd.ClusterId;
 import dev.requorum.ports.kubernetes.PodView;
 import dev.requorum.ports.kubernetes.WorkloadView;
+import dev.requorum.ports.record.LastKnown;
 import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.Strategy;
 import dev.requorum.ports.record.Survivor;
@@ -51,11 +52,15 @@ public record RestorePlan(Situation now, RestorePoint point) {
   }
 
   public String hash() {
+    return hash(point, now.known());
+  }
+
+  public static String hash(RestorePoint point, LastKnown known) {
     return PlanDraft.hash(
         String.join(
             "\n",
             "request " + point.request().id(),
-            "cluster " + now.known().clusterId().map(ClusterId::toString).orElse(""),
+            "cluster " + known.clusterId().map(ClusterId::toString).orElse(""),
             "backup " + point.backup().name(),
             "revision " + point.backup().revision()));
   }
