@@ -341,6 +341,28 @@ class ContinuousLogTest extends BackupFixture {
     assertThat(discarded).containsExactly("pod", "pod");
   }
 
+  @Test
+  @DisplayName("has its pod follow the leader first")
+  void leaderFirst() {
+    cluster = Optional.of(Look.of("2 leads").turn());
+
+    assertThat(decide(RUNNING).start().orElseThrow().members().keySet())
+        .containsExactly("demo-2", "demo-0", "demo-1");
+  }
+
+  @Test
+  @DisplayName("keeps the trouble that its pod has reported, while that misses an answer")
+  void keepsTrouble() {
+    LogProgress troubled =
+        Copy.with(
+            POD.progress().value().orElseThrow(), "trouble", Optional.of("the bucket is full"));
+    pod = Optional.of(Copy.with(POD, "progress", Fact.known(troubled)));
+    LogRecord reported = next(decide(RUNNING));
+    pod = Optional.of(Copy.with(POD, "progress", Fact.unknown("timed out")));
+
+    assertThat(next(decide(reported)).trouble()).contains("the bucket is full");
+  }
+
   private LogDecision decide(LogRecord stored) {
     return ContinuousLog.decide(
         new LogObservation(NOW, goal, EVERY, backups, cluster, pod, Optional.empty()),

@@ -206,6 +206,12 @@ class RestoresTest {
     assertThat(running.incident()).isPresent();
     assertThat(decide(look.but("called off").turn(calledOff)).phase()).isEqualTo(Phase.FAILED);
     assertAnswer(decide(look.turn(completed)), Phase.SUCCEEDED, "lost");
+    RecoveryRecord growing =
+        Recorded.but(
+            Recorded.in(look, dev.requorum.ports.record.Phase.SCALING_OUT, 2),
+            "plan",
+            Optional.of(Recorded.requestedPlan()));
+    assertAnswer(decide(look.but("size 4").turn(growing)), Phase.RUNNING, "...demo-3...");
   }
 
   @Test

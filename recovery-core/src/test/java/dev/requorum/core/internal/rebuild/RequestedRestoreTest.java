@@ -118,8 +118,8 @@ class RequestedRestoreTest {
       """
       requests unknown
       restore failed; into: i-0-1
-      # it stops already
-      0 1 2 runs; 1 claim doomed
+      # it is being stopped already
+      1 a member; 1 runs; 1 claim doomed
       """)
   @DisplayName("these are no obstacle")
   void goesOn(String given) {
@@ -154,6 +154,8 @@ class RequestedRestoreTest {
 
     Rebuilds.assertNext(
         without, at(Step.RESTORE), "CallOff", Step.ABANDON, Reason.RESTORE_CALLED_OFF, null);
+    assertThat(Rebuilds.next(without, at(Step.RESTORE)).next().incident().orElseThrow().message())
+        .endsWith("its request was deleted");
     Rebuilds.assertNext(without, at(Step.ADOPT), "MarkVolumes", Step.ADOPT, Reason.ADOPTING, null);
   }
 
