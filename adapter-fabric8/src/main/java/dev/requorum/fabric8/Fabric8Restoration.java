@@ -4,19 +4,17 @@ import com.google.common.collect.Lists;
 import dev.requorum.fabric8.internal.DryRun;
 import dev.requorum.fabric8.internal.EmptyClaim;
 import dev.requorum.fabric8.internal.RestoreLook;
+import dev.requorum.fabric8.internal.RestoreStart;
 import dev.requorum.fabric8.objects.ApiServer;
 import dev.requorum.fabric8.objects.ClaimAnnotations;
 import dev.requorum.fabric8.objects.ClusterReader;
 import dev.requorum.fabric8.objects.JsonPatch;
-import dev.requorum.fabric8.objects.StatefulSets;
 import dev.requorum.fabric8.objects.Volumes;
 import dev.requorum.fabric8.task.RestorePod;
-import dev.requorum.fabric8.task.SessionEnd;
 import dev.requorum.fabric8.task.TaskResult;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Fact;
 import dev.requorum.ports.Outcome;
-import dev.requorum.ports.PortRefusal;
 import dev.requorum.ports.backup.LogRecord;
 import dev.requorum.ports.kubernetes.Remains;
 import dev.requorum.ports.kubernetes.Restoration;
@@ -30,7 +28,6 @@ import dev.requorum.ports.task.DirectoryNames;
 import dev.requorum.ports.task.TaskCommands;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
@@ -166,7 +163,8 @@ public final class Fabric8Restoration implements Restoration {
     }
     Optional<Pod> there = pod(cluster);
     if (there.isEmpty()) {
-      return start(cluster, seen, order);
+      return new RestoreStart(api, cluster, operatorImage, backups, () -> metadata.apply(cluster))
+          .start(seen, order);
     }
     if (!isRestore(cluster, there.get())) {
       return Outcome.refused(stranger(cluster));
@@ -174,94 +172,6 @@ public final class Fabric8Restoration implements Restoration {
     return RestorePod.directory(there.get()).equals(order.directory())
         ? Outcome.done()
         : Outcome.refused("Pod %s exists".formatted(RestorePod.name(cluster)));
-  }
-
-  private Outcome start(ClusterRef cluster, StatefulSetView seen, RestoreOrder order) {
-    ClusterReader objects = new ClusterReader(api, cluster);
-    StatefulSet set = objects.statefulSet().orElse(null);
-    if (set == null || !seen.isStill(StatefulSets.view(set))) {
-      return Outcome.refused("StatefulSet %s was changed meanwhile".formatted(cluster));
-    }
-    Optional<String> running = objects.running(set, order.survivor());
-    if (running.isPresent()) {
-      return Outcome.refused(running.get());
-    }
-    PersistentVolumeClaim claim = objects.claimOf(order.survivor()).orElse(null);
-    if (claim == null && order.backup().isPresent() && order.volumeUid().isEmpty()) {
-      objects.makeClaim(set, order.survivor());
-    } else if (claim == null
-        || claim.isMarkedForDeletion()
-        || !claim.getMetadata().getUid().equals(order.volumeUid())) {
-      return Outcome.refused(
-          "PersistentVolumeClaim %s is not the one of uid %s any more, or is being deleted"
-              .formatted(ClusterReader.claimName(order.survivor()), order.volumeUid()));
-    }
-    return create(cluster, set, order);
-  }
-
-  /**
-   * The rehearsal has not shown that Kubernetes accepts the containers that drain, top up or end
-   * sessions.
-   */
-  private Outcome create(ClusterRef cluster, StatefulSet set, RestoreOrder order) {
-    try {
-      return createToppingUp(cluster, set, order);
-    } catch (PortRefusal refusal) {
-      RestoreOrder less = order.drains() ? order.withoutDraining() : order.keepingLeases();
-      if (less.equals(order)) {
-        throw refusal;
-      }
-      return create(cluster, set, less);
-    }
-  }
-
-  private Outcome createToppingUp(ClusterRef cluster, StatefulSet set, RestoreOrder order) {
-    try {
-      return createPod(cluster, set, order);
-    } catch (PortRefusal refusal) {
-      if (order.timeline().isEmpty()) {
-        throw refusal;
-      }
-      return createPod(cluster, set, order.withoutTopUp());
-    }
-  }
-
-  private Outcome createPod(ClusterRef cluster, StatefulSet set, RestoreOrder order) {
-    RestorePod restore = new RestorePod(cluster, set, order);
-    Pod pod = restore.build(operatorImage);
-    if (order.timeline().isPresent()) {
-      Optional<PodSpec> toppingUp =
-          backups.toppingUp(
-              cluster,
-              order.timeline().get(),
-              restore.database(),
-              restore.drained(),
-              pod.getSpec());
-      if (toppingUp.isEmpty()) {
-        return createPod(cluster, set, order.withoutTopUp());
-      }
-      pod.setSpec(toppingUp.get());
-    }
-    order
-        .backup()
-        .ifPresent(
-            name ->
-                pod.setSpec(
-                    order.upToRevision().isPresent()
-                        ? backups.fetchingUpTo(
-                            cluster, name, order.upToRevision().getAsLong(), pod.getSpec())
-                        : backups.fetching(cluster, name, pod.getSpec())));
-    order
-        .longestSession()
-        .ifPresent(
-            ttl ->
-                pod.setSpec(
-                    SessionEnd.addTo(pod.getSpec(), operatorImage, order.directory(), ttl)));
-    metadata.apply(cluster).addTo(pod.getMetadata(), pod.getSpec());
-    String what = "create Pod %s/%s".formatted(cluster.namespace(), RestorePod.name(cluster));
-    return api.create(what, pod)
-        ? Outcome.done()
-        : Outcome.refused(what + ": somebody else made it meanwhile");
   }
 
   @Override

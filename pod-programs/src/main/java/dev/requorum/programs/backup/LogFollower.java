@@ -40,6 +40,7 @@ final class LogFollower {
   private final ClusterId clusterId;
   private final Backlog backlog;
   private final Duration every;
+  private final Duration longestSilence;
   private final LeaseTtls ttls = new LeaseTtls();
   private long last;
   private Optional<Revision> lastRevision = Optional.empty();
@@ -48,8 +49,9 @@ final class LogFollower {
   private Instant usersDue = Instant.MIN;
   private volatile OptionalLong revisionOfUsers = OptionalLong.empty();
 
-  LogFollower(EtcdChannels channels, ShipOrder order, Backlog backlog) {
+  LogFollower(EtcdChannels channels, ShipOrder order, Backlog backlog, Duration longestSilence) {
     this.channels = channels;
+    this.longestSilence = longestSilence;
     this.clusterId = order.clusterId();
     this.every = order.every();
     this.last = order.after();
@@ -81,12 +83,19 @@ final class LogFollower {
     try (var stream =
         new RevisionStream(channels, member, last, LARGEST_REVISION, InstantSource.system())) {
       Stopwatch unconfirmed = Stopwatch.createStarted();
+      Stopwatch silent = Stopwatch.createStarted();
       while (!backlog.isFull()) {
         for (Revision revision : stream.next(CONFIRM_EVERY)) {
           take(revision, questions);
+          silent.reset().start();
         }
         if (unconfirmed.elapsed().compareTo(CONFIRM_EVERY) >= 0) {
-          confirm(questions);
+          if (confirm(questions) <= last) {
+            silent.reset().start();
+          } else if (silent.elapsed().compareTo(longestSilence) > 0) {
+            // The watch has its own connection, which a firewall may have dropped without a word.
+            throw new PortFailure("watch " + member.name(), "it brings no revision after " + last);
+          }
           confirmed.run();
           unconfirmed.reset().start();
         }
@@ -96,7 +105,8 @@ final class LogFollower {
     }
   }
 
-  private void confirm(MemberRevisions questions) throws Ended {
+  /** Returns the revision that the cluster has. */
+  private long confirm(MemberRevisions questions) throws Ended {
     Instant asked = Instant.now();
     MemberRevisions.Confirmed answer = questions.confirmed();
     if (!answer.cluster().equals(clusterId)) {
@@ -119,6 +129,7 @@ final class LogFollower {
       revisionOfUsers = OptionalLong.of(questions.revisionOfUsers());
       usersDue = asked.plus(USERS_EVERY);
     }
+    return answer.revision();
   }
 
   private void skipTo(Revision stored) {

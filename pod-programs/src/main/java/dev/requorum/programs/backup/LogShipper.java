@@ -22,15 +22,20 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 final class LogShipper {
   /**
-   * How long it waits for the bucket.
+   * How long it waits for the bucket, and for etcd.
    *
    * @param request for one request, with its retries
    * @param backlog for a full backlog to be stored. Then the log ends
    * @param atEnd for what waits when the pod ends. Kubernetes gives it 30 s
+   * @param watch for a watch to bring any of the revisions that its member has
    */
-  record Patience(Duration request, Duration backlog, Duration atEnd) {
+  record Patience(Duration request, Duration backlog, Duration atEnd, Duration watch) {
     static final Patience USUAL =
-        new Patience(Duration.ofMinutes(1), Duration.ofMinutes(10), Duration.ofSeconds(20));
+        new Patience(
+            Duration.ofMinutes(1),
+            Duration.ofMinutes(10),
+            Duration.ofSeconds(20),
+            Duration.ofSeconds(30));
   }
 
   /** Each keeps a thread and a copy of its segment until it is answered, or the process ends. */
@@ -52,7 +57,7 @@ final class LogShipper {
     this.patience = patience;
     this.order = order;
     backlog = new Backlog(order.timeline(), order.after());
-    follower = new LogFollower(channels, order, backlog);
+    follower = new LogFollower(channels, order, backlog, patience.watch());
   }
 
   LogProgress progress() {

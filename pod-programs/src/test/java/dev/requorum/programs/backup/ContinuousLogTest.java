@@ -25,6 +25,7 @@ import io.etcd.jetcd.api.TxnRequest;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -202,7 +203,8 @@ class ContinuousLogTest {
     try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
       destination = SilentServerTest.bucketAt(silent);
       patience =
-          new LogShipper.Patience(Duration.ofMillis(50), Duration.ofMillis(50), Duration.ZERO);
+          new LogShipper.Patience(
+              Duration.ofMillis(50), Duration.ofMillis(50), Duration.ZERO, LIMIT);
       put("key", 1, 0);
       ship(base);
       assertThat(end)
@@ -212,7 +214,7 @@ class ContinuousLogTest {
     }
 
     destination = files;
-    patience = new LogShipper.Patience(LIMIT, Duration.ofMillis(50), Duration.ZERO);
+    patience = new LogShipper.Patience(LIMIT, Duration.ofMillis(50), Duration.ZERO, LIMIT);
     Files.createFile(claim.resolve("default"));
     fillBacklog();
     ship(base);
@@ -223,6 +225,23 @@ class ContinuousLogTest {
         new RevisionStream(etcd.channels, etcd.endpoint, last, 1 << 20, InstantSource.system())) {
       assertThat(stream.next(LIMIT)).isEmpty();
       assertThatThrownBy(() -> stream.next(LIMIT)).isInstanceOf(RevisionStream.Unavailable.class);
+    }
+  }
+
+  @Test
+  @DisplayName("watches again if the connection of its watch is dropped without a word")
+  void droppedWatch() throws IOException {
+    start("3.6.16");
+    end.cancel(true);
+    patience = new LogShipper.Patience(LIMIT, LIMIT, Duration.ZERO, Duration.ofMillis(50));
+    try (var firewall = new ForgetfulFirewall(etcd.endpoint.clientUrl(), "forgotten")) {
+      Await.until("the first pod has ended", LIMIT, () -> etcd.watchers() == 0, shipper::progress);
+      ship(base, firewall.url());
+
+      put("forgotten", 1, 0);
+
+      assertThat(awaitStored()).isEqualTo(base + 1);
+      assertThat(firewall.hasDropped()).isTrue();
     }
   }
 
@@ -281,6 +300,10 @@ class ContinuousLogTest {
   }
 
   private void ship(long after) {
+    ship(after, etcd.endpoint.clientUrl());
+  }
+
+  private void ship(long after, URI member) {
     var order =
         new ShipOrder(
             LoneEtcd.CLUSTER,
@@ -288,7 +311,7 @@ class ContinuousLogTest {
             etcd.confirmed().cluster(),
             after,
             Duration.ofMillis(50),
-            Map.of("demo-0", etcd.endpoint.clientUrl()),
+            Map.of("demo-0", member),
             destination,
             Compression.GZIP,
             Optional.empty());

@@ -5,7 +5,6 @@ import dev.requorum.ports.etcd.MemberStatus;
 import dev.requorum.ports.kubernetes.PersistentVolumeView;
 import dev.requorum.ports.kubernetes.VolumeView;
 import dev.requorum.ports.kubernetes.WorkloadView;
-import dev.requorum.ports.record.Backup;
 import dev.requorum.ports.record.Commitment;
 import dev.requorum.ports.record.DataLoss;
 import dev.requorum.ports.record.Incident;
@@ -13,7 +12,6 @@ import dev.requorum.ports.record.Kept;
 import dev.requorum.ports.record.KnownMember;
 import dev.requorum.ports.record.LastKnown;
 import dev.requorum.ports.record.LastSeen;
-import dev.requorum.ports.record.PassedOver;
 import dev.requorum.ports.record.PreservedCopy;
 import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.RecoveryRecord;
@@ -21,14 +19,10 @@ import dev.requorum.ports.record.Replayed;
 import dev.requorum.ports.record.RestoreTry;
 import dev.requorum.ports.record.Survivor;
 import dev.requorum.ports.record.TopUp;
-import dev.requorum.ports.record.UnusableBackup;
-import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.stream.LongStream;
-import java.util.stream.Stream;
 
 /**
  * Reports what a rebuild kept and lost, when the survivor first leads itself.
@@ -73,7 +67,8 @@ public final class LossAccount {
                     has, survivor.answered() || drained ? survivor.revision() : notWrittenSince));
     boolean exact = (survivor.answered() && !drained) || isToppedUp(record);
     long atMost = exact ? proven : has;
-    long atLeast = Math.max(survivor.revision() - atMost, lostAtLeast(record, plan, atMost));
+    long atLeast =
+        Math.max(survivor.revision() - atMost, Revisions.lostAtLeast(record, plan, atMost));
     Optional<Kept> kept = tried.flatMap(RestoreTry::kept);
     String message =
         plan.request().isPresent()
@@ -83,7 +78,7 @@ public final class LossAccount {
                 ? "The cluster was rebuilt from %s, the best of a majority of the disks. No acknowledged write is lost"
                     .formatted(plan.source())
                 : message(record, plan, proven, atMost)
-                    + later(atLeast, reached(record).anyMatch(one -> one > atMost));
+                    + later(atLeast, Revisions.reached(record).anyMatch(one -> one > atMost));
     return new DataLoss(
         survivor.id(),
         proven,
@@ -152,15 +147,9 @@ public final class LossAccount {
   }
 
   private static String whyNotNewest(RecoveryRecord record) {
-    long later = unusable(record).count();
+    long later = Revisions.unusable(record).count();
     String which = later == 1 ? "a later one was" : later + " later ones were";
     return later == 0 ? "" : ", because %s damaged or missing,".formatted(which);
-  }
-
-  private static Stream<Backup> unusable(RecoveryRecord record) {
-    return record.ongoing().stream()
-        .flatMap(incident -> incident.unusableBackups().stream())
-        .map(UnusableBackup::backup);
   }
 
   private static String later(long lostAtLeast, boolean laterRevisionSeen) {
@@ -217,99 +206,5 @@ public final class LossAccount {
         .flatMap(VolumeView::persistentVolume)
         .filter(volume -> !volume.deleted())
         .map(PersistentVolumeView::name);
-  }
-
-  /**
-   * Counts the revisions that are certainly lost: those seen on a member, in an unusable backup or
-   * in the continuous log, after {@code retained}.
-   */
-  public static long lostAtLeast(RecoveryRecord record, RecoveryPlan plan, long retained) {
-    LongStream waitedFor = plan.passedOver().stream().mapToLong(PassedOver::revision);
-    long latest = LongStream.concat(reached(record), waitedFor).max().orElse(retained);
-    return plan.backup().isPresent()
-        ? writtenSince(retained, latest, record)
-        : Math.max(0, latest - retained);
-  }
-
-  /** Counts the revisions that are certainly lost if the cluster goes back to this backup. */
-  public static long lostAtLeast(RecoveryRecord record, Backup backup) {
-    return writtenSince(backup.revision(), reached(record).max().orElse(0), record);
-  }
-
-  private static long writtenSince(long kept, long latest, RecoveryRecord record) {
-    return hasAllRebuildsSince(kept, record)
-        ? Math.max(0, latest - kept - raisedSince(kept, record))
-        : 0;
-  }
-
-  /**
-   * A full history may have dropped a rebuild, whose revision bump would then count as lost writes.
-   * That does not matter if the data directory was made before the backup.
-   */
-  private static boolean hasAllRebuildsSince(long kept, RecoveryRecord record) {
-    Optional<String> directory = record.lastKnown().dataDirectory();
-    return record.history().size() < RecoveryRecord.HISTORY_LIMIT
-        || directory.isEmpty()
-        || record.history().stream()
-            .filter(incident -> incident.newDirectory().equals(directory))
-            .flatMap(incident -> incident.dataLoss().stream())
-            .anyMatch(loss -> !raisesAbove(kept, loss));
-  }
-
-  private static LongStream reached(RecoveryRecord record) {
-    LongStream logged =
-        record.ongoing().flatMap(Incident::restore).flatMap(RestoreTry::topUp).stream()
-            .mapToLong(TopUp::storedRevision);
-    return LongStream.concat(
-        LongStream.concat(seen(record.lastKnown()), logged),
-        unusable(record).mapToLong(Backup::revision));
-  }
-
-  private static LongStream seen(LastKnown known) {
-    return known.members().stream().mapToLong(KnownMember::revision);
-  }
-
-  /** Sums the revision bumps since the backup, which the members' revisions include. */
-  private static long raisedSince(long kept, RecoveryRecord record) {
-    return record.incidents().mapToLong(incident -> raisedAbove(kept, incident)).sum();
-  }
-
-  /**
-   * A requested restore may have gone back to before the backup. Only a part of its bump lies above
-   * it then.
-   */
-  private static long raisedAbove(long kept, Incident rebuild) {
-    return rebuild
-        .dataLoss()
-        .filter(loss -> raisesAbove(kept, loss))
-        .map(
-            loss ->
-                loss.revisionBump()
-                    - (rebuild.request().isPresent()
-                        ? Math.max(0, kept - loss.retainedRevision())
-                        : 0))
-        .orElse(0L);
-  }
-
-  /** Revisions tell whether a rebuild came after a backup. The clocks of their times may differ. */
-  private static boolean raisesAbove(long kept, DataLoss rebuild) {
-    return rebuild.retainedRevision() + rebuild.revisionBump() > kept;
-  }
-
-  /**
-   * Returns a revision bump for this backup that passes every revision a client has seen. Members
-   * were ahead of the backup, and earlier rebuilds of this loss may have served.
-   *
-   * @param once the normal bump of a restore
-   */
-  public static long revisionBump(Backup backup, RecoveryRecord record, long once) {
-    Instant loss = record.incident().orElseThrow().detectedAt();
-    long rebuilds = record.incidents().filter(one -> one.detectedAt().equals(loss)).count();
-    return once * rebuilds + lead(record, backup);
-  }
-
-  /** How far the highest revision that was seen is above that of the backup. */
-  public static long lead(RecoveryRecord record, Backup backup) {
-    return Math.max(0, reached(record).max().orElse(0) - backup.revision());
   }
 }

@@ -2,7 +2,7 @@ package dev.requorum.core.internal.plan;
 
 import dev.requorum.core.AttemptLimits;
 import dev.requorum.core.internal.NextStep;
-import dev.requorum.core.internal.account.LossAccount;
+import dev.requorum.core.internal.account.Revisions;
 import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.internal.incident.Incidents;
 import dev.requorum.core.internal.incident.Situation;
@@ -89,7 +89,7 @@ record Clearance(RecoveryPlan plan, Situation now) {
   }
 
   private Optional<NextStep> awaited(RecoveryWish wish) {
-    long lost = LossAccount.lostAtLeast(now.record(), plan, plan.survivor().revision());
+    long lost = Revisions.lostAtLeast(now.record(), plan, plan.survivor().revision());
     String losing =
         plan.survivor().answered() && !plan.drains() && lost > 0
             ? ", losing " + Words.atLeast(lost)

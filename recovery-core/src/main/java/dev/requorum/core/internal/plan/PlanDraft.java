@@ -3,7 +3,7 @@ package dev.requorum.core.internal.plan;
 import dev.requorum.core.RecoveryPolicy;
 import dev.requorum.core.disk.MemberDisks;
 import dev.requorum.core.internal.Sha256;
-import dev.requorum.core.internal.account.LossAccount;
+import dev.requorum.core.internal.account.Revisions;
 import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.ports.disk.DiskContent;
@@ -58,7 +58,7 @@ public record PlanDraft(RecoveryPolicy policy, String incident) {
   RecoveryPlan ofBackup(Situation now, StrategyChoice choice) {
     Backup backup = LastBackup.newest(now).orElseThrow();
     Survivor survivor = LastBackup.survivor(now.seen(), now.assessment(), backup);
-    long bump = LossAccount.revisionBump(backup, now.record(), policy.revisionBump());
+    long bump = Revisions.revisionBump(backup, now.record(), policy.revisionBump());
     return withDisks(
         of(survivor, choice, List.of(), bump, Optional.of(backup), now.assessment()), now);
   }

@@ -4,7 +4,7 @@ import static dev.requorum.core.internal.NextStep.first;
 
 import dev.requorum.core.internal.MemberVolume;
 import dev.requorum.core.internal.NextStep;
-import dev.requorum.core.internal.account.LossAccount;
+import dev.requorum.core.internal.account.Revisions;
 import dev.requorum.core.internal.incident.LastKnownUpdate;
 import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.ports.ClusterRef;
@@ -75,7 +75,7 @@ public record RestorePlan(Situation now, RestorePoint point) {
 
   /** At least so many revisions are discarded. */
   public long discards() {
-    return LossAccount.lostAtLeast(now.record(), point.backup());
+    return Revisions.lostAtLeast(now.record(), point.backup());
   }
 
   /**
@@ -152,7 +152,7 @@ public record RestorePlan(Situation now, RestorePoint point) {
 
   /** For a plan without an {@link #obstacle}. */
   public RecoveryPlan plan() {
-    long bump = now.policy().revisionBump() + LossAccount.lead(now.record(), point.backup());
+    long bump = now.policy().revisionBump() + Revisions.lead(now.record(), point.backup());
     return new RecoveryPlan(
         Strategy.RESTORE,
         "",

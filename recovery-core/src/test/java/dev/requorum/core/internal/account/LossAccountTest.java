@@ -233,7 +233,7 @@ class LossAccountTest {
     Backup backup = with(Recorded.backup(minutes), "revision", revision);
     RecoveryPlan plan = with(RESTORE, "backup", Optional.of(backup));
 
-    assertThat(LossAccount.lostAtLeast(look.record().withHistory(history), plan, revision))
+    assertThat(Revisions.lostAtLeast(look.record().withHistory(history), plan, revision))
         .isEqualTo(lost);
   }
 
@@ -248,7 +248,7 @@ class LossAccountTest {
     Backup backup = with(Recorded.backup(15), "revision", revision);
     RecoveryPlan plan = with(RESTORE, "backup", Optional.of(backup));
 
-    assertThat(LossAccount.lostAtLeast(look.record().withHistory(history), plan, revision))
+    assertThat(Revisions.lostAtLeast(look.record().withHistory(history), plan, revision))
         .isEqualTo(lost);
   }
 
@@ -260,7 +260,7 @@ class LossAccountTest {
     List<Incident> history = Collections.nCopies(RecoveryRecord.HISTORY_LIMIT, abandoned);
     RecoveryPlan plan = with(RESTORE, "backup", Optional.of(Recorded.backup(15)));
 
-    assertThat(LossAccount.lostAtLeast(look.record().withHistory(history), plan, 33)).isEqualTo(7);
+    assertThat(Revisions.lostAtLeast(look.record().withHistory(history), plan, 33)).isEqualTo(7);
   }
 
   @Test
@@ -288,8 +288,7 @@ class LossAccountTest {
         Recorded.but(Recorded.overdue(Look.of("lost")), "unusableBackups", List.of(later));
     Backup earlier = Recorded.backup(15);
 
-    assertThat(earlier.revision() + LossAccount.revisionBump(earlier, record, 1000))
-        .isEqualTo(1090);
+    assertThat(earlier.revision() + Revisions.revisionBump(earlier, record, 1000)).isEqualTo(1090);
   }
 
   private static DataLoss account(String given, RecoveryPlan plan) {

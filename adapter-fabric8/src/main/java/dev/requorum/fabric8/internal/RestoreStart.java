@@ -1,0 +1,117 @@
+package dev.requorum.fabric8.internal;
+
+import dev.requorum.fabric8.BackupSource;
+import dev.requorum.fabric8.TaskPodMetadata;
+import dev.requorum.fabric8.objects.ApiServer;
+import dev.requorum.fabric8.objects.ClusterReader;
+import dev.requorum.fabric8.objects.StatefulSets;
+import dev.requorum.fabric8.task.RestorePod;
+import dev.requorum.fabric8.task.SessionEnd;
+import dev.requorum.ports.ClusterRef;
+import dev.requorum.ports.Outcome;
+import dev.requorum.ports.PortRefusal;
+import dev.requorum.ports.kubernetes.RestoreOrder;
+import dev.requorum.ports.kubernetes.StatefulSetView;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Creates the pod of a restore, if no member can run and the claim is the planned one. */
+public record RestoreStart(
+    ApiServer api,
+    ClusterRef cluster,
+    String operatorImage,
+    BackupSource backups,
+    Supplier<TaskPodMetadata> metadata) {
+
+  public Outcome start(StatefulSetView seen, RestoreOrder order) {
+    ClusterReader objects = new ClusterReader(api, cluster);
+    StatefulSet set = objects.statefulSet().orElse(null);
+    if (set == null || !seen.isStill(StatefulSets.view(set))) {
+      return Outcome.refused("StatefulSet %s was changed meanwhile".formatted(cluster));
+    }
+    Optional<String> running = objects.running(set, order.survivor());
+    if (running.isPresent()) {
+      return Outcome.refused(running.get());
+    }
+    PersistentVolumeClaim claim = objects.claimOf(order.survivor()).orElse(null);
+    if (claim == null && order.backup().isPresent() && order.volumeUid().isEmpty()) {
+      objects.makeClaim(set, order.survivor());
+    } else if (claim == null
+        || claim.isMarkedForDeletion()
+        || !claim.getMetadata().getUid().equals(order.volumeUid())) {
+      return Outcome.refused(
+          "PersistentVolumeClaim %s is not the one of uid %s any more, or is being deleted"
+              .formatted(ClusterReader.claimName(order.survivor()), order.volumeUid()));
+    }
+    return create(set, order);
+  }
+
+  /**
+   * The rehearsal has not shown that Kubernetes accepts the containers that drain, top up or end
+   * sessions.
+   */
+  private Outcome create(StatefulSet set, RestoreOrder order) {
+    try {
+      return createToppingUp(set, order);
+    } catch (PortRefusal refusal) {
+      RestoreOrder less = order.drains() ? order.withoutDraining() : order.keepingLeases();
+      if (less.equals(order)) {
+        throw refusal;
+      }
+      return create(set, less);
+    }
+  }
+
+  private Outcome createToppingUp(StatefulSet set, RestoreOrder order) {
+    try {
+      return createPod(set, order);
+    } catch (PortRefusal refusal) {
+      if (order.timeline().isEmpty()) {
+        throw refusal;
+      }
+      return createPod(set, order.withoutTopUp());
+    }
+  }
+
+  private Outcome createPod(StatefulSet set, RestoreOrder order) {
+    RestorePod restore = new RestorePod(cluster, set, order);
+    Pod pod = restore.build(operatorImage);
+    if (order.timeline().isPresent()) {
+      Optional<PodSpec> toppingUp =
+          backups.toppingUp(
+              cluster,
+              order.timeline().get(),
+              restore.database(),
+              restore.drained(),
+              pod.getSpec());
+      if (toppingUp.isEmpty()) {
+        return createPod(set, order.withoutTopUp());
+      }
+      pod.setSpec(toppingUp.get());
+    }
+    order
+        .backup()
+        .ifPresent(
+            name ->
+                pod.setSpec(
+                    order.upToRevision().isPresent()
+                        ? backups.fetchingUpTo(
+                            cluster, name, order.upToRevision().getAsLong(), pod.getSpec())
+                        : backups.fetching(cluster, name, pod.getSpec())));
+    order
+        .longestSession()
+        .ifPresent(
+            ttl ->
+                pod.setSpec(
+                    SessionEnd.addTo(pod.getSpec(), operatorImage, order.directory(), ttl)));
+    metadata.get().addTo(pod.getMetadata(), pod.getSpec());
+    String what = "create Pod %s/%s".formatted(cluster.namespace(), RestorePod.name(cluster));
+    return api.create(what, pod)
+        ? Outcome.done()
+        : Outcome.refused(what + ": somebody else made it meanwhile");
+  }
+}

@@ -1,0 +1,125 @@
+package dev.requorum.core.internal.account;
+
+import dev.requorum.ports.record.Backup;
+import dev.requorum.ports.record.DataLoss;
+import dev.requorum.ports.record.Incident;
+import dev.requorum.ports.record.KnownMember;
+import dev.requorum.ports.record.LastKnown;
+import dev.requorum.ports.record.PassedOver;
+import dev.requorum.ports.record.RecoveryPlan;
+import dev.requorum.ports.record.RecoveryRecord;
+import dev.requorum.ports.record.RestoreTry;
+import dev.requorum.ports.record.TopUp;
+import dev.requorum.ports.record.UnusableBackup;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/**
+ * Counts revisions across rebuilds: how many are certainly lost, and by how much a restore must
+ * raise them.
+ */
+public final class Revisions {
+  private Revisions() {}
+
+  /**
+   * Counts the revisions that are certainly lost: those seen on a member, in an unusable backup or
+   * in the continuous log, after {@code retained}.
+   */
+  public static long lostAtLeast(RecoveryRecord record, RecoveryPlan plan, long retained) {
+    LongStream waitedFor = plan.passedOver().stream().mapToLong(PassedOver::revision);
+    long latest = LongStream.concat(reached(record), waitedFor).max().orElse(retained);
+    return plan.backup().isPresent()
+        ? writtenSince(retained, latest, record)
+        : Math.max(0, latest - retained);
+  }
+
+  /** Counts the revisions that are certainly lost if the cluster goes back to this backup. */
+  public static long lostAtLeast(RecoveryRecord record, Backup backup) {
+    return writtenSince(backup.revision(), reached(record).max().orElse(0), record);
+  }
+
+  private static long writtenSince(long kept, long latest, RecoveryRecord record) {
+    return hasAllRebuildsSince(kept, record)
+        ? Math.max(0, latest - kept - raisedSince(kept, record))
+        : 0;
+  }
+
+  /**
+   * A full history may have dropped a rebuild, whose revision bump would then count as lost writes.
+   * That does not matter if the data directory was made before the backup.
+   */
+  private static boolean hasAllRebuildsSince(long kept, RecoveryRecord record) {
+    Optional<String> directory = record.lastKnown().dataDirectory();
+    return record.history().size() < RecoveryRecord.HISTORY_LIMIT
+        || directory.isEmpty()
+        || record.history().stream()
+            .filter(incident -> incident.newDirectory().equals(directory))
+            .flatMap(incident -> incident.dataLoss().stream())
+            .anyMatch(loss -> !raisesAbove(kept, loss));
+  }
+
+  static LongStream reached(RecoveryRecord record) {
+    LongStream logged =
+        record.ongoing().flatMap(Incident::restore).flatMap(RestoreTry::topUp).stream()
+            .mapToLong(TopUp::storedRevision);
+    return LongStream.concat(
+        LongStream.concat(seen(record.lastKnown()), logged),
+        unusable(record).mapToLong(Backup::revision));
+  }
+
+  private static LongStream seen(LastKnown known) {
+    return known.members().stream().mapToLong(KnownMember::revision);
+  }
+
+  /** Sums the revision bumps since the backup, which the members' revisions include. */
+  private static long raisedSince(long kept, RecoveryRecord record) {
+    return record.incidents().mapToLong(incident -> raisedAbove(kept, incident)).sum();
+  }
+
+  /**
+   * A requested restore may have gone back to before the backup. Only a part of its bump lies above
+   * it then.
+   */
+  private static long raisedAbove(long kept, Incident rebuild) {
+    return rebuild
+        .dataLoss()
+        .filter(loss -> raisesAbove(kept, loss))
+        .map(
+            loss ->
+                loss.revisionBump()
+                    - (rebuild.request().isPresent()
+                        ? Math.max(0, kept - loss.retainedRevision())
+                        : 0))
+        .orElse(0L);
+  }
+
+  /** Revisions tell whether a rebuild came after a backup. The clocks of their times may differ. */
+  private static boolean raisesAbove(long kept, DataLoss rebuild) {
+    return rebuild.retainedRevision() + rebuild.revisionBump() > kept;
+  }
+
+  /**
+   * Returns a revision bump for this backup that passes every revision a client has seen. Members
+   * were ahead of the backup, and earlier rebuilds of this loss may have served.
+   *
+   * @param once the normal bump of a restore
+   */
+  public static long revisionBump(Backup backup, RecoveryRecord record, long once) {
+    Instant loss = record.incident().orElseThrow().detectedAt();
+    long rebuilds = record.incidents().filter(one -> one.detectedAt().equals(loss)).count();
+    return once * rebuilds + lead(record, backup);
+  }
+
+  /** How far the highest revision that was seen is above that of the backup. */
+  public static long lead(RecoveryRecord record, Backup backup) {
+    return Math.max(0, reached(record).max().orElse(0) - backup.revision());
+  }
+
+  static Stream<Backup> unusable(RecoveryRecord record) {
+    return record.ongoing().stream()
+        .flatMap(incident -> incident.unusableBackups().stream())
+        .map(UnusableBackup::backup);
+  }
+}
