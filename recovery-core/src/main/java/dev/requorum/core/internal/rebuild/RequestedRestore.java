@@ -10,12 +10,14 @@ import dev.requorum.core.internal.incident.Incidents;
 import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.internal.plan.Plan;
 import dev.requorum.core.quorum.Verdict;
+import dev.requorum.ports.Fact;
 import dev.requorum.ports.kubernetes.RestoreView;
 import dev.requorum.ports.kubernetes.VolumeMark;
 import dev.requorum.ports.kubernetes.VolumeMarks;
 import dev.requorum.ports.kubernetes.VolumeMarks.KeptDirectory;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.RestoreTry;
+import dev.requorum.ports.record.Step;
 import dev.requorum.ports.restore.RestorePoint;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,7 +31,7 @@ import java.util.stream.Stream;
  * can run again with all their data. So it does not wait for a repair, and makes no second try.
  */
 record RequestedRestore(RebuildContext context) {
-  /** For the pod to get a node, and its volumes. */
+  /** For the pod to be created, and to get a node and its volumes. */
   private static final Duration START = Duration.ofMinutes(2);
 
   /** For the members to start again, before their absence counts as a loss. */
@@ -42,6 +44,7 @@ record RequestedRestore(RebuildContext context) {
         this::lostVolume,
         this::memberWouldNotReturn,
         this::failedPod,
+        this::missingPod,
         () -> context.now.seen().refusal().value().flatMap(why -> why),
         () -> new Fence(context).silentNode(Optional.empty()));
   }
@@ -97,6 +100,15 @@ record RequestedRestore(RebuildContext context) {
                     || pod.state() == RestoreView.State.STALLED
                     || pod.stuckSince().filter(limit::isAfter).isPresent())
         .map(RestoreView::detail);
+  }
+
+  /** The rehearsal has not shown that Kubernetes accepts what fetches the backup. */
+  private Optional<String> missingPod() {
+    boolean overdue =
+        context.incident.step().equals(Optional.of(Step.RESTORE))
+            && context.now.seen().restore().equals(Fact.known(Optional.empty()))
+            && context.incident.progress().since().plus(START).isBefore(context.now.seen().at());
+    return overdue ? Optional.of("its pod could not be created, or was deleted") : Optional.empty();
   }
 
   /** Ends the incident, once all voters are run again. */

@@ -147,6 +147,25 @@ class RequestedRestoreTest {
         .isEqualTo(calledOff);
   }
 
+  @Table(
+      """
+      RESTORE | after 118 s                  | false
+      RESTORE | after 119 s                  | true
+      RESTORE | after 119 s; restore unknown | false
+      RESTORE | after 119 s; restoring       | false
+      STOP    | after 119 s                  | false
+      """)
+  @DisplayName("its pod must exist two minutes after it was first ordered")
+  void neverCreated(Step step, String given, boolean calledOff) {
+    assertThat(
+            Rebuilds.next(look(STOPPED + given), at(step))
+                .next()
+                .incident()
+                .orElseThrow()
+                .calledOff())
+        .isEqualTo(calledOff);
+  }
+
   @Test
   @DisplayName("deleting the request calls it off, but not after the point of no return")
   void withdrawn() {
