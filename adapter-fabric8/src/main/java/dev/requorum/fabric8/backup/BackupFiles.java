@@ -6,6 +6,7 @@ import dev.requorum.ports.task.Destination.MountedSecret;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * How the files of new backups are written.
@@ -17,6 +18,14 @@ import java.util.Optional;
 public record BackupFiles(Compression compression, Optional<String> keySecret, boolean logged) {
   public static BackupFiles gzip() {
     return new BackupFiles(Compression.GZIP, Optional.empty(), false);
+  }
+
+  /**
+   * The Secrets that may have the key of older files: today's, to which it may have moved, and
+   * theirs.
+   */
+  List<String> keySecretsWith(Stream<String> former) {
+    return Stream.concat(keySecret.stream(), former).toList();
   }
 
   /** Where a container finds these Secrets. */

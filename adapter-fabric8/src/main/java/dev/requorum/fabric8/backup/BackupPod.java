@@ -23,7 +23,6 @@ import io.fabric8.kubernetes.api.model.VolumeMount;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Builds the pod that makes a backup. It saves a snapshot, compares it with the members, restores
@@ -148,7 +147,7 @@ record BackupPod(ClusterRef cluster, String image, BackupPodSettings settings, B
         new BucketAccess(BackupPlaces.reaching(order.place(), settings.destination()));
     Optional<String> key = settings.files().keySecret();
     Optional<String> formerKey = order.logCheck().flatMap(check -> check.former().keySecret());
-    var keys = BackupFiles.mounted(Stream.concat(key.stream(), formerKey.stream()).toList());
+    var keys = BackupFiles.mounted(settings.files().keySecretsWith(formerKey.stream()));
     var store =
         new StoreOrder(
             cluster,

@@ -31,8 +31,8 @@ final class ClientSecret {
   static void create(ApiServer api, Pod pod, BackupPodSettings asked) {
     Optional<Volume> volume =
         pod.getSpec().getVolumes().stream().filter(one -> one.getName().equals(VOLUME)).findAny();
-    Map<String, String> files = asked.clientFiles();
-    if (volume.isEmpty() || files.isEmpty()) {
+    Map<String, String> files = volume.isEmpty() ? Map.of() : asked.clientFiles();
+    if (files.isEmpty()) {
       return;
     }
     Secret secret = new Secret();

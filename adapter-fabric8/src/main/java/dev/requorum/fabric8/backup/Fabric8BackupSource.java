@@ -110,11 +110,7 @@ public final class Fabric8BackupSource implements BackupSource {
             .place()
             .map(place -> BackupPlaces.reaching(place, settings.destination()))
             .orElse(settings.destination());
-    // The key may have moved to the Secret that the manifest names now.
-    List<String> keys =
-        Stream.of(known.record().keySecret(backup), settings.files().keySecret())
-            .flatMap(Optional::stream)
-            .toList();
+    List<String> keys = settings.files().keySecretsWith(known.record().keySecret(backup).stream());
     long largest = settings.scratch().largestDatabase();
     boolean hasLog = !known.offered().equals(new Known(known.record(), settings).offered());
     return new ScratchSpace(api, cluster, settings.scratch(), settings.metadata())
@@ -166,11 +162,10 @@ public final class Fabric8BackupSource implements BackupSource {
   }
 
   private static List<String> keysOfLog(Known known) {
-    return Stream.of(
-            known.settings().files().keySecret(),
-            known.record().newest().flatMap(StoredBackup::keySecret))
-        .flatMap(Optional::stream)
-        .toList();
+    return known
+        .settings()
+        .files()
+        .keySecretsWith(known.record().newest().flatMap(StoredBackup::keySecret).stream());
   }
 
   @Override

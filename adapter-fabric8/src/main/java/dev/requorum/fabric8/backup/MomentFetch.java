@@ -3,13 +3,11 @@ package dev.requorum.fabric8.backup;
 import dev.requorum.fabric8.objects.ApiServer;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.backup.BackupRecord;
-import dev.requorum.ports.backup.StoredBackup;
 import dev.requorum.ports.task.Moment;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.stream.Stream;
 
 /**
  * Lets a pod fetch the data of an earlier moment from where a cluster's backups are stored now. The
@@ -35,11 +33,9 @@ record MomentFetch(
 
   private SnapshotFetch fetch(Moment moment, PodSpec pod) {
     List<String> keys =
-        Stream.concat(
-                Stream.of(settings.files().keySecret()),
-                record.backups().stream().map(StoredBackup::keySecret))
-            .flatMap(Optional::stream)
-            .toList();
+        settings
+            .files()
+            .keySecretsWith(record.backups().stream().flatMap(one -> one.keySecret().stream()));
     return new SnapshotFetch(image, pod, Optional.empty(), keys, Optional.of(moment));
   }
 

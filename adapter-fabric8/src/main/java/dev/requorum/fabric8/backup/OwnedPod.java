@@ -26,7 +26,10 @@ record OwnedPod(ApiServer api, String namespace, String name) {
     return pod;
   }
 
-  /** Creates it with the owner's labels and annotations, and then its {@link ClientSecret}. */
+  /**
+   * Creates it with the owner's labels and annotations, and then its {@link ClientSecret} if it
+   * mounts one.
+   */
   Outcome create(ObjectMeta metadata, PodSpec spec, BackupPodSettings settings) {
     settings.metadata().addTo(metadata, spec);
     Pod pod = new PodBuilder().withMetadata(metadata).withSpec(spec).build();

@@ -2,28 +2,23 @@ package dev.requorum.fabric8.backup;
 
 import dev.requorum.fabric8.objects.ApiServer;
 import dev.requorum.fabric8.objects.ClusterReader;
-import dev.requorum.fabric8.objects.Owners;
-import dev.requorum.fabric8.task.TaskJson;
 import dev.requorum.fabric8.task.TaskPod;
 import dev.requorum.fabric8.task.TaskResult;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Outcome;
 import dev.requorum.ports.PortFailure;
-import dev.requorum.ports.PortRefusal;
 import dev.requorum.ports.backup.BackupRecord;
 import dev.requorum.ports.record.Backup;
 import dev.requorum.ports.record.RestoreRequest;
 import dev.requorum.ports.restore.RestoreCheck;
 import dev.requorum.ports.task.BackupDescription;
 import dev.requorum.ports.task.Moment;
-import dev.requorum.ports.task.TaskCommands;
 import dev.requorum.ports.task.TaskPaths;
 import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.AffinityBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.io.IOException;
@@ -79,9 +74,7 @@ public record RestoreCheckPod(
 
   private static RestoreCheck.Progress found(Pod pod) {
     try {
-      BackupDescription file =
-          TaskJson.read(
-              TaskResult.messageOf(pod, TaskCommands.FETCH_BACKUP), BackupDescription.class);
+      BackupDescription file = SnapshotFetch.fetched(pod);
       return new RestoreCheck.Found(
           new Backup(file.file(), file.takenAt(), file.revision()),
           file.uid(),
@@ -118,14 +111,7 @@ public record RestoreCheckPod(
             .addToAnnotations(REQUEST, request.id())
             .withOwnerReferences(settings.owner())
             .build();
-    settings.metadata().addTo(metadata, spec);
-    Pod pod = new PodBuilder().withMetadata(metadata).withSpec(spec).build();
-    try {
-      api.create("create " + Owners.describe(pod), pod);
-      return Outcome.done();
-    } catch (PortRefusal e) {
-      return Outcome.refused(e.getMessage());
-    }
+    return owned().create(metadata, spec, settings);
   }
 
   /** The restore needs a node that can mount both a member's claim and a claim with backups. */

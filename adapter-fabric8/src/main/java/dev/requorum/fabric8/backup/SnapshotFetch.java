@@ -120,13 +120,17 @@ public record SnapshotFetch(
   /** Where a pod has ended that found no log after its backup; empty if it has fetched none. */
   public static Optional<Replayed> withoutLog(Pod pod) {
     try {
-      long revision =
-          TaskJson.read(
-                  TaskResult.messageOf(pod, TaskCommands.FETCH_BACKUP), BackupDescription.class)
-              .revision();
-      return Optional.of(new Replayed(revision, Optional.empty(), Optional.empty()));
+      return Optional.of(new Replayed(fetched(pod).revision(), Optional.empty(), Optional.empty()));
     } catch (IOException noResult) {
       return Optional.empty();
     }
+  }
+
+  /**
+   * @throws IOException if the pod has fetched no backup, or not yet
+   */
+  static BackupDescription fetched(Pod pod) throws IOException {
+    return TaskJson.read(
+        TaskResult.messageOf(pod, TaskCommands.FETCH_BACKUP), BackupDescription.class);
   }
 }

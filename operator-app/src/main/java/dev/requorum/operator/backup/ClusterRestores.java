@@ -134,14 +134,12 @@ public final class ClusterRestores implements Reconciler<EtcdRestore> {
                   check,
                   cluster.logRecord(),
                   turn));
+      boolean mayStart = check.isEmpty() && !checkIsNeeded;
       String message = answer.message();
-      if (answer.needsCheck()
-          && check.isEmpty()
-          && !checkIsNeeded
-          && ManifestBackups.obstacle(cluster).isEmpty()
-          && pod.start(status.request(), status.moment().orElseThrow(), cluster.backupRecord())
-              instanceof Outcome.Refused refused) {
-        message += ": " + refused.why();
+      if (answer.needsCheck() && mayStart && ManifestBackups.obstacle(cluster).isEmpty()) {
+        Outcome start =
+            pod.start(status.request(), status.moment().orElseThrow(), cluster.backupRecord());
+        message += start instanceof Outcome.Refused refused ? ": " + refused.why() : "";
       }
       boolean stored =
           status.says(answer.phase(), message, answer.point())

@@ -6,16 +6,12 @@ import dev.requorum.ports.task.BackupDescription;
 import dev.requorum.ports.task.FetchOrder;
 import dev.requorum.ports.task.Moment;
 import dev.requorum.ports.task.TaskCommands;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
 /** Finds the backup of a cluster that a {@link FetchOrder} asks for. */
 record BackupSearch(FetchOrder order, Catalog catalog) {
-  /** The clocks of a person and a node differ. */
-  private static final Duration SOON = Duration.ofMinutes(1);
-
   /** The newest one that has nothing after the moment in the order. */
   BackupDescription newest() {
     ClusterRef of = order.cluster().orElseThrow();
@@ -27,8 +23,8 @@ record BackupSearch(FetchOrder order, Catalog catalog) {
           : new BackupFailure(TaskCommands.DAMAGED, none + ", only files without a description");
     }
     Moment upTo = order.upTo().orElse(Moment.LATEST);
-    if (upTo.at().filter(Instant.now().plus(SOON)::isBefore).isPresent()) {
-      throw new BackupFailure(TaskCommands.MISSING, upTo.at().get() + " is in the future");
+    if (upTo.isInFuture(Instant.now())) {
+      throw new BackupFailure(TaskCommands.MISSING, upTo.at().orElseThrow() + " is in the future");
     }
     Optional<Instant> latest = order.before().or(upTo::at);
     return BackupName.newest(all, latest.orElse(Instant.MAX), upTo, catalog::describe)

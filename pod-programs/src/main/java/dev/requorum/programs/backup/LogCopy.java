@@ -13,8 +13,6 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -36,13 +34,10 @@ record LogCopy(List<Path> files, Optional<String> stoppedBy) implements Segments
    */
   static LogCopy of(TopUpOrder order, long from, Path directory, long room, Duration patience) {
     Queue<Path> files = new ConcurrentLinkedQueue<>();
-    var download = new FutureTask<>(() -> download(order, from, directory, room, files));
-    Thread thread = new Thread(download, "log");
-    thread.setDaemon(true);
-    thread.start();
     Optional<String> stoppedBy;
     try {
-      stoppedBy = download.get(patience.toMillis(), TimeUnit.MILLISECONDS);
+      stoppedBy =
+          LimitedTask.run("log", patience, () -> download(order, from, directory, room, files));
     } catch (ExecutionException e) {
       Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
       stoppedBy = Optional.of(Objects.requireNonNullElse(cause.getMessage(), cause.toString()));
@@ -50,7 +45,7 @@ record LogCopy(List<Path> files, Optional<String> stoppedBy) implements Segments
       Thread.currentThread().interrupt();
       throw new BackupFailure("interrupted", e);
     } catch (TimeoutException e) {
-      download.cancel(true);
+
       stoppedBy =
           Optional.of(
               "the %s did not give the whole log within %d s"

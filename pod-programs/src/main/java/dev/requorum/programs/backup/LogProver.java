@@ -19,8 +19,6 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -47,12 +45,8 @@ record LogProver(
     if (backup.revision() <= order.after()) {
       return result(Result.PROVEN, Optional.empty());
     }
-    FutureTask<LogProof> proof = new FutureTask<>(this::compare);
-    Thread thread = new Thread(proof, "proof");
-    thread.setDaemon(true);
-    thread.start();
     try {
-      return proof.get(order.limit().toMillis(), TimeUnit.MILLISECONDS);
+      return LimitedTask.run("proof", order.limit(), this::compare);
     } catch (ExecutionException e) {
       return notProven(
           e.getCause() instanceof BackupFailure known
@@ -62,7 +56,7 @@ record LogProver(
       Thread.currentThread().interrupt();
       return notProven("it was interrupted");
     } catch (TimeoutException e) {
-      proof.cancel(true);
+
       return notProven(
           "the proof did not end within %d minutes".formatted(order.limit().toMinutes()));
     }

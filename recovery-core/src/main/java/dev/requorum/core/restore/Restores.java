@@ -25,9 +25,6 @@ import java.util.Optional;
  * does the rest once the plan is approved. Each request is tried once.
  */
 public final class Restores {
-  /** The clocks of a person and an operator differ. */
-  private static final Duration SOON = Duration.ofMinutes(1);
-
   /** For the log to have the moment, and for a check to start. */
   private static final Duration PATIENCE = Duration.ofMinutes(3);
 
@@ -64,9 +61,9 @@ public final class Restores {
 
   private RestoreAnswer begin() {
     Optional<Instant> time = seen.moment().at();
-    if (time.filter(seen.createdAt().plus(SOON)::isBefore).isPresent()) {
+    if (seen.moment().isInFuture(seen.createdAt())) {
       return without(
-          Phase.FAILED, "%s is in the future. Name an earlier time".formatted(time.get()));
+          Phase.FAILED, "%s is in the future. Name an earlier time".formatted(time.orElseThrow()));
     }
     if (time.filter(at::isBefore).isPresent() || (logIsBehind() && !hasLasted(seen.createdAt()))) {
       return without(Phase.PENDING, "Waiting until all writes up to that moment are stored");

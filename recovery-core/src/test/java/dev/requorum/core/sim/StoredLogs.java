@@ -30,7 +30,7 @@ final class StoredLogs {
   /** As it is stored in the status. */
   Optional<LogRecord> record = Optional.empty();
 
-  /** Whether the buckets answer nobody who stores or reads a log. */
+  /** Whether requests to store or read a log get no answer. */
   boolean silent;
 
   /** Whether the container that tops up runs out of memory. */

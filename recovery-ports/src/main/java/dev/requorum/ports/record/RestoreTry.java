@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 
 /**
  * A try to make the survivor's new directory. Each try has its own directory ({@link
@@ -122,31 +123,11 @@ public record RestoreTry(
   }
 
   public RestoreTry asUnusable() {
-    return new RestoreTry(
-        number,
-        capacity,
-        true,
-        unusableFiles,
-        drains,
-        whyNotDrained,
-        kept,
-        endedSessions,
-        replayed,
-        topUp);
+    return changed(copy -> copy.unusable = true);
   }
 
   public RestoreTry withUnusableFiles(List<String> names) {
-    return new RestoreTry(
-        number,
-        capacity,
-        unusable,
-        names,
-        drains,
-        whyNotDrained,
-        kept,
-        endedSessions,
-        replayed,
-        topUp);
+    return changed(copy -> copy.unusableFiles = names);
   }
 
   /** The try after this one, on a volume of this capacity. */
@@ -157,86 +138,65 @@ public record RestoreTry(
   }
 
   public RestoreTry draining() {
-    return new RestoreTry(
-        number,
-        capacity,
-        unusable,
-        unusableFiles,
-        true,
-        Optional.empty(),
-        kept,
-        endedSessions,
-        replayed,
-        topUp);
+    return draining(true, Optional.empty());
   }
 
   public RestoreTry notDraining(String why) {
-    return new RestoreTry(
-        number,
-        capacity,
-        unusable,
-        unusableFiles,
-        false,
-        Optional.of(why),
-        kept,
-        endedSessions,
-        replayed,
-        topUp);
+    return draining(false, Optional.of(why));
+  }
+
+  private RestoreTry draining(boolean whether, Optional<String> whyNot) {
+    return changed(
+        copy -> {
+          copy.drains = whether;
+          copy.whyNotDrained = whyNot;
+        });
   }
 
   public RestoreTry keeping(Optional<Kept> certain) {
-    return new RestoreTry(
-        number,
-        capacity,
-        unusable,
-        unusableFiles,
-        drains,
-        whyNotDrained,
-        certain,
-        endedSessions,
-        replayed,
-        topUp);
+    return changed(copy -> copy.kept = certain);
   }
 
   public RestoreTry ending(OptionalInt sessions) {
-    return new RestoreTry(
-        number,
-        capacity,
-        unusable,
-        unusableFiles,
-        drains,
-        whyNotDrained,
-        kept,
-        sessions,
-        replayed,
-        topUp);
+    return changed(copy -> copy.endedSessions = sessions);
   }
 
   public RestoreTry replaying(Optional<Replayed> log) {
-    return new RestoreTry(
-        number,
-        capacity,
-        unusable,
-        unusableFiles,
-        drains,
-        whyNotDrained,
-        kept,
-        endedSessions,
-        log,
-        topUp);
+    return changed(copy -> copy.replayed = log);
   }
 
   public RestoreTry toppingUp(Optional<TopUp> log) {
-    return new RestoreTry(
-        number,
-        capacity,
-        unusable,
-        unusableFiles,
-        drains,
-        whyNotDrained,
-        kept,
-        endedSessions,
-        replayed,
-        log);
+    return changed(copy -> copy.topUp = log);
+  }
+
+  private RestoreTry changed(Consumer<Draft> change) {
+    Draft draft = new Draft();
+    change.accept(draft);
+    return draft.build();
+  }
+
+  private final class Draft {
+    boolean unusable = unusable();
+    List<String> unusableFiles = unusableFiles();
+    boolean drains = drains();
+    Optional<String> whyNotDrained = whyNotDrained();
+    Optional<Kept> kept = kept();
+    OptionalInt endedSessions = endedSessions();
+    Optional<Replayed> replayed = replayed();
+    Optional<TopUp> topUp = topUp();
+
+    RestoreTry build() {
+      return new RestoreTry(
+          number,
+          capacity,
+          unusable,
+          unusableFiles,
+          drains,
+          whyNotDrained,
+          kept,
+          endedSessions,
+          replayed,
+          topUp);
+    }
   }
 }

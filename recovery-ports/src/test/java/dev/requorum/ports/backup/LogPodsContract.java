@@ -64,7 +64,7 @@ public abstract class LogPodsContract {
 
   @Test
   @DisplayName(
-      "A pod says how far it is. On a silent node that is unknown, and it is discarded all the same")
+      "A pod says how far it is. On a silent node that is unknown, but it can still be discarded")
   void progress() {
     String uid = start().uid();
 

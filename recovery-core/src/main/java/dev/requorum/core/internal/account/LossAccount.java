@@ -70,15 +70,20 @@ public final class LossAccount {
     long atLeast =
         Math.max(survivor.revision() - atMost, Revisions.lostAtLeast(record, plan, atMost));
     Optional<Kept> kept = tried.flatMap(RestoreTry::kept);
-    String message =
-        plan.request().isPresent()
-            ? "The cluster went back to %s, as was asked for, and discarded %s"
-                .formatted(plan.source(), Words.atLeast(atLeast))
-            : kept.equals(Optional.of(Kept.ALL_ACKNOWLEDGED)) && atLeast == 0
-                ? "The cluster was rebuilt from %s, the best of a majority of the disks. No acknowledged write is lost"
-                    .formatted(plan.source())
-                : message(record, plan, proven, atMost)
-                    + later(atLeast, Revisions.reached(record).anyMatch(one -> one > atMost));
+    String message;
+    if (plan.request().isPresent()) {
+      message =
+          "The cluster went back to %s, as was asked for, and discarded %s"
+              .formatted(plan.source(), Words.atLeast(atLeast));
+    } else if (kept.equals(Optional.of(Kept.ALL_ACKNOWLEDGED)) && atLeast == 0) {
+      message =
+          "The cluster was rebuilt from %s, the best of a majority of the disks. No acknowledged write is lost"
+              .formatted(plan.source());
+    } else {
+      message =
+          message(record, plan, proven, atMost)
+              + later(atLeast, Revisions.reached(record).anyMatch(one -> one > atMost));
+    }
     return new DataLoss(
         survivor.id(),
         proven,

@@ -87,22 +87,30 @@ record Fence(RebuildContext context) {
           .flatMap(
               who -> stopping.hold(Reason.STOPPING, "Waiting until no member can run: " + who));
     }
-    OrdinalWindow none = new OrdinalWindow(context.survivor.ordinal(), 0);
-    Action stop = new Action.Resize(context.statefulSet, none);
-    String message =
-        context.isRequested()
-            ? "Stopping all members"
-            : "Stopping %s, so that its database is whole".formatted(context.survivor.name());
+    if (context.isRequested()) {
+      return first(() -> mustBeAbleToGoOn(stopping), () -> stop(stopping, "Stopping all members"));
+    }
     return first(
-        () -> context.isRequested() ? Optional.empty() : stopping.mustBeLost("stopping"),
+        () -> stopping.mustBeLost("stopping"),
+        () -> mustBeAbleToGoOn(stopping),
+        () -> context.startsFromBackup() ? Optional.empty() : mustBeAsPlanned(stopping),
+        () ->
+            stop(
+                stopping,
+                "Stopping %s, so that its database is whole".formatted(context.survivor.name())));
+  }
+
+  private Optional<Decision> mustBeAbleToGoOn(RebuildContext stopping) {
+    return first(
         () -> context.startsFromBackup() ? Optional.empty() : stopping.mustStartAgain(),
-        () -> Plan.refused(context.now).map(stopping.now::within),
-        () ->
-            context.startsFromBackup() || context.isRequested()
-                ? Optional.empty()
-                : mustBeAsPlanned(stopping),
-        () ->
-            stopping.noting(IncidentDraft::outdatingDirectory).act(stop, Reason.STOPPING, message));
+        () -> Plan.refused(context.now).map(stopping.now::within));
+  }
+
+  private Optional<Decision> stop(RebuildContext stopping, String message) {
+    OrdinalWindow none = new OrdinalWindow(context.survivor.ordinal(), 0);
+    return stopping
+        .noting(IncidentDraft::outdatingDirectory)
+        .act(new Action.Resize(context.statefulSet, none), Reason.STOPPING, message);
   }
 
   private boolean runsNobody() {

@@ -44,10 +44,11 @@ record WholeLog(RebuildContext context, RestoreView pod, RestoreTry tried) {
     if (untried && disk().filter(DiskContent::hasUnappliedEntries).isPresent()) {
       return repeat(tried.draining(), "the log of the survivor has later entries");
     }
-    if (new SurvivorTopUp(context).wasSkippedWrongly(result())) {
+    RestoreTry result = result();
+    if (new SurvivorTopUp(context).wasSkippedWrongly(result)) {
       return repeat(tried, "writes may be lost that the continuous log has");
     }
-    return Sessions.wereKeptWrongly(context, result())
+    return Sessions.wereKeptWrongly(context, result)
         ? repeat(tried, "writes may be lost, so sessions have to end")
         : Optional.empty();
   }
