@@ -7,6 +7,7 @@ import dev.requorum.e2e.fixture.TestMember;
 import dev.requorum.e2e.world.BackupBucket;
 import dev.requorum.e2e.world.WorldProcess;
 import dev.requorum.fabric8.controlplane.Binaries;
+import dev.requorum.operator.api.EtcdCluster;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.dsl.PodResource;
 import java.time.Duration;
@@ -16,7 +17,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -49,8 +53,17 @@ final class BackupFigures {
     private final Figure refused = new Figure("writes");
     private final Figure growth = new Figure("%");
 
+    private final Set<String> progress = ConcurrentHashMap.newKeySet();
+
     private Ours(String compression) {
       this.compression = compression;
+    }
+
+    private void noteProgress(EtcdCluster seen) {
+      Optional.ofNullable(seen.getStatus().backup)
+          .map(status -> status.progress)
+          .filter(text -> text.contains(" MiB "))
+          .ifPresent(progress::add);
     }
 
     void printTime(String backup, double aim) {
@@ -58,6 +71,9 @@ final class BackupFigures {
     }
 
     void printCosts(String backup) {
+      System.out.printf(
+          "| %s: reports of its bytes in the status | %d | %s | |%n",
+          backup, progress.size(), progress.stream().sorted().findFirst().orElse(""));
       memory.print(backup + ": memory, without the page cache", "", 200);
       slowMeanwhile.printRatio(backup + ": 99th percentile of writes", "before", slowBefore, 2);
       refused.printWorst(backup + ": refused writes", 0);
@@ -112,6 +128,14 @@ final class BackupFigures {
     List<Long> before = databases(cluster);
     pod.waitUntilCondition(Objects::isNull, TestCluster.LIMIT.toSeconds(), TimeUnit.SECONDS);
     CompletableFuture<?> stored = pod.informOnCondition(BackupFigures::hasSucceeded);
+    CompletableFuture<?> reports =
+        cluster
+            .resource()
+            .informOnCondition(
+                seen -> {
+                  seen.forEach(ours::noteProgress);
+                  return false;
+                });
     cluster.change(bucket.backup("2m") + "  compression: " + ours.compression + "\n");
     String podUid =
         pod.waitUntilCondition(Objects::nonNull, TestCluster.LIMIT.toSeconds(), TimeUnit.SECONDS)
@@ -127,6 +151,7 @@ final class BackupFigures {
           return stored.isDone();
         });
     stored.join();
+    reports.cancel(false);
     ours.time.addSecondsSince(start);
     SteadyWriter.Writes writes = writer.take();
     ours.slowMeanwhile.add(writes.millis().at(99));

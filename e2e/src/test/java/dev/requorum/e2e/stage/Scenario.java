@@ -114,6 +114,17 @@ public abstract class Scenario {
         .formatted(name);
   }
 
+  /**
+   * Where pods reach servers that a test starts. Skips the scenario on a cluster that is not ours.
+   */
+  protected String host() {
+    if (Site.isCluster()) {
+      OwnCluster.require();
+      return OwnCluster.HOST;
+    }
+    return site.world().address();
+  }
+
   protected void apply(String manifest, Object... arguments) {
     site.apply(namespace, manifest.formatted(arguments));
   }

@@ -88,7 +88,7 @@ class BackupTest extends Scenario {
 
     clusters.get(0).create(backedUp, "size: 2, bootstrap: {backup: {cluster: demo}}");
     clusters.get(1).create(backedUp, "size: 1, bootstrap: {snapshot: {file: half}}");
-    clusters.get(2).create("size: 1", fromRunningEtcd());
+    clusters.get(2).create("size: 1", from(cluster));
     clusters.get(1).awaitMessage("Progressing", "half is cut off");
     clusters.get(1).change("bootstrap: {snapshot: {file: whole}}");
 
@@ -111,19 +111,20 @@ class BackupTest extends Scenario {
   @Order(3)
   @DisplayName("a cluster starts from an etcd with passwords, and grows if the operator has a user")
   void bootstrapWithPasswords() {
-    applications.of(cluster).requirePasswords("requorum", "moved");
+    TestCluster old = forThisTest("old");
+    applications.start(old, "size: 1, version: 3.5.36");
+    Map<String, String> written = old.member(0).writeSixKeys();
+    applications.of(old).requirePasswords("requorum", "moved");
     apply(SECRET, Application.PASSWORD);
     TestCluster moved = forThisTest("moved");
 
-    moved.start(
-        TLS, fromRunningEtcd(), "size: 2, bootstrap: {etcd: {secretRef: {name: old-etcd}}}");
+    moved.start(TLS, from(old), "size: 2, bootstrap: {etcd: {secretRef: {name: old-etcd}}}");
 
-    assertThat(moved.members()).allMatch(member -> member.has(keys));
-    applications.delete(cluster);
+    assertThat(moved.members()).allMatch(member -> member.has(written));
   }
 
-  private String fromRunningEtcd() {
-    return "bootstrap: {etcd: {endpoints: ['http://" + member(0).host() + ":2379']}}";
+  private static String from(TestCluster running) {
+    return "bootstrap: {etcd: {endpoints: ['http://" + running.member(0).host() + ":2379']}}";
   }
 
   private void assertIsACopy(TestCluster copy) {

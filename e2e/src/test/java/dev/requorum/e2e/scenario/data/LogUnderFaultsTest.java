@@ -62,16 +62,12 @@ class LogUnderFaultsTest extends Scenario {
   @TempDir private static Path home;
   @AutoClose private S3Server versitygw;
   @AutoClose private BusyClient busy;
-  private String host;
+
   private String encrypted;
 
   @BeforeAll
   void begin() throws IOException {
-    if (Site.isCluster()) {
-      OwnCluster.require();
-    }
-    host = Site.isCluster() ? OwnCluster.HOST : site.world().address();
-    versitygw = S3Server.start(host, home, ACCESS);
+    versitygw = S3Server.start(host(), home, ACCESS);
     versitygw.createBucket(BUCKET);
     apply(S3_KEY, ACCESS.accessKey(), ACCESS.secretKey());
     AgeKey key = AgeKey.create();
@@ -163,7 +159,7 @@ class LogUnderFaultsTest extends Scenario {
   void garage() throws IOException {
     assumeTrue(GarageServer.isThere(), "garage is missing: e2e/binaries/ensure.sh garage");
     String location = log().location;
-    try (GarageServer garage = GarageServer.start(host, home, ACCESS, BUCKET)) {
+    try (GarageServer garage = GarageServer.start(host(), home, ACCESS, BUCKET)) {
       cluster.change(destination(garage.endpoint()));
       cluster.await("the log has moved", () -> !log().location.equals(location));
       long first = log().after;

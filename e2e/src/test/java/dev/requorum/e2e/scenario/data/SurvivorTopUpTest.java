@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.e2e.fixture.AgeKey;
 import dev.requorum.e2e.stage.InOrder;
+import dev.requorum.e2e.stage.OnAnySite;
 import dev.requorum.e2e.stage.Partition;
 import dev.requorum.e2e.stage.Scenario;
 import dev.requorum.e2e.world.BackupBucket;
 import dev.requorum.fabric8.status.LogStatus;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
@@ -15,20 +17,23 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
+@OnAnySite
 @InOrder
 @Tag("L01")
 @Tag(Scenario.ASSURANCE)
 @DisplayName("A survivor that was cut off, in a cluster with a continuous log,")
 class SurvivorTopUpTest extends Scenario {
 
+  @TempDir private static Path home;
   @AutoClose private BackupBucket bucket;
 
   @Test
   @Order(1)
   @DisplayName("gets the writes that it missed, up to the last one")
   void toppedUp() {
-    bucket = new BackupBucket(site.world(), namespace, true);
+    bucket = new BackupBucket(client, namespace, host(), home, true);
     start(
         bucket.backup("30d"),
         "backup: {%s}".formatted(AgeKey.create().storeIn(cluster, "backup-key", "key.txt")),
