@@ -185,7 +185,7 @@ scenarios: world-tools binaries
 	@e2e/binaries/ensure.sh --for cluster kubectl >/dev/null || true
 	@scripts/example all
 	@REQUORUM_BIN="$$(cat $(BIN_FILE))" scripts/maven target/scenarios.log test -pl e2e -am -Dspotless.check.skip \
-	  '-Dscenario.groups=assurance | rule-off' '-Dtest=**/e2e/**/*Test' -Dsurefire.failIfNoSpecifiedTests=false
+	  '-Dscenario.groups=assurance | rule-off | prerequisite' '-Dtest=**/e2e/**/*Test' -Dsurefire.failIfNoSpecifiedTests=false
 
 ipv6: world-tools binaries
 	@REQUORUM_NETWORK=ipv6 REQUORUM_BIN="$$(cat $(BIN_FILE))" scripts/maven target/ipv6.log test -pl e2e -am -Dspotless.check.skip \

@@ -180,4 +180,8 @@ final class PodContainer {
   private static ContainerState waiting(String reason, String message) {
     return new ContainerState(null, null, new ContainerStateWaiting(message, reason));
   }
+
+  String name() {
+    return spec.getName();
+  }
 }

@@ -94,6 +94,13 @@ final class PodWorker {
     return main.process();
   }
 
+  Optional<WorldProcess> process(String container) {
+    return containers.stream()
+        .filter(one -> one.name().equals(container))
+        .findAny()
+        .flatMap(PodContainer::process);
+  }
+
   /**
    * Kubernetes marks the pods of a silent node as not ready, so an unchanged status may be news.
    */

@@ -35,6 +35,11 @@ public record WorldPod(World world, Party party) {
     return latest().flatMap(PodWorker::process);
   }
 
+  /** The same for any container, such as an init container. */
+  public Optional<WorldProcess> process(String container) {
+    return latest().flatMap(worker -> worker.process(container));
+  }
+
   /** Its node starts the process again. */
   public void kill() {
     process().ifPresent(WorldProcess::kill);

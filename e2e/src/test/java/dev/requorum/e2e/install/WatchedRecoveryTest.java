@@ -6,9 +6,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.requorum.e2e.application.Application;
-import dev.requorum.e2e.fixture.BackupOnDemand;
 import dev.requorum.e2e.fixture.LocalOperator;
 import dev.requorum.e2e.stage.Scenario;
+import dev.requorum.e2e.world.BackupBucket;
 import dev.requorum.e2e.world.WorldProcess;
 import dev.requorum.fabric8.controlplane.Await;
 import dev.requorum.operator.api.EtcdCluster;
@@ -66,9 +66,14 @@ class WatchedRecoveryTest extends Scenario {
   @DisplayName("show a lost quorum that waits while the cluster is paused, and its recovery")
   void recovery() throws IOException {
     startPrometheus(Terminal.with(home, "kubectl", "prometheus"));
-    start(Application.compacting("--quota-backend-bytes=1000000"));
+    BackupBucket bucket = new BackupBucket(site.world(), namespace, false);
+    afterTest(bucket::close);
+    start(
+        Application.compacting("--quota-backend-bytes=1000000"),
+        bucket.backup("30d"),
+        "backup: {continuous: {every: 1s}}");
     member(1).writeSixKeys();
-    new BackupOnDemand(cluster).makeOnClaim();
+    cluster.awaitCondition("BackedUp", "True");
     loseWhilePaused();
 
     WorldProcess watch = run("watch", "kubectl requorum watch demo -n " + namespace);

@@ -43,6 +43,7 @@ class PasswordsTest extends Scenario {
 
   @Test
   @Order(1)
+  @Tag(PREREQUISITE)
   @DisplayName("restarts its members before it turns authentication on")
   void turnsOn() {
     List<String> pods = cluster.each(TestMember::podUid);

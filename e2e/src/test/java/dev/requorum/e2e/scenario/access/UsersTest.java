@@ -58,6 +58,7 @@ class UsersTest extends Scenario {
 
   @Test
   @Order(1)
+  @Tag(PREREQUISITE)
   @Tag("A03")
   @DisplayName(
       "turns authentication on without a restart. Clients with the shared certificate go on")
@@ -75,6 +76,7 @@ class UsersTest extends Scenario {
 
   @Test
   @Order(2)
+  @Tag(PREREQUISITE)
   @DisplayName("has users in another namespace only on the prefixes that it allows")
   void otherNamespace() {
     assertThat(shop.apply("login: Certificate").awaitReason("UserNotAllowed"))
@@ -101,6 +103,7 @@ class UsersTest extends Scenario {
 
   @Test
   @Order(3)
+  @Tag(PREREQUISITE)
   @DisplayName(
       "gives a user with a password a certificate that opens neither the peer port nor the HTTP gateway")
   void password() {
@@ -228,6 +231,6 @@ class UsersTest extends Scenario {
     assertThat(shop.awaitReason("UserNotAllowed")).contains("spec.login must be Password");
     applications.awaitWrites();
     cluster.client().resources(EtcdBackup.class).delete();
-    assertThat(new BackupOnDemand(cluster).make()).isPositive();
+    assertThat(new BackupOnDemand(cluster).makeOnClaim()).isPositive();
   }
 }

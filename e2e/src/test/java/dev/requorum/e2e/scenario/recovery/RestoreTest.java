@@ -56,7 +56,7 @@ class RestoreTest extends Scenario {
       // It is written within milliseconds: too fast for the usual waits.
       LockSupport.parkNanos(500_000);
     }
-    var etcdutl = site.world().pod(namespace, "demo-restore").process().orElseThrow();
+    var etcdutl = site.world().pod(namespace, "demo-restore").process("restore").orElseThrow();
     etcdutl.kill();
     assertThat(etcdutl.awaitEnd(LIMIT)).isEqualTo(137);
     assertThat(database).exists();
