@@ -74,6 +74,7 @@ class WatchedRecoveryTest extends Scenario {
         "backup: {continuous: {every: 1s}}");
     member(1).writeSixKeys();
     cluster.awaitCondition("BackedUp", "True");
+    cluster.awaitCondition("DisksFast", "True");
     loseWhilePaused();
 
     WorldProcess watch = run("watch", "kubectl requorum watch demo -n " + namespace);
@@ -128,7 +129,7 @@ class WatchedRecoveryTest extends Scenario {
   }
 
   private void startPrometheus(Terminal terminal) throws IOException {
-    operator();
+    useOperator(Map.of("DISK_INTERVAL", "5s"));
     String target = site.world().addressOf(LocalOperator.party(namespace).name());
     JsonNode honorLabels = spec("servicemonitor.yaml").findValue("honorLabels");
     terminal.write("rules.yaml", spec("alerts.yaml").toString());
