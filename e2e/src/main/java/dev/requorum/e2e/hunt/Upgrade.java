@@ -107,11 +107,24 @@ public final class Upgrade {
         cluster.await(
             "the operator wants to leave " + step,
             () ->
-                step.equals(Objects.requireNonNullElse(cluster.recovery().step, cluster.phase()))
-                    && (step.equals("Completed") || operator.log().contains(gate.name())));
+                isAt(step)
+                    ? step.equals("Completed") || operator.log().contains(gate.name())
+                    : hasSkipped(step));
       }
     }
     gate.remove();
+    if (hasSkipped(step)) {
+      System.out.println(name + ": it never stored " + step + ", so it is upgraded after the end");
+    }
+  }
+
+  private boolean isAt(String step) {
+    return step.equals(Objects.requireNonNullElse(cluster.recovery().step, cluster.phase()));
+  }
+
+  /** A survivor that answers at the first look is verified within one turn. */
+  private boolean hasSkipped(String step) {
+    return step.startsWith("Verify") && isAt("Completed");
   }
 
   /** Lets the operator of this release finish the recovery. */
