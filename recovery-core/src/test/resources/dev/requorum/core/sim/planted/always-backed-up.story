@@ -1,10 +1,6 @@
-seed 11
-setup size=5 strategy=RESTORE mode=AUTOMATIC openEarly=false busy=5 mended=true nodes=3 operator=2 storage=ZONAL
-SCHEDULE_BACKUPS     # the owner asks for backups on schedule
-TURN x 5             # operator A takes a turn
-TURN 1               # operator B takes a turn
-TURN x 2             # operator A takes a turn
-REFUSE_PODS          # a quota refuses all new pods
-TURN                 # operator A takes a turn
-TURN 1 x 5           # operator B takes a turn
-TURN x 6             # operator A takes a turn
+seed 6
+setup size=5 strategy=FORCE_NEW_CLUSTER mode=APPROVE openEarly=true busy=5 mended=true nodes=5 operator=0 storage=NETWORK
+KEEP_LOG             # the owner asks for backups and a continuous log
+UNTIL_LOG            # operator A takes turns until the pod of the log follows a member
+SPLIT 1              # cut off from all others, but not from the API server: machine 0
+UNTIL 0 8 60         # operator A takes turns until the recovery comes to scaling out, 60 at most

@@ -4,5 +4,5 @@ BACK_UP              # a backup is taken, if there is a quorum
 BACKUPS_IN_ZONE 1    # the backups are on a volume in zone 1
 LOSE_VOLUME          # pod and claim of member 0 are deleted by force
 LOSE_VOLUME 1        # pod and claim of member 1 are deleted by force
-LOSE_VOLUME 2        # pod and claim of member 2 are deleted by force
 TURN                 # operator A takes a turn
+LOSE_VOLUME 2        # pod and claim of member 2 are deleted by force

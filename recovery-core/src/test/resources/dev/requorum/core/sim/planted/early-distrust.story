@@ -1,5 +1,6 @@
-seed 46
-setup size=3 strategy=RESTORE mode=AUTOMATIC openEarly=true busy=5 mended=true nodes=3 operator=1 storage=NETWORK
-TURN 1               # operator B takes a turn
+seed 78
+setup size=3 strategy=RESTORE mode=AUTOMATIC openEarly=false busy=5 mended=true nodes=5 operator=0 storage=LOCAL
+TURN                 # operator A takes a turn
 NEW_CA               # the owner asks for a new CA
-TURN 1 x 15          # operator B takes a turn
+EMPTY_VOLUME 2       # the files of member 2 are deleted
+DAMAGE_WAL 1         # the WAL of member 1 is damaged

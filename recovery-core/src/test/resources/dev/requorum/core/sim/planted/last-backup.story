@@ -1,3 +1,3 @@
-seed 11
-setup size=5 strategy=RESTORE mode=AUTOMATIC openEarly=false busy=5 mended=true nodes=3 operator=2 storage=ZONAL
-SCHEDULE_BACKUPS     # the owner asks for backups on schedule
+seed 6
+setup size=5 strategy=FORCE_NEW_CLUSTER mode=APPROVE openEarly=true busy=5 mended=true nodes=5 operator=0 storage=NETWORK
+KEEP_LOG             # the owner asks for backups and a continuous log

@@ -7,4 +7,6 @@ ISOLATE 5            # cut off with their machines: the members [0, 2]
 WAIT 10              # 10 seconds pass, and no operator looks
 FORCE_DELETE_POD     # the pod of member 0 is deleted by force
 FORCE_DELETE_POD 2   # the pod of member 2 is deleted by force
-UNTIL 0 8 45         # operator A takes turns until the recovery comes to scaling out, 45 at most
+TURN 1               # operator B takes a turn
+TURN x 12            # operator A takes a turn
+TURN 1 x 11          # operator B takes a turn

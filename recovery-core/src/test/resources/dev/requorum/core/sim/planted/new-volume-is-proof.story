@@ -2,10 +2,10 @@ seed 77
 setup size=2 strategy=RESTORE mode=AUTOMATIC openEarly=false busy=100 mended=false nodes=3 operator=0 storage=ZONAL
 BACK_UP              # a backup is taken, if there is a quorum
 PARTITION 1          # cut off from all others: machine 0
-TURN                 # operator A takes a turn
+TURN x 2             # operator A takes a turn
 REFUSE_PODS          # a quota refuses all new pods
 LOSE_VOLUME 1        # pod and claim of member 1 are deleted by force
 LOSE_VOLUME          # pod and claim of member 0 are deleted by force
-TURN x 11            # operator A takes a turn
+TURN x 12            # operator A takes a turn
 ACCEPT_PODS          # the quota is gone
-TURN x 9             # operator A takes a turn
+TURN x 7             # operator A takes a turn

@@ -4,5 +4,5 @@ SCHEDULE_BACKUPS     # the owner asks for backups on schedule
 TURN x 5             # operator A takes a turn
 UNTIL_BACKUP         # operator A takes turns until the pod of a backup has a node
 CUT_OFF_BACKUP       # the machine with the pod of a backup does not reach the API server
-TURN x 7             # operator A takes a turn
-TURN 1 x 31          # operator B takes a turn
+TURN x 8             # operator A takes a turn
+TURN 1 x 30          # operator B takes a turn

@@ -1,9 +1,11 @@
-seed 349
-setup size=3 strategy=FORCE_NEW_CLUSTER mode=AUTOMATIC openEarly=true busy=40 mended=true nodes=11 operator=4 storage=NETWORK
+seed 22
+setup size=5 strategy=FORCE_NEW_CLUSTER mode=AUTOMATIC openEarly=true busy=5 mended=true nodes=7 operator=0 storage=NETWORK
+SPLIT 27             # cut off from all others, but not from the API server: machine 0, machine 1, machine 3, machine 4
 HIDE 3               # Kubernetes does not tell of its NODES
-LOSE_VOLUME 2        # pod and claim of member 2 are deleted by force
-TURN                 # operator A takes a turn
-WIPE 1               # machine 1 is off, and its disks are replaced by empty ones
-TURN 1 x 22          # operator B takes a turn
-TURN x 3             # operator A takes a turn
+DELETE_NODE          # machine 0 is switched off and its node deleted
+INTERRUPT 1 5 22     # operator B will be interrupted: right before it announces it is stopped for 2 seconds
+TURN 1 x 2           # operator B takes a turn
+PARTITION 8          # cut off from all others: machine 3
 TURN 1               # operator B takes a turn
+TURN x 2             # operator A takes a turn
+UNTIL 0 2 30         # operator A takes turns until the recovery comes to Stop, 30 at most
