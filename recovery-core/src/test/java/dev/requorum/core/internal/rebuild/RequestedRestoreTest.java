@@ -4,6 +4,7 @@ import static dev.requorum.ports.Copy.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.core.Action;
+import dev.requorum.core.Decision;
 import dev.requorum.core.disk.MemberDisks;
 import dev.requorum.core.disk.Readings;
 import dev.requorum.core.internal.account.LossAccount;
@@ -46,6 +47,16 @@ class RequestedRestoreTest {
         "Stopping all members");
     Rebuilds.assertNext(
         look("2 silent"), at(Step.ADOPT), "Resize [2, 2)", Step.STOP, Reason.STOPPING, null);
+  }
+
+  @Test
+  @DisplayName("no member stops until it is known that Kubernetes accepts the new pods")
+  void rehearses() {
+    Decision decision = Rebuilds.next(look("new pods not tried"), at(Step.FENCE));
+
+    assertThat(decision.action()).isNotInstanceOf(Action.Resize.class);
+    assertThat(decision.next().incident().orElseThrow().reason())
+        .isEqualTo(Reason.EVIDENCE_INCOMPLETE);
   }
 
   @Test
