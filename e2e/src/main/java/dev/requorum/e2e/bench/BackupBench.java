@@ -7,6 +7,7 @@ import dev.requorum.e2e.fixture.TestCluster;
 import dev.requorum.e2e.fixture.TestMember;
 import dev.requorum.e2e.world.BackupBucket;
 import dev.requorum.e2e.world.World;
+import dev.requorum.ports.task.Compression;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -66,7 +67,7 @@ public final class BackupBench {
   private void measureDigits() {
     TestCluster digits = bench.cluster("digits");
     filled(digits, Filling.RANDOM_DIGITS)
-        .measure(RUNS, "zstd")
+        .measure(RUNS, Compression.ZSTD)
         .get(0)
         .printTime("backup of %d MiB of random digits with zstd".formatted(MEBIBYTES), 1);
     bench.applications.delete(digits);
@@ -74,7 +75,7 @@ public final class BackupBench {
 
   private void measureText() {
     List<BackupFigures.Ours> both =
-        filled(cluster, Filling.KUBERNETES_TEXT).measure(RUNS, "gzip", "zstd");
+        filled(cluster, Filling.KUBERNETES_TEXT).measure(RUNS, Compression.GZIP, Compression.ZSTD);
     String backup = "backup of %d MiB".formatted(MEBIBYTES);
     both.get(0).printTime(backup, 1.5);
     both.get(0).printCosts(backup);

@@ -8,6 +8,7 @@ import dev.requorum.e2e.world.BackupBucket;
 import dev.requorum.e2e.world.WorldProcess;
 import dev.requorum.fabric8.controlplane.Binaries;
 import dev.requorum.operator.api.EtcdCluster;
+import dev.requorum.ports.task.Compression;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.dsl.PodResource;
 import java.time.Duration;
@@ -46,7 +47,7 @@ final class BackupFigures {
 
   /** The operator's backups with one compression. */
   final class Ours {
-    private final String compression;
+    private final Compression compression;
     private final Figure time = new Figure("s");
     private final Figure memory = new Figure("MB");
     private final Figure slowMeanwhile = new Figure("ms");
@@ -55,7 +56,7 @@ final class BackupFigures {
 
     private final Set<String> progress = ConcurrentHashMap.newKeySet();
 
-    private Ours(String compression) {
+    private Ours(Compression compression) {
       this.compression = compression;
     }
 
@@ -86,7 +87,7 @@ final class BackupFigures {
     this.bucket = bucket;
   }
 
-  List<Ours> measure(int runs, String... compressions) {
+  List<Ours> measure(int runs, Compression... compressions) {
     List<Ours> all = Stream.of(compressions).map(Ours::new).toList();
     try (SteadyWriter writer = new SteadyWriter(List.of(anyMember(true)))) {
       for (int i = 1; i <= runs; i++) {
@@ -98,7 +99,7 @@ final class BackupFigures {
           backUpByOperator(writer, ours);
           System.out.printf(
               "%s up to backup %d: by hand %s, by the operator with %s %s%n",
-              cluster.name(), i, byHand, ours.compression, ours.time);
+              cluster.name(), i, byHand, ours.compression.program(), ours.time);
         }
       }
     }
@@ -136,7 +137,7 @@ final class BackupFigures {
                   seen.forEach(ours::noteProgress);
                   return false;
                 });
-    cluster.change(bucket.backup("2m") + "  compression: " + ours.compression + "\n");
+    cluster.change(bucket.backup("2m") + "  compression: " + ours.compression.program() + "\n");
     String podUid =
         pod.waitUntilCondition(Objects::nonNull, TestCluster.LIMIT.toSeconds(), TimeUnit.SECONDS)
             .getMetadata()
@@ -159,15 +160,19 @@ final class BackupFigures {
     ours.memory.add(Collections.max(bytes) / 1e6);
     List<Long> after = databases(cluster);
     List.of(0, 1, 2).forEach(i -> ours.growth.add(100.0 * after.get(i) / before.get(i) - 100));
-    requireCompared(podUid);
+    requireAsAsked(podUid, ours.compression);
     cluster.change("backup: null");
   }
 
-  private void requireCompared(String podUid) {
+  private void requireAsAsked(String podUid, Compression compression) {
     cluster.await("the backup is on record", () -> podUid.equals(cluster.status().backup.pod));
     String why = cluster.status().backup.latest.notCompared;
     if (why != null) {
       throw new IllegalStateException("the backup is not proven: " + why);
+    }
+    String file = cluster.status().backup.latest.file;
+    if (!file.endsWith(compression.ending())) {
+      throw new IllegalStateException(file + " is not packed with " + compression.program());
     }
   }
 

@@ -61,7 +61,7 @@ public final class BackupBucket implements AutoCloseable {
             provider: s3
             secretRef: {name: s3}
             s3: {bucket: %s, endpoint: "%s", forcePathStyle: true%s}
-      """
+        """
         .formatted(every, NAME, server.endpoint(), tls ? ", caSecret: s3" : "");
   }
 
