@@ -6,6 +6,7 @@ import dev.requorum.core.internal.quorum.QuorumRule;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.core.quorum.Voter;
 import dev.requorum.ports.Fact;
+import dev.requorum.ports.Reason;
 import dev.requorum.ports.disk.DiskContent;
 import dev.requorum.ports.disk.DiskReading;
 import dev.requorum.ports.etcd.MemberId;
@@ -18,6 +19,7 @@ import dev.requorum.ports.record.Missing;
 import dev.requorum.ports.record.Phase;
 import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.RecoveryRecord;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -177,13 +179,23 @@ public record MemberDisks(Observation seen, RecoveryRecord record) {
 
   /**
    * Whether the member's disk is whole, and has the latest log of a majority of the voters. Such a
-   * log could have won an election, so it has every entry that was ever committed.
+   * log could have won an election, so it has every entry that was ever committed, unless a rebuilt
+   * cluster has served since.
    */
   public boolean hasAllAcknowledged(MemberId member) {
-    return of(member)
-        .filter(own -> own.state() == DiskContent.State.WHOLE)
-        .filter(this::isBestOfMajority)
-        .isPresent();
+    return !rebuildMayHaveServed()
+        && of(member)
+            .filter(own -> own.state() == DiskContent.State.WHOLE)
+            .filter(this::isBestOfMajority)
+            .isPresent();
+  }
+
+  /** The record does not say whether a survivor was lost before or after its start. */
+  private boolean rebuildMayHaveServed() {
+    Optional<Instant> loss = record.incident().map(Incident::detectedAt);
+    return record.history().stream()
+        .filter(one -> loss.equals(Optional.of(one.detectedAt())))
+        .anyMatch(one -> one.reason() == Reason.SURVIVOR_LOST && one.restore().isPresent());
   }
 
   private boolean isBestOfMajority(DiskContent own) {

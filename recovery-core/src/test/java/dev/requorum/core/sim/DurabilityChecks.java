@@ -1,5 +1,6 @@
 package dev.requorum.core.sim;
 
+import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.Kept;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -36,8 +37,19 @@ final class DurabilityChecks {
     return epoch;
   }
 
-  /** Begins a life with the survivor's data, which had this revision in the parent. */
-  Epoch rebuild(Epoch parent, String incident, String survivor, long retained) {
+  /**
+   * Begins a life with the survivor's data, which had this revision in its own life. If a later
+   * life was lost and abandoned before an operator saw it, the new one follows that, and loses its
+   * writes.
+   */
+  Epoch rebuild(Epoch ofData, String incident, String survivor, long retained) {
+    boolean abandoned =
+        newest
+            .origin
+            .flatMap(from -> world.incident(from.incident()))
+            .filter(Incident::abandoned)
+            .isPresent();
+    Epoch parent = abandoned && newest.isOrDescendsFrom(ofData) ? newest : ofData;
     return begin(Optional.of(new Epoch.Origin(parent, incident, survivor, retained)));
   }
 

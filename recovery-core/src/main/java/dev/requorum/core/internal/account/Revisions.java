@@ -101,15 +101,19 @@ public final class Revisions {
   }
 
   /**
-   * Returns a revision bump for this backup that passes every revision a client has seen. Members
-   * were ahead of the backup, and earlier rebuilds of this loss may have served.
+   * Returns a revision bump for a member's data that passes every revision a client has seen.
+   * Earlier rebuilds of this loss may have served.
    *
    * @param once the normal bump of a restore
    */
-  public static long revisionBump(Backup backup, RecoveryRecord record, long once) {
+  public static long revisionBump(RecoveryRecord record, long once) {
     Instant loss = record.incident().orElseThrow().detectedAt();
-    long rebuilds = record.incidents().filter(one -> one.detectedAt().equals(loss)).count();
-    return once * rebuilds + lead(record, backup);
+    return once * record.incidents().filter(one -> one.detectedAt().equals(loss)).count();
+  }
+
+  /** The same for a backup, which the members were ahead of. */
+  public static long revisionBump(Backup backup, RecoveryRecord record, long once) {
+    return revisionBump(record, once) + lead(record, backup);
   }
 
   /** How far the highest revision that was seen is above that of the backup. */

@@ -11,6 +11,7 @@ import dev.requorum.ports.etcd.MemberStatus;
 import dev.requorum.ports.record.Backup;
 import dev.requorum.ports.record.PassedOver;
 import dev.requorum.ports.record.RecoveryPlan;
+import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.Strategy;
 import dev.requorum.ports.record.Survivor;
 import java.util.List;
@@ -27,14 +28,22 @@ public record PlanDraft(RecoveryPolicy policy, String incident) {
 
   private static final int HASH_DIGITS = 16;
 
-  public RecoveryPlan of(
-      Survivor survivor, StrategyChoice choice, List<PassedOver> passedOver, Assessment loss) {
-    long bump = choice.strategy().equals(Optional.of(Strategy.RESTORE)) ? policy.revisionBump() : 0;
-    return of(survivor, choice, passedOver, bump, Optional.empty(), loss);
+  RecoveryPlan of(Survivor survivor, StrategyChoice choice, Situation now) {
+    return withDisks(
+        of(survivor, choice, SurvivorChoice.passedOver(now), now.assessment(), now.record()), now);
   }
 
-  RecoveryPlan of(Survivor survivor, StrategyChoice choice, Situation now) {
-    return withDisks(of(survivor, choice, SurvivorChoice.passedOver(now), now.assessment()), now);
+  RecoveryPlan of(
+      Survivor survivor,
+      StrategyChoice choice,
+      List<PassedOver> passedOver,
+      Assessment loss,
+      RecoveryRecord record) {
+    long bump =
+        choice.strategy().equals(Optional.of(Strategy.RESTORE))
+            ? Revisions.revisionBump(record, policy.revisionBump())
+            : 0;
+    return of(survivor, choice, passedOver, bump, Optional.empty(), loss);
   }
 
   private static RecoveryPlan withDisks(RecoveryPlan plan, Situation now) {

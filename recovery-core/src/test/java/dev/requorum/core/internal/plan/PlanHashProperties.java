@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.core.RecoveryPolicy;
 import dev.requorum.core.model.Look;
+import dev.requorum.core.model.Recorded;
 import dev.requorum.ports.Copy;
 import dev.requorum.ports.record.PassedOver;
 import dev.requorum.ports.record.Strategy;
@@ -66,6 +67,6 @@ class PlanHashProperties {
   }
 
   private String hash() {
-    return draft.of(survivor, choice, passedOver, look.assess()).hash();
+    return draft.of(survivor, choice, passedOver, look.assess(), Recorded.overdue(look)).hash();
   }
 }

@@ -2,6 +2,7 @@ package dev.requorum.core.internal.plan;
 
 import static dev.requorum.core.model.Expected.assertSays;
 import static dev.requorum.core.model.Expected.assertStep;
+import static dev.requorum.ports.Copy.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.core.Decision;
@@ -16,8 +17,11 @@ import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.PassedOver;
 import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.RecoveryRecord;
+import dev.requorum.ports.record.Step;
 import dev.requorum.ports.record.Strategy;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
@@ -110,6 +114,15 @@ class PlanTest {
         .isEqualTo(plan.strategy() == Strategy.RESTORE ? POLICY.revisionBump() : 0);
   }
 
+  @Test
+  @DisplayName("an abandoned rebuild may have served, so the next one raises the revision further")
+  void afterAbandonedRebuild() {
+    Look look = Look.of("lost");
+    Incident abandoned = Recorded.rebuilding(look, Step.ABANDON, 1).incident().orElseThrow();
+
+    assertThat(planAfter(look, abandoned).revisionBump()).isEqualTo(2 * POLICY.revisionBump());
+  }
+
   @Table(
       """
       2 reading failed                         | false
@@ -139,6 +152,30 @@ class PlanTest {
     Look look = Look.of("no leader; 0 gone; 1 down; " + given);
 
     assertThat(plan(look).plan().orElseThrow().complete()).isEqualTo(complete);
+  }
+
+  @Table(
+      """
+      # why it was abandoned | tries | of this loss | complete
+      SURVIVOR_LOST          | 1     | true         | false
+      SURVIVOR_LOST          | 0     | true         | true
+      SURVIVOR_LOST          | 1     | false        | true
+      MEMBER_UNREACHABLE     | 1     | true         | true
+      """)
+  @Tag("D05")
+  @DisplayName("it is not complete if a survivor that was lost may have accepted writes")
+  void completeAfterAbandonedRebuild(Reason why, int tries, boolean ofThisLoss, boolean complete) {
+    Look look = Look.of("no leader; 0 gone; 1 down; 1 database damaged; 2 disk whole");
+    Incident begun =
+        Recorded.rebuilding(look, Step.ABANDON, Recorded.plan(Strategy.RESTORE, 0), tries)
+            .incident()
+            .orElseThrow();
+    Incident abandoned = with(begun, "progress", with(begun.progress(), "reason", why));
+
+    assertThat(
+            planAfter(look, ofThisLoss ? abandoned : with(abandoned, "detectedAt", Instant.EPOCH))
+                .complete())
+        .isEqualTo(complete);
   }
 
   @ParameterizedTest
@@ -203,6 +240,11 @@ class PlanTest {
     Look look = Look.of("lost; by force; 2 never answered as a voter");
 
     assertThat(plan(look).plan().orElseThrow().strategy()).isEqualTo(Strategy.FORCE_NEW_CLUSTER);
+  }
+
+  private static RecoveryPlan planAfter(Look look, Incident earlier) {
+    RecoveryRecord record = Recorded.overdue(look).withHistory(List.of(earlier));
+    return Plan.of(new Situation(look.seen(), look.assess(), record, POLICY)).plan().orElseThrow();
   }
 
   private static Plan plan(Look look) {
