@@ -85,8 +85,8 @@ final class Catalogue {
             "taken for healed",
             "a survivor that was forced and leads itself is taken for a quorum that came back",
             "internal.rebuild.Rebuild",
-            "|| context.isStarted()",
-            ""),
+            "!context.hasFormerQuorum()",
+            "context.assessment.verdict() != dev.requorum.core.quorum.Verdict.QUORATE"),
         new PlantedBug(
             "never disarmed",
             "the flag stays in the template",

@@ -49,6 +49,13 @@ record AbandonedSurvivor(RebuildContext context) {
     if (context.incident.abandoned()) {
       return Optional.of(runAllVoters());
     }
+    if (context.isRequested() && (!context.isPastNoReturn() || context.hasFormerQuorum())) {
+      return new RequestedRestore(context)
+          .obstacle()
+          .map(
+              why -> Words.around("The restore was called off, and no data was changed: ", why, ""))
+          .flatMap(why -> abandon(Reason.RESTORE_CALLED_OFF, why));
+    }
     if (context.isPastNoReturn()) {
       boolean onlyBackupIsLeft =
           context.volumeIsLost() && LastBackup.obstacle(context.now).isEmpty();
@@ -56,13 +63,6 @@ record AbandonedSurvivor(RebuildContext context) {
         return Optional.empty();
       }
       return context.incident.dataLoss().isPresent() ? lostAfterServing() : lost();
-    }
-    if (context.isRequested()) {
-      return new RequestedRestore(context)
-          .obstacle()
-          .map(
-              why -> Words.around("The restore was called off, and no data was changed: ", why, ""))
-          .flatMap(why -> abandon(Reason.RESTORE_CALLED_OFF, why));
     }
     return first(
         this::ifBackupIsUnfit,

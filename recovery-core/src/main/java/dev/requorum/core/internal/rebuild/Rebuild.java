@@ -9,7 +9,6 @@ import dev.requorum.core.internal.incident.IncidentDraft;
 import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.internal.plan.LastBackup;
 import dev.requorum.core.internal.plan.Plan;
-import dev.requorum.core.quorum.Verdict;
 import dev.requorum.core.rebuild.SurvivorHealth;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.kubernetes.WorkloadView;
@@ -81,14 +80,9 @@ public record Rebuild(RebuildContext context) {
         : Optional.empty();
   }
 
-  /**
-   * Once the survivor was started in its new directory, the quorum may be its own. A requested
-   * restore begins with a quorum.
-   */
+  /** A requested restore begins with a quorum. */
   private Optional<Decision> callOff() {
-    if (context.isRequested()
-        || context.isStarted()
-        || context.assessment.verdict() != Verdict.QUORATE) {
+    if (context.isRequested() || !context.hasFormerQuorum()) {
       return Optional.empty();
     }
     String message = "The quorum is back, so the rebuild was called off. No data was changed";
@@ -125,6 +119,7 @@ public record Rebuild(RebuildContext context) {
         : Optional.empty();
   }
 
+  /** Another voter that may be alive is named first, since no backup is used before it is gone. */
   private Optional<Decision> whyNoData() {
     if (LastBackup.isThere(context.now)) {
       return LastBackup.obstacle(context.now).map(context.now::within);
@@ -133,9 +128,9 @@ public record Rebuild(RebuildContext context) {
         context.isPastNoReturn()
             ? "no other member has what was written since the rebuild"
             : "no other voter has its volume";
-    return context.block(
-        Reason.NO_SURVIVOR,
+    String message =
         "The volume of %s, the survivor, is lost, and %s. Restore from a backup"
-            .formatted(context.survivor.name(), others));
+            .formatted(context.survivor.name(), others);
+    return context.mustHaveNoOtherAlive().or(() -> context.block(Reason.NO_SURVIVOR, message));
   }
 }

@@ -156,6 +156,11 @@ final class RebuildContext {
     return isPastNoReturn() && ((runsSurvivorAlone() && !lacksFlag) || serves);
   }
 
+  /** Whether the former cluster has a quorum. Once the survivor was started, it may be its own. */
+  boolean hasFormerQuorum() {
+    return !isStarted() && assessment.verdict() == Verdict.QUORATE;
+  }
+
   /** Whether the survivor still needs {@code --force-new-cluster} to become its own cluster. */
   boolean toBeForced() {
     return plan.strategy() == Strategy.FORCE_NEW_CLUSTER && incident.dataLoss().isEmpty();
@@ -178,6 +183,10 @@ final class RebuildContext {
       String message = "Not %s %s: %s".formatted(act, survivor.name(), assessment.why());
       return block(Reason.QUORUM_UNDETERMINED, message);
     }
+    return mustHaveNoOtherAlive();
+  }
+
+  Optional<Decision> mustHaveNoOtherAlive() {
     return Plan.unreachable(now, voter -> !voter.id().equals(survivor.id())).map(now::within);
   }
 

@@ -28,7 +28,8 @@ import java.util.stream.Stream;
 
 /**
  * When a restore that a human requested is called off. Until the point of no return, the members
- * can run again with all their data. So it does not wait for a repair, and makes no second try.
+ * can run again with all their data. So it does not wait for a repair, and makes no second try. The
+ * same holds after that point if somebody has started them again, and they have their quorum.
  */
 record RequestedRestore(RebuildContext context) {
   /** For the pod to be created, and to get a node and its volumes. */

@@ -38,6 +38,7 @@ class LostSurvivorTest {
       3 gone; 4 claim doomed | STOP  | block | STOP  | NO_SURVIVOR
       3 gone; 4 new volume   | STOP  | block | STOP  | NO_SURVIVOR
       3 new volume; 3 down   | ADOPT | block | ADOPT | NO_SURVIVOR | ...written since the rebuild...
+      3 new volume; 3 down; 4 unreachable | ADOPT | block | ADOPT | MEMBER_UNREACHABLE | ...demo-4 may be alive...
       # nor does a learner
       4 a learner; on record; 4 no pod; 3 new volume; 3 down | STOP | block | STOP | NO_SURVIVOR
       # it may be alive, was told to stop, or merely does not run, however long the fence took to close

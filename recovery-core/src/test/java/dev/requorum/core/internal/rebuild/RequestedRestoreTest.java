@@ -4,7 +4,6 @@ import static dev.requorum.ports.Copy.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.core.Action;
-import dev.requorum.core.Decision;
 import dev.requorum.core.disk.MemberDisks;
 import dev.requorum.core.disk.Readings;
 import dev.requorum.core.internal.account.LossAccount;
@@ -52,11 +51,13 @@ class RequestedRestoreTest {
   @Test
   @DisplayName("no member stops until it is known that Kubernetes accepts the new pods")
   void rehearses() {
-    Decision decision = Rebuilds.next(look("new pods not tried"), at(Step.FENCE));
-
-    assertThat(decision.action()).isNotInstanceOf(Action.Resize.class);
-    assertThat(decision.next().incident().orElseThrow().reason())
-        .isEqualTo(Reason.EVIDENCE_INCOMPLETE);
+    Rebuilds.assertNext(
+        look("new pods not tried"),
+        at(Step.FENCE),
+        "block",
+        Step.STOP,
+        Reason.EVIDENCE_INCOMPLETE,
+        null);
   }
 
   @Test
@@ -187,6 +188,19 @@ class RequestedRestoreTest {
     assertThat(Rebuilds.next(without, at(Step.RESTORE)).next().incident().orElseThrow().message())
         .endsWith("its request was deleted");
     Rebuilds.assertNext(without, at(Step.ADOPT), "MarkVolumes", Step.ADOPT, Reason.ADOPTING, null);
+  }
+
+  @Table(
+      """
+      2 silent; 2 new volume                         | true
+      no leader; 0 1 2 no pod; 2 new volume          | false
+      """)
+  @DisplayName(
+      "after the point of no return, it is called off only if the former cluster has a quorum")
+  void formerClusterIsBack(String given, boolean calledOff) {
+    assertThat(
+            Rebuilds.next(look(given), at(Step.ADOPT)).next().incident().orElseThrow().calledOff())
+        .isEqualTo(calledOff);
   }
 
   @Test
