@@ -36,6 +36,12 @@ final class BackupChecks {
     turns = 0;
   }
 
+  /** Nobody can tell that the node of the current try does not report. */
+  private boolean silenceIsHidden(Turn cluster) {
+    return !cluster.observation().workload().nodes().isKnown()
+        && world.tries.machine().filter(machine -> !machine.reports()).isPresent();
+  }
+
   /** An operator has stored the record of this turn. */
   void stored(BackupRecord before, BackupTurn turn, Turn cluster) {
     boolean recorded =
@@ -49,7 +55,8 @@ final class BackupChecks {
         || !clocksAgree
         || !cluster.isCalm()
         || turn.failure().isPresent()
-        || world.kube.refusesPods) {
+        || world.kube.refusesPods
+        || silenceIsHidden(cluster)) {
       hindered();
     }
     boolean overdue = ++turns > TURNS_OF_PATIENCE && world.now().minus(PATIENCE).isAfter(since);
