@@ -7,10 +7,14 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Says how far a container of a backup's pod is. Safe for use by many threads. */
 final class BackupProgress implements AutoCloseable {
-  /** The operator writes each new answer into a status. */
+  /**
+   * The operator writes each new answer into a status. An answer without bytes is not kept, since
+   * it would hide a short upload.
+   */
   private static final Duration SAME_ANSWER = Duration.ofSeconds(5);
 
   private volatile BackupReport report;
@@ -23,9 +27,10 @@ final class BackupProgress implements AutoCloseable {
 
   /** If a sidecar has the port, the backup goes on without reports. */
   private Optional<ReportServer> serve(InetSocketAddress address) {
+    Supplier<BackupReport> steady = Suppliers.memoizeWithExpiration(() -> report, SAME_ANSWER);
     try {
       return Optional.of(
-          new ReportServer(address, Suppliers.memoizeWithExpiration(() -> report, SAME_ANSWER)));
+          new ReportServer(address, () -> report.bytes() == 0 ? report : steady.get()));
     } catch (IOException taken) {
       return Optional.empty();
     }
