@@ -137,7 +137,8 @@ final class BackupFigures {
                   seen.forEach(ours::noteProgress);
                   return false;
                 });
-    cluster.change(bucket.backup("2m") + "  compression: " + ours.compression.program() + "\n");
+    cluster.change(
+        bucket.backup("2m"), "backup: {compression: %s}".formatted(ours.compression.program()));
     String podUid =
         pod.waitUntilCondition(Objects::nonNull, TestCluster.LIMIT.toSeconds(), TimeUnit.SECONDS)
             .getMetadata()
