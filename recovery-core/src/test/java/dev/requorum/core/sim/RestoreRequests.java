@@ -80,13 +80,12 @@ final class RestoreRequests {
    * revisions no longer tell what a life has lost, and its writes are compared.
    */
   long missingIn(Epoch epoch) {
-    BitSet missing = new BitSet();
+    if (begun.isEmpty()) {
+      return 0;
+    }
     Epoch parent = epoch.origin.orElseThrow().parent();
-    world
-        .disks
-        .all()
-        .filter(data -> data.epoch == parent && !begun.isEmpty())
-        .forEach(data -> missing.or(data.writes));
+    BitSet missing = (BitSet) parent.required.clone();
+    world.disks.all().filter(data -> data.epoch == parent).forEach(data -> missing.or(data.writes));
     world
         .disks
         .all()
