@@ -36,7 +36,8 @@ import java.util.Optional;
  * <p>It starts again if there was, or may have been, a quorum since the last observation:
  *
  * <ul>
- *   <li>the committed raft index is higher than any seen during this loss;
+ *   <li>the committed raft index is higher than any seen during this loss, or the first that is
+ *       seen;
  *   <li>a voter that was down answers now, and etcd serves no clients until it has seen a leader;
  *   <li>Kubernetes calls the pod of a missing voter Ready, which etcd says only with a quorum.
  * </ul>
@@ -129,7 +130,7 @@ record GraceWindow(Duration observed, Duration length) {
   }
 
   private static boolean startsAnew(LossEvidence before, WorkloadView workload, Assessment now) {
-    boolean committed = before.raftIndex() > 0 && Incidents.highestIndex(now) > before.raftIndex();
+    boolean committed = Incidents.highestIndex(now) > before.raftIndex();
     boolean sawALeader =
         before.missing().stream()
             .filter(voter -> voter.missing() == Missing.DOWN)

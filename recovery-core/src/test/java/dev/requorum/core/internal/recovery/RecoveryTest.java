@@ -74,9 +74,9 @@ class RecoveryTest {
       1 voter; no leader; 0 down; 0 WAL damaged      |  | DETECTING | wait  | WAITING_GRACE_PERIOD
       1 voter; no leader; 0 down; 0 database damaged |  |           | block | SINGLE_MEMBER | The disk of demo-0, the only member, has a damaged database...
       1 voter; no leader; 0 down; 0 disk whole       |  |           | block | SINGLE_MEMBER | ...does not run, but has its data...
-      # a higher raft index proves a commit in between, but not the first that is seen
+      # a higher raft index proves a commit in between, and the first that is seen does not rule one out
       lost | DETECTING 59 49 | DETECTING  | wait | WAITING_GRACE_PERIOD
-      lost | DETECTING 59 0  | REBUILDING | wait | RECOVERY_STARTED
+      lost | DETECTING 59 0  | DETECTING  | wait | WAITING_GRACE_PERIOD
       # a loss that is not certain needs a human once it is older than the window
       5 voters; lost; 2 gone; 3 unreachable        | DETECTING 59  | DETECTING | block | MEMBER_UNREACHABLE
       no leader; 0 gone; 1 unreachable             | DETECTING 600 | DETECTING | wait  | MEMBER_UNREACHABLE
