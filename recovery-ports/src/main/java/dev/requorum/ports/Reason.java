@@ -177,6 +177,8 @@ public enum Reason implements Worded {
   CERTIFICATE_ENDING,
   /** A certificate has expired. */
   CERTIFICATE_EXPIRED,
+  /** A member runs with certificates of another CA than those in the Secrets. */
+  CERTIFICATE_UNTRUSTED,
 
   /** The newest backup is recent. */
   BACKED_UP,

@@ -36,8 +36,18 @@ public record DiskContent(
    *
    * @param last the entry that was written last
    * @param changesMembership whether an entry that the database lacks changes the membership
+   * @param voters as raft knows them after the last entry; empty if that is unknown
    */
-  public record Log(LogPosition last, boolean changesMembership) {}
+  public record Log(LogPosition last, boolean changesMembership, Optional<List<MemberId>> voters) {
+    public Log {
+      voters = voters.map(ids -> ids.stream().sorted().toList());
+    }
+
+    /** Creates a WAL whose voters are unknown. */
+    public Log(LogPosition last, boolean changesMembership) {
+      this(last, changesMembership, Optional.empty());
+    }
+  }
 
   /**
    * A whole database.
