@@ -76,6 +76,9 @@ record Adoption(RebuildContext context) {
 
   /** If the quorum is back, nothing was lost, so no claim keeps anything for this incident. */
   Optional<Decision> unmarkVolumes() {
+    if (context.isPastNoReturn() && !context.workload.volumes().isKnown()) {
+      return context.mustBeKnown("The volumes", context.workload.volumes());
+    }
     Predicate<KeptDirectory> ofOthers = kept -> !kept.incident().equals(context.incident.id());
     List<VolumeMark> marks =
         context.workload.volumes().value().orElse(List.of()).stream()
@@ -117,6 +120,9 @@ record Adoption(RebuildContext context) {
   Optional<Decision> pointBack(Reason reason) {
     Optional<InitialCluster> told = context.workload.told();
     Optional<String> made = context.incident.newDirectory();
+    if (made.isPresent() && !context.workload.initialCluster().isKnown()) {
+      return context.mustBeKnown("The initial cluster", context.workload.initialCluster());
+    }
     Action write =
         new Action.WriteInitialCluster(
             told, InitialCluster.sealed().in(context.known.dataDirectory()));

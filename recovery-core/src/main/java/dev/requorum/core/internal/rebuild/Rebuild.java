@@ -101,7 +101,15 @@ public record Rebuild(RebuildContext context) {
       Action callOff = new Action.CallOff(context.statefulSet, id);
       return context.act(callOff, reason, "Calling the rebuild off");
     }
-    return context.mustHaveNoRestorePod(why).or(() -> new Adoption(context).pointBack(reason));
+    return first(
+        () ->
+            context
+                .incident
+                .restore()
+                .flatMap(
+                    any -> context.mustBeKnown("The restore pod", context.now.seen().restore())),
+        () -> context.mustHaveNoRestorePod(why),
+        () -> new Adoption(context).pointBack(reason));
   }
 
   /** Started alone without its data, the survivor would begin an empty cluster. */
