@@ -21,6 +21,7 @@ import dev.requorum.ports.kubernetes.Restoration;
 import dev.requorum.ports.kubernetes.RestoreOrder;
 import dev.requorum.ports.kubernetes.RestoreView;
 import dev.requorum.ports.kubernetes.StatefulSetView;
+import dev.requorum.ports.kubernetes.Versions;
 import dev.requorum.ports.kubernetes.VolumeMark;
 import dev.requorum.ports.record.Backup;
 import dev.requorum.ports.record.Strategy;
@@ -176,6 +177,11 @@ public final class Fabric8Restoration implements Restoration {
 
   @Override
   public Outcome mark(ClusterRef cluster, List<VolumeMark> marks) {
+    return mark(cluster, marks, Versions.unknown());
+  }
+
+  @Override
+  public Outcome mark(ClusterRef cluster, List<VolumeMark> marks, Versions versions) {
     ClusterReader objects = new ClusterReader(api, cluster);
     for (VolumeMark mark : marks) {
       String name = objects.describeClaim(mark.member());
@@ -186,7 +192,8 @@ public final class Fabric8Restoration implements Restoration {
       Map<String, String> before = claim.getMetadata().getAnnotations();
       Map<String, String> after = ClaimAnnotations.with(before, mark.marks());
       JsonPatch patch = new JsonPatch().set("/metadata/annotations", after);
-      if (!after.equals(before) && !api.patch("mark " + name, claim, patch)) {
+      boolean late = versions.claimChanged(mark.uid(), claim.getMetadata().getResourceVersion());
+      if (!after.equals(before) && (late || !api.patch("mark " + name, claim, patch))) {
         return Outcome.refused("mark " + name + ": it was changed meanwhile");
       }
     }

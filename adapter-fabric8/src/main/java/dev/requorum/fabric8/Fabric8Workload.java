@@ -17,6 +17,7 @@ import dev.requorum.ports.kubernetes.InitialCluster;
 import dev.requorum.ports.kubernetes.OrdinalWindow;
 import dev.requorum.ports.kubernetes.PodView;
 import dev.requorum.ports.kubernetes.StatefulSetView;
+import dev.requorum.ports.kubernetes.Versions;
 import dev.requorum.ports.kubernetes.Workload;
 import dev.requorum.ports.kubernetes.WorkloadView;
 import io.fabric8.kubernetes.api.model.Node;
@@ -74,13 +75,23 @@ public final class Fabric8Workload implements Workload {
 
   @Override
   public Outcome callOff(ClusterRef cluster, StatefulSetView seen, String incident) {
-    return new StatefulSetWriter(api, cluster, seen).callOff(incident);
+    Outcome fenced = new InitialClusterWriter(api, cluster).callOff(incident);
+    return fenced.isDone() ? new StatefulSetWriter(api, cluster, seen).callOff(incident) : fenced;
   }
 
   @Override
   public Outcome writeInitialCluster(
       ClusterRef cluster, Optional<InitialCluster> seen, InitialCluster content) {
-    return new InitialClusterWriter(api, cluster).write(seen, content);
+    return writeInitialCluster(cluster, seen, content, Versions.unknown());
+  }
+
+  @Override
+  public Outcome writeInitialCluster(
+      ClusterRef cluster,
+      Optional<InitialCluster> seen,
+      InitialCluster content,
+      Versions versions) {
+    return new InitialClusterWriter(api, cluster).write(seen, content, versions);
   }
 
   /** If the nodes cannot be listed, an orphaned pod gets its grace period too. */

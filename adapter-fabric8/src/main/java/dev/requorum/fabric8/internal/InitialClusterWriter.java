@@ -4,9 +4,11 @@ import dev.requorum.fabric8.InitialClusterData;
 import dev.requorum.fabric8.objects.ApiServer;
 import dev.requorum.fabric8.objects.ClusterReader;
 import dev.requorum.fabric8.objects.JsonPatch;
+import dev.requorum.fabric8.objects.StatefulSets;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Outcome;
 import dev.requorum.ports.kubernetes.InitialCluster;
+import dev.requorum.ports.kubernetes.Versions;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -15,26 +17,58 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.utils.KubernetesResourceUtil;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
  * Writes the ConfigMap {@code <name>-state}. It replaces all data, because etcd reads every
- * variable in it, and leaves labels, annotations and owners as they are.
+ * variable in it, and leaves labels, owners and the annotations of others as they are.
  */
 public record InitialClusterWriter(ApiServer api, ClusterRef cluster) {
 
   /** Writes the content, unless the ConfigMap has changed since it was seen. */
-  public Outcome write(Optional<InitialCluster> seen, InitialCluster content) {
-    return ApiServer.retrying("write " + name(cluster), () -> attempt(seen, content));
+  public Outcome write(Optional<InitialCluster> seen, InitialCluster content, Versions versions) {
+    return ApiServer.retrying("write " + name(cluster), () -> attempt(seen, content, versions));
   }
 
-  private Optional<Outcome> attempt(Optional<InitialCluster> seen, InitialCluster content) {
+  /**
+   * Gives the ConfigMap another version, so that the writes which were decided earlier are refused.
+   */
+  public Outcome callOff(String incident) {
+    return ApiServer.retrying("write " + name(cluster), () -> annotate(incident));
+  }
+
+  private Optional<Outcome> annotate(String incident) {
+    ClusterReader objects = new ClusterReader(api, cluster);
+    ConfigMap live =
+        objects
+            .initialCluster()
+            .filter(found -> whyNotWritable(cluster, found, objects::statefulSet).isEmpty())
+            .orElse(null);
+    if (live == null) {
+      return Optional.of(Outcome.done());
+    }
+    Map<String, String> annotations = new TreeMap<>(live.getMetadata().getAnnotations());
+    annotations.put(StatefulSets.CALLED_OFF, incident);
+    JsonPatch patch = new JsonPatch().set("/metadata/annotations", annotations);
+    return api.patch("write " + name(cluster), live, patch)
+        ? Optional.of(Outcome.done())
+        : Optional.empty();
+  }
+
+  private Optional<Outcome> attempt(
+      Optional<InitialCluster> seen, InitialCluster content, Versions versions) {
     ClusterReader objects = new ClusterReader(api, cluster);
     Optional<ConfigMap> live = objects.initialCluster();
     Optional<InitialCluster> now = live.map(InitialClusterData::parse);
-    if (!now.equals(seen) && !now.equals(Optional.of(content))) {
-      String why = name(cluster) + " is another one by now than what this was decided upon";
-      return Optional.of(Outcome.refused(why));
+    boolean changed =
+        !now.equals(seen)
+            || live.filter(
+                    found ->
+                        versions.initialClusterChanged(found.getMetadata().getResourceVersion()))
+                .isPresent();
+    if (changed && !now.equals(Optional.of(content))) {
+      return Optional.of(Outcome.refused(name(cluster) + " was changed meanwhile"));
     }
     Map<String, String> data = InitialClusterData.render(content);
     if (live.isEmpty()) {

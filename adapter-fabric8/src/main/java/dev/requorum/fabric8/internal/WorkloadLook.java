@@ -15,11 +15,13 @@ import dev.requorum.ports.Fact;
 import dev.requorum.ports.kubernetes.PersistentVolumeView;
 import dev.requorum.ports.kubernetes.PersistentVolumeView.Reach;
 import dev.requorum.ports.kubernetes.Storage;
+import dev.requorum.ports.kubernetes.Versions;
 import dev.requorum.ports.kubernetes.VolumeView;
 import dev.requorum.ports.kubernetes.WorkloadView;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -32,6 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** One look at the objects of a cluster. A part that cannot be read is unknown, with the reason. */
 public final class WorkloadLook {
@@ -74,7 +77,16 @@ public final class WorkloadLook {
         nodes.map(Nodes::views),
         state.map(live -> live.map(InitialClusterData::parse)),
         set.flatMap(this::causes).orElse(Map.of()),
-        set.map(live -> RecoveryRisks.of(objects.cluster(), live, found(state))).orElse(List.of()));
+        set.map(live -> RecoveryRisks.of(objects.cluster(), live, found(state))).orElse(List.of()),
+        versions(found(state)));
+  }
+
+  private Versions versions(Optional<ConfigMap> state) {
+    return new Versions(
+        state.map(live -> live.getMetadata().getResourceVersion()),
+        claims.value().orElse(Map.of()).values().stream()
+            .map(PersistentVolumeClaim::getMetadata)
+            .collect(Collectors.toMap(ObjectMeta::getUid, ObjectMeta::getResourceVersion)));
   }
 
   private Optional<Map<String, String>> causes(StatefulSet set) {

@@ -3,6 +3,7 @@ package dev.requorum.operator.volumes;
 import static dev.requorum.ports.Reason.DIRECTORY_NOT_REMOVED;
 import static dev.requorum.ports.Reason.REMOVING_DIRECTORY;
 
+import dev.requorum.core.Observation;
 import dev.requorum.core.engine.Turn;
 import dev.requorum.core.upkeep.CalmVolumes;
 import dev.requorum.core.upkeep.CalmVolumes.FormerDirectory;
@@ -40,7 +41,7 @@ public record VolumeUpkeep(Restoration claims, ApiServer api, String image) {
     List<VolumeMark> due = calm.map(seen -> seen.dueMarks(cluster.uid())).orElse(List.of());
     try {
       if (!due.isEmpty()) {
-        claims.mark(cluster.ref(), due);
+        claims.mark(cluster.ref(), due, turn.observation().workload().versions());
       } else if (everRestored(turn)) {
         Optional<Job> job = removal.find();
         if (calm.isEmpty()) {
@@ -71,7 +72,7 @@ public record VolumeUpkeep(Restoration claims, ApiServer api, String image) {
     String member = former.volume().member();
     Optional<PodView> pod = seen.pod(member);
     if (former.name().equals(calm.inUse())) {
-      forget(removal, former);
+      forget(calm, former);
       report.working(REMOVING_DIRECTORY, former + " stays, because it is in use");
     } else if (!seen.pods().isKnown()
         || pod.filter(found -> found.terminating() || !found.ready()).isPresent()) {
@@ -101,7 +102,7 @@ public record VolumeUpkeep(Restoration claims, ApiServer api, String image) {
       removal.delete(job);
       report.working(REMOVING_DIRECTORY, "deleting " + name + ", which is no longer needed");
     } else if (end.isPresent() && failed.isEmpty()) {
-      if (forget(removal, former)) {
+      if (forget(calm, former)) {
         removal.delete(job);
       }
       report.working(REMOVING_DIRECTORY, former + " was removed");
@@ -117,8 +118,11 @@ public record VolumeUpkeep(Restoration claims, ApiServer api, String image) {
   }
 
   /** Takes the directory off the annotations of its claim. Returns whether that was done. */
-  private boolean forget(RemovalJob removal, FormerDirectory former) {
+  private boolean forget(CalmVolumes calm, FormerDirectory former) {
+    Observation seen = calm.turn().observation();
     VolumeMark without = former.volume().keeping(kept -> !kept.directory().equals(former.name()));
-    return claims.mark(removal.api().cluster().ref(), List.of(without)).isDone();
+    return claims
+        .mark(seen.goal().cluster(), List.of(without), seen.workload().versions())
+        .isDone();
   }
 }

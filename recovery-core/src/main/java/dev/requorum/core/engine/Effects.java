@@ -10,6 +10,7 @@ import dev.requorum.ports.Outcome;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.PortRefusal;
 import dev.requorum.ports.etcd.MemberEndpoint;
+import dev.requorum.ports.kubernetes.Versions;
 import java.util.List;
 import java.util.Optional;
 
@@ -28,10 +29,11 @@ record Effects(Ports ports) {
 
   private Outcome perform(Observation seen, Assessment quorum, Action action) {
     ClusterRef cluster = seen.goal().cluster();
+    Versions versions = seen.workload().versions();
     if (action instanceof Action.Resize resize) {
       return ports.workload().resize(cluster, resize.seen(), resize.window());
     } else if (action instanceof Action.WriteInitialCluster write) {
-      return ports.workload().writeInitialCluster(cluster, write.seen(), write.content());
+      return ports.workload().writeInitialCluster(cluster, write.seen(), write.content(), versions);
     } else if (action instanceof Action.Arm arm) {
       return ports.workload().arm(cluster, arm.seen(), arm.survivor(), arm.incident());
     } else if (action instanceof Action.Disarm disarm) {
@@ -57,7 +59,7 @@ record Effects(Ports ports) {
           .restoration()
           .discardEmptyVolume(cluster, empty.seen(), empty.member(), empty.uid());
     } else if (action instanceof Action.MarkVolumes mark) {
-      return ports.restoration().mark(cluster, mark.marks());
+      return ports.restoration().mark(cluster, mark.marks(), versions);
     } else if (action instanceof Action.AddLearner add) {
       return ports.membership().addLearner(asked(seen, quorum), add.peerUrl());
     } else if (action instanceof Action.ClearAlarm clear) {

@@ -87,8 +87,8 @@ public final class RecoveryEngine {
 
   /**
    * The turn that follows at once. It takes no new look if the last act wrote only what no other
-   * process changes, because then the effect of that act is known. After it added or promoted a
-   * member it asks only the members.
+   * process changes, because then the effect of that act is known. After it promoted a member it
+   * asks only the members.
    *
    * @return as {@link #turn(ClusterGoal, RecoveryPolicy)}
    * @throws PortFailure as {@link #turn(ClusterGoal, RecoveryPolicy)}
@@ -100,7 +100,7 @@ public final class RecoveryEngine {
       return turn(seen.goal(), policy, stored);
     }
     Action done = last.decision().action();
-    if (done instanceof Action.AddLearner || done instanceof Action.Promote) {
+    if (done instanceof Action.Promote) {
       EtcdView etcd = probe(seen.goal().cluster(), seen.workload(), policy);
       return turn(seen.with(ports.clock().instant(), etcd), stored, policy);
     }
@@ -125,6 +125,9 @@ public final class RecoveryEngine {
         && ports.records().store(cluster, decision.next(), stored.version()).isEmpty()) {
       return Optional.empty();
     }
+    if (isOvertaken(cluster, before, decision)) {
+      return Optional.empty();
+    }
     listener.recorded(seen, before, decision);
     Optional<Turn.Trouble> trouble = effects.act(seen, recovery.assessment(), decision.action());
     listener.acted(seen, before, decision);
@@ -136,6 +139,16 @@ public final class RecoveryEngine {
         any.map(one -> policy.incidentInterval().dividedBy(one.refused() ? 2 : 1))
             .orElse(decision.recheckAfter());
     return Optional.of(new Turn(seen, recovery.assessment(), decision, any, recheck));
+  }
+
+  /**
+   * Whether an act that stores no record was decided on one that has been replaced. A process that
+   * hung after it loaded the record would otherwise combine that with a much later look.
+   */
+  private boolean isOvertaken(ClusterRef cluster, RecoveryRecord before, Decision decision) {
+    return decision.next().equals(before)
+        && !(decision.action() instanceof Action.None)
+        && !ports.records().load(cluster).record().equals(before);
   }
 
   /** Has disks read and voters compared, as far as that is due. Both take longer than a turn. */

@@ -101,7 +101,11 @@ class LookTest {
   private Observation turn(Look look, RecoveryRecord record) {
     Observation seen = look.seen();
     RecoveryEngine engine =
-        new Operator(Sandbox.of(3)).through(call -> answer(call, seen)).engine();
+        new Operator(Sandbox.of(3))
+            .through(
+                call ->
+                    call.name().equals("load") ? new Versioned(record, "1") : answer(call, seen))
+            .engine();
     return engine
         .turn(seen.goal(), Operator.POLICY, new Versioned(record, "1"))
         .orElseThrow()

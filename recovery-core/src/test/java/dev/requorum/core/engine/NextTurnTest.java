@@ -42,14 +42,19 @@ class NextTurnTest {
   }
 
   @Test
-  @DisplayName("asks only the members after a learner was added")
+  @DisplayName("asks only the members after a learner was promoted")
   void membersOnly() {
-    Turn added = rebuildUntil(Strategy.RESTORE, one -> one.action() instanceof Action.AddLearner);
+    Turn promoted = rebuildUntil(Strategy.RESTORE, one -> one.action() instanceof Action.Promote);
+    Turn next = withoutLook(promoted);
+    assertThat(next.observation().workload()).isEqualTo(promoted.observation().workload());
+    assertThat(next.assessment().voters()).hasSize(2);
+  }
 
-    Turn admitted = withoutLook(added);
-
-    assertThat(admitted.observation().workload()).isEqualTo(added.observation().workload());
-    assertThat(admitted.assessment().members().orElseThrow()).hasSize(2);
+  @Test
+  @DisplayName(
+      "takes a new look before a ticket is written, which names the version that it replaces")
+  void ticket() {
+    mustLook(rebuildUntil(Strategy.RESTORE, one -> one.action() instanceof Action.AddLearner));
   }
 
   @Test

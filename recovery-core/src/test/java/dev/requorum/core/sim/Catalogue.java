@@ -133,14 +133,20 @@ final class Catalogue {
             "unsealed",
             "the initial cluster names all members for good: an emptied one rejoins",
             "internal.growth.Seal",
-            "return context.known.bootstrapped()",
+            "return context.known.bootstrapped() || context.beganSealed()",
             "return context.size < 0"),
         new PlantedBug(
             "lock ignored",
             "a conflict on the record is taken for success",
             "engine.RecoveryEngine",
-            "return Optional.empty(); } listener.recorded",
-            "listener.decided(seen, before, decision); } listener.recorded"),
+            "return Optional.empty(); } if (isOvertaken",
+            "listener.decided(seen, before, decision); } if (isOvertaken"),
+        new PlantedBug(
+            "stale ticket",
+            "a write of the initial cluster compares only its content",
+            "engine.Effects",
+            "write.content(), versions)",
+            "write.content())"),
         new PlantedBug(
             "foreign survivor",
             "a member of another cluster, or with corrupt data, is chosen",

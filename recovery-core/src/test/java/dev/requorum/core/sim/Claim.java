@@ -25,6 +25,7 @@ final class Claim {
   Volume volume;
   VolumeMarks marks = VolumeMarks.none();
   boolean terminating;
+  private long timesMarked;
 
   /** The owner of the cluster wants another volume. */
   boolean unwanted;
@@ -35,6 +36,15 @@ final class Claim {
   Claim(String uid, Volume.Kind kind) {
     this.uid = uid;
     this.volume = new Volume(kind, uid);
+  }
+
+  void mark(VolumeMarks next) {
+    marks = next;
+    timesMarked++;
+  }
+
+  String version() {
+    return Long.toString(timesMarked);
   }
 
   Optional<DataDir> data(Optional<String> directory) {

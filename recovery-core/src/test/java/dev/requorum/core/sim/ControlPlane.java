@@ -10,6 +10,7 @@ import dev.requorum.ports.kubernetes.RestoreView.Cause;
 import dev.requorum.ports.kubernetes.Serving;
 import dev.requorum.ports.kubernetes.StatefulSetView;
 import dev.requorum.ports.kubernetes.Storage;
+import dev.requorum.ports.kubernetes.Versions;
 import dev.requorum.ports.kubernetes.VolumeView;
 import dev.requorum.ports.kubernetes.WorkloadPart;
 import dev.requorum.ports.kubernetes.WorkloadView;
@@ -61,6 +62,10 @@ final class ControlPlane {
   private Set<String> toRestart = Set.of();
 
   long generation = 1;
+
+  /** The resource version of the initial cluster. */
+  long initialClusterVersion;
+
   long second;
 
   /** How often a claim was mounted on another node than before. */
@@ -238,7 +243,13 @@ final class ControlPlane {
         fact(WorkloadPart.PODS, pods.values().stream().map(pod -> pod.view(template)).toList()),
         fact(WorkloadPart.VOLUMES, claims.keySet().stream().map(this::volumeView).toList()),
         fact(WorkloadPart.NODES, nodes),
-        fact(WorkloadPart.INITIAL_CLUSTER, initialCluster));
+        fact(WorkloadPart.INITIAL_CLUSTER, initialCluster),
+        Map.of(),
+        List.of(),
+        new Versions(
+            Optional.of(Long.toString(initialClusterVersion)),
+            claims.values().stream()
+                .collect(Collectors.toMap(claim -> claim.uid, Claim::version))));
   }
 
   StatefulSetView statefulSet() {

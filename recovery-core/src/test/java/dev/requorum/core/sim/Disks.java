@@ -190,7 +190,7 @@ final class Disks {
     if (!unneeded.isEmpty() && !world.leaders().isEmpty()) {
       world.report.count("former directories removed");
       var still = kept.stream().filter(one -> !unneeded.contains(one.directory())).toList();
-      claim.marks = new VolumeMarks(claim.marks.directory(), claim.marks.member(), still);
+      claim.mark(new VolumeMarks(claim.marks.directory(), claim.marks.member(), still));
       unneeded.remove(world.directory());
       unneeded.forEach(directory -> claim.directories.remove(directory.orElse("")));
     }

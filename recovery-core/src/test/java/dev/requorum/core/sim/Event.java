@@ -24,6 +24,14 @@ record Event(Kind kind, int a, int b, int c) {
     UNTIL(
         e -> e.who() + " takes turns until the recovery comes to " + e.destination(),
         (w, e) -> w.operator(e.a).stepUntil(e.step(), e.c)),
+    UNTIL_LEARNER(
+        e -> e.who() + " takes turns until a learner is added",
+        (w, e) ->
+            w.operator(e.a)
+                .stepUntil(
+                    () ->
+                        w.leaders().stream()
+                            .anyMatch(one -> one.data.voters() < one.data.members.size()))),
     WAIT("%d seconds pass, and no operator looks", (w, e) -> w.pass(Duration.ofSeconds(e.a))),
     WRITE("a client writes", (w, e) -> w.write()),
     INTERRUPT(

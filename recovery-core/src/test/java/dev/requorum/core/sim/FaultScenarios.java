@@ -156,6 +156,27 @@ record FaultScenarios(StoryBuilder story) {
     story.turns(30 + story.below(20), 5);
   }
 
+  /**
+   * An operator stands still before it gives a ticket, while the other one promotes that learner.
+   */
+  void lateTicket() {
+    int replaced = story.member();
+    story.event(Kind.LOSE_VOLUME, replaced);
+    story.event(Kind.UNTIL_LEARNER);
+    story
+        .events()
+        .add(
+            Interruption.otherTurns(
+                0,
+                Event.pick(Interruption.Point.values(), story.below(5)),
+                story.onceIn(2),
+                10 + story.below(30)));
+    story.event(Kind.TURN);
+    story.event(Kind.LOSE_VOLUME, replaced);
+    story.event(Kind.WAIT, story.below(10));
+    story.turns(20 + story.below(20), 2);
+  }
+
   /** Operators are let come to some step, and then something happens in this very moment. */
   void ambush() {
     int operator = story.operator();

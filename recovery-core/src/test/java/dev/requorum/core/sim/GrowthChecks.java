@@ -14,6 +14,13 @@ record GrowthChecks(World world) {
         content.members().keySet().stream().filter(name -> World.ordinal(name) >= 0).count();
     boolean safe = content.isSealed() || joiners == 1;
     world.forbid(!safe, "this lets more than one member join, or none: %s", content);
+    if (content.state() == InitialCluster.State.EXISTING) {
+      world.leaders().stream()
+          .flatMap(leader -> leader.data.members.stream())
+          .filter(one -> !one.learner() && content.names(one.podName()))
+          .forEach(
+              voter -> world.report.wrong("gave a ticket to %s, which votes", voter.podName()));
+    }
   }
 
   /**

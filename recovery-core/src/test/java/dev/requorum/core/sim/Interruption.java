@@ -39,9 +39,14 @@ record Interruption(Point point, boolean after, How how, int amount) {
    * turns.
    */
   static Event otherTurnsAfterProbe(int operator, int turns) {
-    int code = 16 * (turns - 1) + 2 * List.of(How.values()).indexOf(How.OTHER_TURNS) + 1;
-    return Event.of(
-        Event.Kind.INTERRUPT, operator, List.of(Point.values()).indexOf(Point.PROBE), code);
+    return otherTurns(operator, Point.PROBE, true, turns);
+  }
+
+  /** The event that stops an operator before or after a call, while the other one takes turns. */
+  static Event otherTurns(int operator, Point point, boolean after, int turns) {
+    int code =
+        16 * (turns - 1) + 2 * List.of(How.values()).indexOf(How.OTHER_TURNS) + (after ? 1 : 0);
+    return Event.of(Event.Kind.INTERRUPT, operator, List.of(Point.values()).indexOf(point), code);
   }
 
   boolean isDue(Interceptor.Call call, boolean tookEffect) {

@@ -18,6 +18,7 @@ import dev.requorum.ports.kubernetes.Restoration;
 import dev.requorum.ports.kubernetes.RestoreOrder;
 import dev.requorum.ports.kubernetes.RestoreView;
 import dev.requorum.ports.kubernetes.StatefulSetView;
+import dev.requorum.ports.kubernetes.Versions;
 import dev.requorum.ports.kubernetes.VolumeMark;
 import dev.requorum.ports.kubernetes.Workload;
 import dev.requorum.ports.kubernetes.WorkloadPart;
@@ -106,19 +107,33 @@ record KubePorts(World world, ControlPlane kube, OperatorProcess operator)
       return changed();
     }
     kube.calledOff = mark;
+    kube.initialClusterVersion++;
     return done();
   }
 
   @Override
   public Outcome writeInitialCluster(
       ClusterRef cluster, Optional<InitialCluster> seen, InitialCluster content) {
-    boolean written = kube.initialCluster.equals(Optional.of(content));
-    if (!written && !kube.initialCluster.equals(seen)) {
+    return writeInitialCluster(cluster, seen, content, Versions.unknown());
+  }
+
+  @Override
+  public Outcome writeInitialCluster(
+      ClusterRef cluster,
+      Optional<InitialCluster> seen,
+      InitialCluster content,
+      Versions versions) {
+    if (kube.initialCluster.equals(Optional.of(content))) {
+      return done();
+    }
+    if (!kube.initialCluster.equals(seen)
+        || versions.initialClusterChanged(Long.toString(kube.initialClusterVersion))) {
       world.report.count("conflicting writes");
       return replaced("the initial cluster");
     }
     world.growthChecks.tells(content);
     kube.initialCluster = Optional.of(content);
+    kube.initialClusterVersion++;
     return done();
   }
 
@@ -253,12 +268,20 @@ record KubePorts(World world, ControlPlane kube, OperatorProcess operator)
 
   @Override
   public Outcome mark(ClusterRef cluster, List<VolumeMark> marks) {
+    return mark(cluster, marks, Versions.unknown());
+  }
+
+  @Override
+  public Outcome mark(ClusterRef cluster, List<VolumeMark> marks, Versions versions) {
     for (VolumeMark mark : marks) {
       Claim claim = kube.claims.get(mark.member());
       if (claim == null || !mark.uid().equals(claim.uid)) {
         return replaced("claim of " + mark.member());
       }
-      claim.marks = mark.marks();
+      if (!claim.marks.equals(mark.marks()) && versions.claimChanged(claim.uid, claim.version())) {
+        return refused("the claim of " + mark.member() + " was changed meanwhile");
+      }
+      claim.mark(mark.marks());
     }
     return done();
   }

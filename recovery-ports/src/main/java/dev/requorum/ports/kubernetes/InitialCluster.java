@@ -49,6 +49,11 @@ public record InitialCluster(
         State.EXISTING, Map.of(SEAL, URI.create("http://sealed.invalid:2380")));
   }
 
+  /** Whether this member may start with an empty disk. */
+  public boolean names(String member) {
+    return members.containsKey(member);
+  }
+
   public boolean isSealed() {
     return equals(sealed().in(directory));
   }

@@ -62,6 +62,14 @@ public interface Restoration {
   Outcome mark(ClusterRef cluster, List<VolumeMark> marks);
 
   /**
+   * The same, but also refused if a claim that lacks its marks was written since it had that
+   * version. The engine calls only this method. The default implementation ignores the versions.
+   */
+  default Outcome mark(ClusterRef cluster, List<VolumeMark> marks, Versions versions) {
+    return mark(cluster, marks);
+  }
+
+  /**
    * Deletes a member's claim that never had data, so that the restore of a backup gets a new one
    * where it can run. Succeeds if the claim with {@code uid} no longer exists.
    *

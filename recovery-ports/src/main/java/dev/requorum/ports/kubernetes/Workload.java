@@ -46,7 +46,8 @@ public interface Workload {
 
   /**
    * Marks the StatefulSet with the incident whose rebuild is called off. All actions on the
-   * StatefulSet that were decided earlier are then refused, even those of a process that hung.
+   * StatefulSet and on {@code <name>-state} that were decided earlier are then refused, even those
+   * of a process that hung.
    */
   Outcome callOff(ClusterRef cluster, StatefulSetView seen, String incident);
 
@@ -58,6 +59,21 @@ public interface Workload {
    */
   Outcome writeInitialCluster(
       ClusterRef cluster, Optional<InitialCluster> seen, InitialCluster content);
+
+  /**
+   * The same, but also refused if {@code <name>-state} was written since it had that version, even
+   * if its content is {@code seen} again. The engine calls only this method.
+   *
+   * <p>The default implementation compares only the content. With it, a process that hung can give
+   * a ticket to a member that has become a voter since.
+   */
+  default Outcome writeInitialCluster(
+      ClusterRef cluster,
+      Optional<InitialCluster> seen,
+      InitialCluster content,
+      Versions versions) {
+    return writeInitialCluster(cluster, seen, content);
+  }
 
   /**
    * Deletes a pod gracefully, so that the StatefulSet recreates it from the current template. An

@@ -20,6 +20,7 @@ import java.util.function.Predicate;
  *     Informational: no decision depends on them
  * @param risks settings that could block a recovery, and how to correct them. Also informational:
  *     {@link Restoration#rehearse} must refuse anything that is certain to block a rebuild
+ * @param versions for the writes that are decided on this view
  */
 public record WorkloadView(
     Fact<Optional<StatefulSetView>> statefulSet,
@@ -28,7 +29,20 @@ public record WorkloadView(
     Fact<List<NodeView>> nodes,
     Fact<Optional<InitialCluster>> initialCluster,
     Map<String, String> causes,
-    List<String> risks) {
+    List<String> risks,
+    Versions versions) {
+
+  /** Creates a view without versions. */
+  public WorkloadView(
+      Fact<Optional<StatefulSetView>> statefulSet,
+      Fact<List<PodView>> pods,
+      Fact<List<VolumeView>> volumes,
+      Fact<List<NodeView>> nodes,
+      Fact<Optional<InitialCluster>> initialCluster,
+      Map<String, String> causes,
+      List<String> risks) {
+    this(statefulSet, pods, volumes, nodes, initialCluster, causes, risks, Versions.unknown());
+  }
 
   /** Creates a view without risks. */
   public WorkloadView(
@@ -159,7 +173,8 @@ public record WorkloadView(
 
   public WorkloadView marked(List<VolumeMark> marks) {
     var marked = volumes.map(all -> all.stream().map(volume -> marked(volume, marks)).toList());
-    return new WorkloadView(statefulSet, pods, marked, nodes, initialCluster, causes, risks);
+    return new WorkloadView(
+        statefulSet, pods, marked, nodes, initialCluster, causes, risks, versions);
   }
 
   private static VolumeView marked(VolumeView volume, List<VolumeMark> marks) {
@@ -170,9 +185,16 @@ public record WorkloadView(
         .orElse(volume);
   }
 
-  /** Returns a copy with this initial cluster. */
+  /** Returns a copy with this initial cluster. Another write of it needs a new look. */
   public WorkloadView telling(InitialCluster content) {
     return new WorkloadView(
-        statefulSet, pods, volumes, nodes, Fact.known(Optional.of(content)), causes, risks);
+        statefulSet,
+        pods,
+        volumes,
+        nodes,
+        Fact.known(Optional.of(content)),
+        causes,
+        risks,
+        versions);
   }
 }

@@ -11,7 +11,7 @@ import java.util.Optional;
  *
  * @param name the pod's name
  * @param volumeUid the claim that held its data when it was last seen healthy; for a learner that
- *     never answered, the claim that its etcd was first seen to run on
+ *     never answered, the claim that its etcd was first started on with a ticket
  * @param node the node that its pod was last on, with a quorum or without
  * @param revision the newest revision it had; 0 if it was never seen
  * @param seenAt when it last answered; empty for a voter that has only answered as a learner

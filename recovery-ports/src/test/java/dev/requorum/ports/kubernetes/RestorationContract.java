@@ -213,6 +213,21 @@ public abstract class RestorationContract extends WorkloadFixture {
   }
 
   @Test
+  @DisplayName("Marks that come late are refused, even if the claim has its former marks again")
+  void markedLate() {
+    String uid = volume(last).uid();
+    VolumeMarks another = new VolumeMarks(Optional.of(ANOTHER), Optional.empty(), List.of());
+    List<VolumeMark> marks = List.of(new VolumeMark(last, uid, another));
+    Versions before = view().versions();
+    assertDone(restoration.mark(cluster, marks, before));
+    assertDone(restoration.mark(cluster, marks, before));
+    assertDone(restoration.mark(cluster, List.of(new VolumeMark(last, uid, VolumeMarks.none()))));
+
+    assertRefused(restoration.mark(cluster, marks, before));
+    assertThat(volume(last).marks()).isEqualTo(VolumeMarks.none());
+  }
+
+  @Test
   @DisplayName("The newest backup remains. If volumes cannot be read, it is unknown what remains")
   void newestBackup() {
     assertThat(remains()).isEqualTo(Remains.nothing());

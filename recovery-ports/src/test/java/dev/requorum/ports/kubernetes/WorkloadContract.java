@@ -3,6 +3,7 @@ package dev.requorum.ports.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.ports.Copy;
+import dev.requorum.ports.Outcome;
 import dev.requorum.ports.kubernetes.InitialCluster.State;
 import java.net.URI;
 import java.util.List;
@@ -223,6 +224,31 @@ public abstract class WorkloadContract extends WorkloadFixture {
       assertThat(state()).contains(sealed);
       assertDone(workload.writeInitialCluster(cluster, stale, sealed));
     }
+  }
+
+  @Test
+  @DisplayName(
+      "A write of the initial cluster that comes late is refused, even if the content is the same again")
+  void lateInitialCluster() {
+    givenCluster(world(), 1);
+    InitialCluster ticket = new InitialCluster(State.EXISTING, Map.of("a-0", URL));
+    write(InitialCluster.sealed());
+    WorkloadView beforeTicket = view();
+    write(ticket);
+    write(InitialCluster.sealed());
+    assertRefused(writeAsOf(beforeTicket, ticket));
+
+    WorkloadView beforeCallOff = view();
+    assertDone(workload.callOff(cluster, set(), "i-1"));
+    assertRefused(writeAsOf(beforeCallOff, ticket));
+    assertThat(state()).contains(InitialCluster.sealed());
+
+    assertDone(writeAsOf(view(), ticket));
+    assertThat(state()).contains(ticket);
+  }
+
+  private Outcome writeAsOf(WorkloadView seen, InitialCluster content) {
+    return workload.writeInitialCluster(cluster, seen.told(), content, seen.versions());
   }
 
   @Test

@@ -12,11 +12,13 @@ import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.etcd.Member;
 import dev.requorum.ports.etcd.MemberId;
+import dev.requorum.ports.kubernetes.InitialCluster;
 import dev.requorum.ports.kubernetes.OrdinalWindow;
 import dev.requorum.ports.kubernetes.PodView;
 import dev.requorum.ports.kubernetes.Serving;
 import dev.requorum.ports.kubernetes.StatefulSetView;
 import dev.requorum.ports.kubernetes.WorkloadView;
+import dev.requorum.ports.record.KnownMember;
 import dev.requorum.ports.record.LastKnown;
 import dev.requorum.ports.record.RecoveryRecord;
 import java.net.URI;
@@ -117,5 +119,16 @@ final class GrowthContext {
   /** Whether the claim that it was last seen on exists. */
   boolean hasItsVolume(Member member) {
     return MemberVolume.isThere(member.podName(), known.member(member.id()), workload);
+  }
+
+  /** Whether the cluster is not bootstrapped yet, but its members start with state EXISTING. */
+  boolean beganSealed() {
+    Optional<InitialCluster.State> state = workload.told().map(InitialCluster::state);
+    return !known.bootstrapped() && state.equals(Optional.of(InitialCluster.State.EXISTING));
+  }
+
+  /** Whether its etcd was seen to start on a claim, or to answer. */
+  boolean mayHaveStarted(MemberId member) {
+    return wasSeen(member) || known.member(member).flatMap(KnownMember::volumeUid).isPresent();
   }
 }

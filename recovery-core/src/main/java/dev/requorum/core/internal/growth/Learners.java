@@ -13,7 +13,6 @@ import dev.requorum.ports.etcd.Member;
 import dev.requorum.ports.etcd.MemberStatus;
 import dev.requorum.ports.kubernetes.OrdinalWindow;
 import dev.requorum.ports.kubernetes.PodView;
-import dev.requorum.ports.record.KnownMember;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -51,12 +50,28 @@ record Learners(GrowthContext context, Seal seal, LostVolumes lostVolumes) {
     if (status.isPresent() || context.servesPeersOnly(pod)) {
       return promote(learner, status);
     }
-    boolean startedBefore = context.wasSeen(learner.id());
-    boolean mayHaveStarted =
-        startedBefore
-            || context.known.member(learner.id()).flatMap(KnownMember::volumeUid).isPresent();
-    Optional<NextStep> replaced = mayHaveStarted ? lostVolumes.replace(learner) : Optional.empty();
-    return replaced.orElseGet(() -> startedBefore ? runAgain(learner) : start(learner));
+    if (!context.mayHaveStarted(learner.id())) {
+      return start(learner);
+    }
+    return lostVolumes
+        .replace(learner)
+        .orElseGet(() -> context.wasSeen(learner.id()) ? runAgain(learner) : resume(learner));
+  }
+
+  /**
+   * A learner gets only one ticket. Once that is taken back, its promotion may be under way, and a
+   * voter with a ticket could come back with an empty disk.
+   */
+  private NextStep resume(Member learner) {
+    String pod = learner.podName();
+    if (!context.workload.initialCluster().isKnown()
+        || context.workload.told().filter(told -> told.names(pod)).isPresent()) {
+      return start(learner);
+    }
+    return context.workload.pod(pod).filter(Learners::waitsLong).isPresent()
+        ? GrowthContext.replace(
+            new Action.Remove(learner.id()), pod, "it does not start, and its ticket is used")
+        : runAgain(learner);
   }
 
   private NextStep runAgain(Member learner) {

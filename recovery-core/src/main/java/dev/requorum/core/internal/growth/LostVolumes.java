@@ -7,7 +7,6 @@ import dev.requorum.core.internal.account.Words;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.etcd.Member;
 import dev.requorum.ports.etcd.MemberId;
-import dev.requorum.ports.kubernetes.InitialCluster;
 import dev.requorum.ports.kubernetes.PersistentVolumeView;
 import dev.requorum.ports.kubernetes.VolumeView;
 import dev.requorum.ports.record.KnownMember;
@@ -45,7 +44,7 @@ record LostVolumes(GrowthContext context, Duration downGracePeriod) {
    * </ul>
    */
   Optional<NextStep> replaceVoter() {
-    if (!context.known.bootstrapped() && !beganSealed()) {
+    if (!context.known.bootstrapped() && !context.beganSealed()) {
       return Optional.empty();
     }
     return context.ours.stream()
@@ -119,16 +118,9 @@ record LostVolumes(GrowthContext context, Duration downGracePeriod) {
    */
   private boolean neverHadData(Member voter) {
     List<VolumeView> volumes = context.workload.volumes().value().orElse(List.of());
-    return beganSealed()
+    return context.beganSealed()
         && volumes.stream().anyMatch(volume -> !volume.youngerThanSet())
         && !context.wasSeen(voter.id())
         && context.workload.volume(voter.podName()).filter(VolumeView::youngerThanSet).isPresent();
-  }
-
-  /** Whether the cluster is not bootstrapped yet, but its members start with state EXISTING. */
-  private boolean beganSealed() {
-    Optional<InitialCluster.State> state = context.workload.told().map(InitialCluster::state);
-    return !context.known.bootstrapped()
-        && state.equals(Optional.of(InitialCluster.State.EXISTING));
   }
 }

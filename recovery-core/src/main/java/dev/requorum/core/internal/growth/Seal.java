@@ -22,7 +22,7 @@ record Seal(GrowthContext context) {
   /** Keeps the membership sealed while no member is joining. */
   Optional<NextStep> close() {
     String message = "Sealing the membership against members that lost their disk";
-    return context.known.bootstrapped()
+    return context.known.bootstrapped() || context.beganSealed()
         ? write(InitialCluster.sealed(), Reason.SEALING, message)
         : Optional.empty();
   }

@@ -158,11 +158,18 @@ public final class LastKnownUpdate {
         : Optional.empty();
   }
 
-  /** A learner whose etcd runs may have data before it answers, and loses it with this claim. */
+  /**
+   * A learner whose etcd was started with a ticket may have data before it answers, and loses it
+   * with this claim.
+   */
   private static Optional<String> firstRunOn(Member member, Observation seen) {
     return seen.workload()
         .pod(member.podName())
-        .filter(pod -> member.learner() && pod.running())
+        .filter(pod -> member.learner() && (pod.running() || pod.restarts() > 0))
+        .filter(
+            pod ->
+                seen.workload().told().filter(told -> told.names(pod.name())).isPresent()
+                    || seen.etcd().peersOnly(pod.name()).isPresent())
         .flatMap(pod -> seen.workload().volume(pod.name()))
         .filter(volume -> !volume.terminating())
         .map(VolumeView::uid);

@@ -34,7 +34,7 @@ class BadDataTest {
       1 disk of 2      | wait | MEMBER_UNHEALTHY
       # a learner that never answered has an empty disk by rights
       1 a learner; on record; 1 down; 1 disk empty | SetAside demo-1 claim-1 | MEMBER_REPLACED
-      1 a learner; 1 down; on record; 1 disk empty | WriteInitialCluster     | STARTING_LEARNER
+      1 a learner; 1 down; on record; 1 disk empty | wait                    | MEMBER_UNHEALTHY
       """)
   @Tag("D02")
   @DisplayName("demo-1 crashes, and is replaced only if its disk is shown to be damaged:")

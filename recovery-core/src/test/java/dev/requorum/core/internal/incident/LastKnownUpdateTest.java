@@ -108,10 +108,12 @@ class LastKnownUpdateTest {
       2 pod waits; 2 claim: first, 2 pod runs; 2 claim: first | first
       2 pod runs; 2 claim: first, 2 pod runs; 2 claim: second | first
       2 pod runs; 2 claim: first; 2 claim doomed
+      2 pod runs; 2 claim: first; sealed
       """)
-  @DisplayName("a learner's claim is the first that its etcd ran on, before it ever answered")
+  @DisplayName(
+      "a learner's claim is the first that its etcd ran on with a ticket, before it ever answered")
   void learnersClaim(String looks, String claim) {
-    LastKnown known = after(looks.replace("2 pod", "2 voters; 2 a new learner; 2 pod"));
+    LastKnown known = after(looks.replace("2 pod", "2 voters; 2 a new learner; 2 admitted; 2 pod"));
 
     assertThat(known.member(Look.newId(2)).orElseThrow().volumeUid())
         .isEqualTo(Optional.ofNullable(claim));
