@@ -84,7 +84,12 @@ public final class DataDirectory {
     return new DiskContent(
         wal.flatMap(Wal::owner),
         wal.filter(any -> walDamage.isEmpty())
-            .map(log -> new DiskContent.Log(log.last(), log.changesMembershipAfter(applied))),
+            .map(
+                log ->
+                    new DiskContent.Log(
+                        log.last(),
+                        log.changesMembershipAfter(applied),
+                        log.votersAt(log.last().index()))),
         whole,
         Stream.of(walDamage.map("WAL: "::concat), databaseDamage.map("database: "::concat))
             .flatMap(Optional::stream)

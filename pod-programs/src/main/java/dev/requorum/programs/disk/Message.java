@@ -2,20 +2,21 @@ package dev.requorum.programs.disk;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
-/**
- * A protobuf message with numbers and bytes in fields 1 to 9, as in etcd's WAL. Others are skipped.
- */
+/** A protobuf message with numbers and bytes, as in etcd's files. */
 public final class Message {
-  private static final int FIELDS = 10;
   private static final int NUMBER = 0;
   private static final int BYTES = 2;
+  private static final int LAST_FIELD = (1 << 29) - 1;
 
-  private final long[] numbers = new long[FIELDS];
-  private final ByteBuffer[] bytes = new ByteBuffer[FIELDS];
+  private record Field(int number, boolean hasBytes, long value, ByteBuffer bytes) {}
+
+  private final List<Field> fields = new ArrayList<>();
 
   private Message() {}
 
@@ -29,19 +30,37 @@ public final class Message {
       long field = tag >>> 3;
       boolean hasBytes = (tag & 7) == BYTES;
       if (field == 0
+          || field > LAST_FIELD
           || value.isEmpty()
           || (!hasBytes && (tag & 7) != NUMBER)
           || (hasBytes && Long.compareUnsigned(value.getAsLong(), in.remaining()) > 0)) {
         return Optional.empty();
       }
       int length = hasBytes ? (int) value.getAsLong() : 0;
-      if (field < FIELDS) {
-        message.numbers[(int) field] = hasBytes ? 0 : value.getAsLong();
-        message.bytes[(int) field] = in.slice(in.position(), length);
-      }
+      message.fields.add(
+          new Field(
+              (int) field,
+              hasBytes,
+              hasBytes ? 0 : value.getAsLong(),
+              in.slice(in.position(), length)));
       in.position(in.position() + length);
     }
     return Optional.of(message);
+  }
+
+  /**
+   * Whether each field is of its kind. etcd refuses a message if one is not.
+   *
+   * @param kinds a letter for each field from 1 on: {@code n} for a number, {@code b} for bytes
+   */
+  boolean has(String kinds) {
+    for (Field field : fields) {
+      if (field.number <= kinds.length()
+          && field.hasBytes != (kinds.charAt(field.number - 1) == 'b')) {
+        return false;
+      }
+    }
+    return true;
   }
 
   private static OptionalLong varint(ByteBuffer in) {
@@ -58,12 +77,35 @@ public final class Message {
 
   /** 0 if the field is missing. */
   long number(int field) {
-    return numbers[field];
+    return last(field).map(Field::value).orElse(0L);
   }
 
   /** None if the field is missing. */
   ByteBuffer bytes(int field) {
-    return bytes[field] == null ? ByteBuffer.allocate(0) : bytes[field].duplicate();
+    return last(field).map(one -> one.bytes.duplicate()).orElseGet(() -> ByteBuffer.allocate(0));
+  }
+
+  /** The values of a repeated field. */
+  List<Long> numbers(int field) {
+    return all(field).map(Field::value).toList();
+  }
+
+  /** The values of a repeated field. */
+  List<ByteBuffer> allBytes(int field) {
+    return all(field).map(one -> one.bytes.duplicate()).toList();
+  }
+
+  private Stream<Field> all(int field) {
+    return fields.stream().filter(one -> one.number == field);
+  }
+
+  private Optional<Field> last(int field) {
+    for (int i = fields.size() - 1; i >= 0; i--) {
+      if (fields.get(i).number == field) {
+        return Optional.of(fields.get(i));
+      }
+    }
+    return Optional.empty();
   }
 
   /** Encodes these numbers as fields 1, 2 and so on, and then the bytes, if there are any. */

@@ -1,5 +1,6 @@
 package dev.requorum.programs.disk;
 
+import com.google.common.collect.Streams;
 import dev.requorum.ports.disk.DiskContent;
 import dev.requorum.ports.disk.LogPosition;
 import dev.requorum.ports.etcd.ClusterId;
@@ -11,21 +12,27 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What a member's WAL says as a whole. It keeps no entries. */
+/** What a member's WAL says as a whole. Of the entries, it keeps only changes of the membership. */
 final class Wal {
   static final long REQUEST = 0;
   static final long CHANGE_OF_MEMBERSHIP = 1;
 
-  private static final long LAST_ENTRY_TYPE = 2;
   private static final Pattern NAME = Pattern.compile("[0-9a-f]{16}-([0-7][0-9a-f]{15})\\.wal");
   private static final LogPosition START = new LogPosition(0, 0);
 
-  private final Path snapshots;
+  private final Map<LogPosition, ByteBuffer> configurations = new LinkedHashMap<>();
+  private final NavigableMap<Long, Membership.Change> changes = new TreeMap<>();
+  private List<SnapshotFile> snapshotFiles = List.of();
   private Optional<DiskContent.Owner> owner = Optional.empty();
   private Optional<WalRecords.End> end = Optional.empty();
   private Optional<String> damage = Optional.empty();
@@ -36,12 +43,8 @@ final class Wal {
   private long commit;
   private long lastChangeOfMembership;
   private long reachesBackTo;
-  private long lastSnapshot;
-  private long lastSnapshotWithFile;
 
-  private Wal(Path snapshots) {
-    this.snapshots = snapshots;
-  }
+  private Wal() {}
 
   /** The files in this member's directory, in their order. */
   static List<Path> files(Path member) throws IOException {
@@ -64,7 +67,7 @@ final class Wal {
     if (files.isEmpty()) {
       return Optional.empty();
     }
-    Wal wal = new Wal(member.resolve("snap"));
+    Wal wal = new Wal();
     wal.reachesBackTo =
         Long.parseLong(NAME.matcher(files.get(0).getFileName().toString()).replaceFirst("$1"), 16);
     try {
@@ -73,6 +76,7 @@ final class Wal {
     } catch (DamagedFile e) {
       wal.damage = Optional.of(String.valueOf(e.getMessage()));
     }
+    wal.snapshotFiles = SnapshotFile.readAll(member.resolve("snap"));
     return Optional.of(wal);
   }
 
@@ -96,27 +100,34 @@ final class Wal {
               new DiskContent.Owner(
                   new ClusterId(message.number(2)), new MemberId(message.number(1))));
     } else if (type == WalRecords.ENTRY) {
-      entry(message.number(1), new LogPosition(message.number(2), message.number(3)));
+      entry(
+          message.number(1),
+          new LogPosition(message.number(2), message.number(3)),
+          message.bytes(4));
     } else if (type == WalRecords.HARD_STATE) {
       term = message.number(1);
       vote = message.number(2);
       commit = message.number(3);
     } else {
-      uncommittedSnapshot = Optional.of(new LogPosition(message.number(2), message.number(1)));
+      LogPosition snapshot = new LogPosition(message.number(2), message.number(1));
+      uncommittedSnapshot = Optional.of(snapshot);
+      configurations.put(snapshot, message.bytes(3));
     }
     uncommittedSnapshot.filter(snapshot -> snapshot.index() <= commit).ifPresent(this::committed);
   }
 
   /** The last one that was written counts: a new leader overwrites the end of a log. */
-  private void entry(long type, LogPosition position) throws NotUnderstood {
-    if (type < 0 || type > LAST_ENTRY_TYPE) {
+  private void entry(long type, LogPosition position, ByteBuffer data) throws NotUnderstood {
+    if (type != REQUEST && type != CHANGE_OF_MEMBERSHIP) {
       throw new NotUnderstood("the WAL has an unknown entry of type " + type);
     }
     if (position.index() > last.index() + 1) {
       reachesBackTo = Math.max(reachesBackTo, position.index() - 1);
     }
-    if (type >= CHANGE_OF_MEMBERSHIP) {
+    changes.tailMap(position.index()).clear();
+    if (type == CHANGE_OF_MEMBERSHIP) {
       lastChangeOfMembership = position.index();
+      changes.put(position.index(), Membership.Change.parse(data));
     }
     last = position;
   }
@@ -124,13 +135,9 @@ final class Wal {
   /** A snapshot from the leader takes the place of all entries before it. */
   private void committed(LogPosition snapshot) {
     uncommittedSnapshot = Optional.empty();
-    lastSnapshot = snapshot.index();
-    if (Files.exists(
-        snapshots.resolve("%016x-%016x.snap".formatted(snapshot.term(), snapshot.index())))) {
-      lastSnapshotWithFile = snapshot.index();
-    }
     if (snapshot.index() > last.index() || snapshot.term() > last.term()) {
       last = snapshot;
+      changes.clear();
       reachesBackTo = Math.max(reachesBackTo, snapshot.index());
     }
   }
@@ -153,10 +160,40 @@ final class Wal {
   }
 
   /**
-   * The index after which etcd reads the log. Before 3.7 it takes only snapshots that have a file.
+   * The index after which etcd reads the log. Before 3.7 it takes only snapshots that have a whole
+   * file.
    */
   long start(boolean needsSnapshotFile) {
-    return needsSnapshotFile ? lastSnapshotWithFile : lastSnapshot;
+    Optional<LogPosition> snapshot =
+        needsSnapshotFile
+            ? snapshotFiles.stream()
+                .map(SnapshotFile::position)
+                .filter(committedSnapshots()::contains)
+                .findFirst()
+            : Streams.findLast(committedSnapshots().stream());
+    return snapshot.orElse(START).index();
+  }
+
+  private List<LogPosition> committedSnapshots() {
+    return configurations.keySet().stream().filter(one -> one.index() <= commit).toList();
+  }
+
+  /** The voters as raft knows them once it has applied this index; empty if that is unknown. */
+  Optional<List<MemberId>> votersAt(long index) {
+    LogPosition from =
+        committedSnapshots().stream()
+            .filter(snapshot -> snapshot.index() <= index)
+            .max(Comparator.comparingLong(LogPosition::index))
+            .orElse(START);
+    if (!reachesBackTo(from.index())) {
+      return Optional.empty();
+    }
+    Membership membership =
+        Membership.of(
+            configurations.getOrDefault(from, ByteBuffer.allocate(0)),
+            snapshotFiles.stream().filter(file -> file.position().equals(from)).findFirst());
+    changes.subMap(from.index(), false, index, true).values().forEach(membership::apply);
+    return membership.voters();
   }
 
   /** Whether it has every entry after this index. */

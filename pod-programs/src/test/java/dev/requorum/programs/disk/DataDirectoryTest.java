@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -56,7 +57,8 @@ class DataDirectoryTest {
     LogPosition last =
         new LogPosition(
             database.applied().term(), database.applied().index() + Samples.UNCONFIRMED_WRITES);
-    assertThat(disk.log()).contains(new DiskContent.Log(last, false));
+    assertThat(disk.log())
+        .contains(new DiskContent.Log(last, false, Optional.of(database.voters())));
     assertThat(disk.space().free()).isBetween(1L, disk.space().total());
     assertThat(DataDirectory.read(directory, false).database()).contains(database);
   }
