@@ -2,7 +2,6 @@ package dev.requorum.programs.bolt;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.google.common.collect.Streams;
 import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
@@ -10,16 +9,13 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.Comparator;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.function.Function;
 
 /**
  * Reads etcd's database without etcd. It is a file of <a
@@ -34,10 +30,7 @@ public final class BoltFile implements Closeable {
   static final int ELEMENT = 16;
   static final int BRANCH = 1;
   static final int LEAF = 2;
-  private static final int META_BYTES = 64;
-  private static final int SMALLEST_PAGE = 1 << 12;
-  private static final int LARGEST_PAGE = 1 << 16;
-  private static final int DEEPEST = 64;
+  static final int DEEPEST = 64;
   static final int MAGIC = 0xED0CDAED;
 
   /** Receives the entries of a bucket. */
@@ -50,48 +43,38 @@ public final class BoltFile implements Closeable {
   }
 
   private final FileChannel file;
-  private final Map<String, ByteBuffer> buckets = new HashMap<>();
-  private final int pageSize;
-  private final long pages;
+  private final Map<String, Page.Bucket> buckets = new HashMap<>();
+  private final Pages pages;
 
-  private BoltFile(FileChannel file) throws IOException {
+  private BoltFile(FileChannel file, boolean lenient) throws IOException {
     this.file = file;
-    ByteBuffer first = read(HEADER, META_BYTES);
-    pageSize = isValid(first) ? first.getInt(8) : offsetOfSecondMeta();
-    if (pageSize < HEADER + META_BYTES) {
-      throw new DamagedFile("it is not a database of etcd");
-    }
-    // The last transaction. A write that was cut off is not among them.
-    ByteBuffer meta =
-        Stream.of(first, read((long) pageSize + HEADER, META_BYTES))
-            .filter(BoltFile::isValid)
-            .max(Comparator.comparing(one -> one.getLong(48)))
-            .orElseThrow(() -> new DamagedFile("both of its first pages are invalid"));
-    pages = meta.getLong(40);
-    if (pages < 1 || pages > Integer.MAX_VALUE) {
-      throw new DamagedFile("it claims to have %d pages".formatted(pages));
-    }
-    read(pages * pageSize - 1, 1);
-    walk(meta.getLong(16), leaf -> entries(page(leaf), (key, one) -> buckets.put(text(key), one)));
+    pages = new Pages(file, lenient);
+    walk(pages.root(), leaf -> addBuckets(pages.page(leaf)));
   }
 
-  /** etcd can do without the first page. 0 if the second one is invalid, too. */
-  private int offsetOfSecondMeta() throws IOException {
-    for (int size = SMALLEST_PAGE;
-        size <= LARGEST_PAGE && size + HEADER + META_BYTES <= file.size();
-        size *= 2) {
-      if (isValid(read((long) size + HEADER, META_BYTES))) {
-        return size;
-      }
+  private void addBuckets(Page leaf) throws IOException {
+    for (int i = 0; i < leaf.count(); i++) {
+      buckets.put(UTF_8.decode(leaf.key(i)).toString(), leaf.bucket(i));
     }
-    return 0;
   }
 
   /** Opens a file that nobody writes to. */
   public static BoltFile open(Path database) throws IOException {
+    return open(database, false);
+  }
+
+  /**
+   * The same, but as lenient as bbolt: free pages may be cut off, and an entry may end after its
+   * page. The latter is an {@link #oddity}.
+   */
+  public static BoltFile openAsEtcdDoes(Path database) throws IOException {
+    return open(database, true);
+  }
+
+  private static BoltFile open(Path database, boolean lenient) throws IOException {
     FileChannel file = FileChannel.open(database);
     try {
-      return new BoltFile(file);
+      return new BoltFile(file, lenient);
     } catch (IOException e) {
       file.close();
       throw e;
@@ -106,9 +89,9 @@ public final class BoltFile implements Closeable {
 
   /** The least size of a database that begins with these bytes; 0 if they do not say. */
   public static long leastSize(byte[] start) {
-    ByteBuffer meta = ByteBuffer.wrap(Arrays.copyOfRange(start, HEADER, HEADER + META_BYTES));
+    ByteBuffer meta = ByteBuffer.wrap(Arrays.copyOfRange(start, HEADER, HEADER + Pages.META_BYTES));
     meta.order(ByteOrder.LITTLE_ENDIAN);
-    return isValid(meta) ? meta.getLong(40) * meta.getInt(8) : 0;
+    return Pages.isValid(meta) ? meta.getLong(40) * meta.getInt(8) : 0;
   }
 
   public Set<String> buckets() {
@@ -117,23 +100,23 @@ public final class BoltFile implements Closeable {
 
   /** Reads a bucket in the order of its keys. One that is missing has no entries. */
   public void forEach(String name, Entries entries) throws IOException {
-    ByteBuffer bucket = buckets.get(name);
+    Page.Bucket bucket = buckets.get(name);
     if (bucket == null) {
       return;
     }
-    if (root(bucket) == 0) { // a small bucket follows its own header
-      entries(part(bucket, HEADER, bucket.limit() - HEADER), entries);
+    if (bucket.root() == 0) {
+      pages.inside(bucket).forEach(entries);
     } else {
-      walk(root(bucket), leaf -> entries(page(leaf), entries));
+      walk(bucket.root(), leaf -> pages.page(leaf).forEach(entries));
     }
   }
 
   /** The number of entries in a bucket. Of the pages with entries, it reads only the headers. */
   public int count(String name) throws IOException {
-    ByteBuffer bucket = buckets.get(name);
+    Page.Bucket bucket = buckets.get(name);
     int[] entries = {0};
-    if (bucket != null && root(bucket) != 0) {
-      walk(root(bucket), leaf -> entries[0] += count(header(leaf)));
+    if (bucket != null && bucket.root() != 0) {
+      walk(bucket.root(), leaf -> entries[0] += pages.header(leaf).count());
     } else {
       forEach(name, (key, value) -> entries[0]++);
     }
@@ -144,47 +127,36 @@ public final class BoltFile implements Closeable {
    * The greatest key of a bucket; empty if it has none. It reads only the pages that lead there.
    */
   public Optional<ByteBuffer> lastKey(String name) throws IOException {
-    ByteBuffer bucket = buckets.get(name);
+    Page.Bucket bucket = buckets.get(name);
     if (bucket == null) {
       return Optional.empty();
     }
-    ByteBuffer page =
-        root(bucket) == 0 ? part(bucket, HEADER, bucket.limit() - HEADER) : page(root(bucket));
-    for (int depth = 0; count(page) > 0 && page.getShort(8) == BRANCH; depth++) {
+    Page page = bucket.root() == 0 ? pages.inside(bucket) : pages.page(bucket.root());
+    for (int depth = 0; page.count() > 0 && page.kind() == BRANCH; depth++) {
       if (depth == DEEPEST) {
         throw new DamagedFile("its pages form a circle");
       }
-      page = page(part(page, HEADER + (count(page) - 1) * ELEMENT, ELEMENT).getLong(8));
+      page = pages.page(page.child(page.count() - 1));
     }
-    List<ByteBuffer> keys = new ArrayList<>();
-    entries(page, (key, value) -> keys.add(key));
-    return Streams.findLast(keys.stream());
+    return page.count() == 0 ? Optional.empty() : Optional.of(page.key(page.count() - 1));
   }
 
-  /** Checks the header of each page in use. It cannot notice a changed key or value. */
+  /** Checks each page in use, as bbolt does when etcd starts. It cannot notice a changed value. */
   public void checkPages() throws IOException {
-    for (ByteBuffer bucket : buckets.values()) {
-      if (root(bucket) != 0) {
-        walk(root(bucket), leaf -> {});
-      }
-    }
+    checkPages(bucket -> (key, value) -> {});
   }
 
-  private static long root(ByteBuffer bucket) throws IOException {
-    return part(bucket, 0, HEADER).getLong(0);
+  /** The same, and passes the entries of each bucket to the receiver for its name. */
+  public void checkPages(Function<String, Entries> receivers) throws IOException {
+    new TreeCheck(pages).run(receivers);
   }
 
-  private static boolean isValid(ByteBuffer meta) {
-    return meta.getInt(0) == MAGIC && meta.getLong(56) == checksum(meta);
-  }
-
-  /** A meta page ends with its FNV-1a. */
-  static long checksum(ByteBuffer meta) {
-    long hash = 0xcbf29ce484222325L;
-    for (int i = 0; i < 56; i++) {
-      hash = (hash ^ (meta.get(i) & 0xff)) * 0x100000001b3L;
-    }
-    return hash;
+  /**
+   * The first thing that was read so far which bbolt never writes, but does not refuse. etcd may
+   * fail on it at once, later, or never.
+   */
+  public Optional<String> oddity() {
+    return pages.oddity();
   }
 
   private void walk(long root, Leaves leaves) throws IOException {
@@ -192,71 +164,19 @@ public final class BoltFile implements Closeable {
   }
 
   private void walk(long number, BitSet seen, Leaves leaves) throws IOException {
-    ByteBuffer header = header(number);
+    Page header = pages.header(number);
     if (seen.get((int) number)) {
       throw new DamagedFile("page %d is used twice".formatted(number));
     }
     seen.set((int) number);
-    if (header.getShort(8) == LEAF) {
+    if (header.kind() == LEAF) {
       leaves.accept(number);
       return;
     }
-    ByteBuffer branch = page(number);
-    for (int i = 0; i < count(branch); i++) {
-      walk(part(branch, HEADER + i * ELEMENT, ELEMENT).getLong(8), seen, leaves);
+    Page branch = pages.page(number);
+    for (int i = 0; i < branch.count(); i++) {
+      walk(branch.child(i), seen, leaves);
     }
-  }
-
-  private ByteBuffer header(long number) throws IOException {
-    if (number > 0 && number < pages) {
-      ByteBuffer header = read(number * pageSize, HEADER);
-      boolean ofTree = header.getShort(8) == BRANCH || header.getShort(8) == LEAF;
-      long last = number + Integer.toUnsignedLong(header.getInt(12));
-      if (header.getLong(0) == number && ofTree && last < pages) {
-        return header;
-      }
-    }
-    throw new DamagedFile("page %d is invalid".formatted(number));
-  }
-
-  /** With the pages into which it overflows. */
-  private ByteBuffer page(long number) throws IOException {
-    return read(number * pageSize, Math.multiplyExact(pageSize, header(number).getInt(12) + 1));
-  }
-
-  private static void entries(ByteBuffer leaf, Entries entries) throws IOException {
-    for (int i = 0; i < count(leaf); i++) {
-      int start = HEADER + i * ELEMENT;
-      ByteBuffer element = part(leaf, start, ELEMENT);
-      int key = start + element.getInt(4);
-      int size = element.getInt(8);
-      entries.accept(part(leaf, key, size), part(leaf, key + size, element.getInt(12)));
-    }
-  }
-
-  private static int count(ByteBuffer page) throws IOException {
-    return Short.toUnsignedInt(part(page, 0, HEADER).getShort(10));
-  }
-
-  private static String text(ByteBuffer bytes) {
-    return UTF_8.decode(bytes).toString();
-  }
-
-  private static ByteBuffer part(ByteBuffer bytes, int start, int length) throws IOException {
-    if (start < 0 || length < 0 || length > bytes.limit() - start) {
-      throw new DamagedFile("an entry lies outside of its page");
-    }
-    return bytes.slice(start, length).order(ByteOrder.LITTLE_ENDIAN);
-  }
-
-  private ByteBuffer read(long start, int length) throws IOException {
-    ByteBuffer bytes = ByteBuffer.allocate(length).order(ByteOrder.LITTLE_ENDIAN);
-    while (bytes.hasRemaining()) {
-      if (file.read(bytes, start + bytes.position()) < 0) {
-        throw new EOFException("it ends too early");
-      }
-    }
-    return bytes.flip();
   }
 
   @Override

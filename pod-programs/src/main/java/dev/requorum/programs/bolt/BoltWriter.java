@@ -80,7 +80,7 @@ public final class BoltWriter implements Closeable {
           .putLong(NO_FREELIST)
           .putLong(pages)
           .putLong(number);
-      meta.putLong(BoltFile.checksum(meta));
+      meta.putLong(Pages.checksum(meta));
       write(number, page);
     }
   }

@@ -1,6 +1,7 @@
 package dev.requorum.programs.disk;
 
 import dev.requorum.ports.disk.DiskContent;
+import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.programs.bolt.DamagedFile;
 import java.io.IOException;
 import java.nio.file.FileStore;
@@ -16,14 +17,17 @@ import java.util.stream.Stream;
  */
 public final class DataDirectory {
   private final Path member;
+  private final boolean thorough;
   private final Optional<Wal> wal;
   private Optional<StoredDatabase> database = Optional.empty();
   private Optional<String> databaseDamage = Optional.empty();
   private Optional<String> walDamage;
+  private Optional<String> doubt = Optional.empty();
 
   /** The database comes first: if etcd runs, it is then never ahead of the log. */
   private DataDirectory(Path directory, boolean thorough) throws IOException {
     member = directory.resolve("member");
+    this.thorough = thorough;
     try {
       database = StoredDatabase.read(member, thorough);
     } catch (DamagedFile e) {
@@ -36,11 +40,19 @@ public final class DataDirectory {
   /**
    * Only reads. A directory that does not exist is empty.
    *
+   * @param thorough whether it must tell if etcd can start. If the files do not decide that, they
+   *     are not understood
    * @throws IOException if a file cannot be read, or is not understood. Damage is a result
    */
   public static DiskContent read(Path directory, boolean thorough) throws IOException {
     DataDirectory data = new DataDirectory(directory, thorough);
     data.compare();
+    if (thorough
+        && data.doubt.isPresent()
+        && data.walDamage.isEmpty()
+        && data.databaseDamage.isEmpty()) {
+      throw new NotUnderstood("etcd may or may not start on the database: " + data.doubt.get());
+    }
     return data.content(
         space(Files.exists(directory) ? directory : directory.resolve("..").normalize()));
   }
@@ -50,19 +62,32 @@ public final class DataDirectory {
     return new DiskContent.Space(store.getTotalSpace(), store.getUsableSpace());
   }
 
-  private void compare() {
+  private void compare() throws IOException {
     if (wal.isEmpty()) {
       boolean hadData = database.isPresent() || databaseDamage.isPresent();
       walDamage = Optional.of("it is missing").filter(any -> hadData);
-    } else if (database.isEmpty()) {
+    } else if (database.isPresent()) {
+      if (walDamage.isEmpty()) {
+        compare(wal.get(), database.get());
+      }
+    } else if (thorough
+        && databaseDamage.isEmpty()
+        && walDamage.isEmpty()
+        && canDoWithoutDatabase(wal.get())) {
+      doubt = Optional.of("it is missing or empty, but the other files can replace it");
+    } else {
       databaseDamage = databaseDamage.or(() -> Optional.of("it is missing or empty"));
-    } else if (walDamage.isEmpty()) {
-      compare(wal.get(), database.get());
     }
   }
 
-  private void compare(Wal log, StoredDatabase stored) {
-    long applied = stored.content().applied().index();
+  /** Before its first snapshot, etcd applies the whole log to a new database. */
+  private boolean canDoWithoutDatabase(Wal log) {
+    long start = log.start(false);
+    return start == 0 ? log.reachesBackTo(0) : Files.exists(fromLeader(start));
+  }
+
+  private void compare(Wal log, StoredDatabase stored) throws IOException {
+    long applied = stored.applied();
     long start = log.start(stored.needsSnapshotFiles());
     if (log.last().index() < applied) {
       walDamage =
@@ -70,10 +95,41 @@ public final class DataDirectory {
               "it ends at index %d, and the database at %d".formatted(log.last().index(), applied));
     } else if (!log.reachesBackTo(start)) {
       walDamage = Optional.of("the snapshot that it follows is missing");
-    } else if (applied < start
-        && Files.notExists(member.resolve("snap/%016x.snap.db".formatted(start)))) {
+    } else if (applied >= start) {
+      checkMembers(log, stored);
+    } else if (Files.notExists(fromLeader(start))) {
       databaseDamage =
           Optional.of("it ends at index %d, before the snapshot at %d".formatted(applied, start));
+    } else if (thorough) {
+      checkFromLeader(log, start);
+    }
+  }
+
+  /** etcd puts this file in place of a database that is older than the snapshot. */
+  private Path fromLeader(long index) {
+    return member.resolve("snap/%016x.snap.db".formatted(index));
+  }
+
+  private void checkFromLeader(Wal log, long start) throws IOException {
+    try {
+      checkMembers(
+          log,
+          StoredDatabase.readFile(fromLeader(start), true)
+              .filter(received -> received.applied() >= start)
+              .orElseThrow(() -> new DamagedFile("it ends before the snapshot")));
+    } catch (DamagedFile e) {
+      walDamage = Optional.of("the snapshot that it follows is damaged: " + e.getMessage());
+    }
+  }
+
+  /** etcd panics when it announces a member that its database does not have. */
+  private void checkMembers(Wal log, StoredDatabase stored) {
+    MemberId own = log.owner().orElseThrow().member();
+    doubt = stored.doubt();
+    if (stored.decidesMembers()
+        && !stored.members().contains(own)
+        && log.votersAt(stored.applied()).filter(voters -> voters.contains(own)).isPresent()) {
+      databaseDamage = Optional.of("its list of members lacks this member");
     }
   }
 

@@ -28,6 +28,15 @@ final class Wal {
   static final long CHANGE_OF_MEMBERSHIP = 1;
 
   private static final Pattern NAME = Pattern.compile("[0-9a-f]{16}-([0-7][0-9a-f]{15})\\.wal");
+
+  /** The kinds of the fields in each type of record. No checksum covers the type. */
+  private static final Map<Long, String> FIELDS =
+      Map.of(
+          WalRecords.IDS, "nn",
+          WalRecords.ENTRY, "nnnb",
+          WalRecords.HARD_STATE, "nnn",
+          WalRecords.SNAPSHOT, "nnb");
+
   private static final LogPosition START = new LogPosition(0, 0);
 
   private final Map<LogPosition, ByteBuffer> configurations = new LinkedHashMap<>();
@@ -92,13 +101,11 @@ final class Wal {
   private void accept(long type, ByteBuffer data) throws IOException {
     Message message =
         Message.parse(data)
-            .filter(any -> type >= WalRecords.IDS && type <= WalRecords.SNAPSHOT)
+            .filter(one -> FIELDS.containsKey(type) && one.has(FIELDS.getOrDefault(type, "")))
             .orElseThrow(() -> new NotUnderstood("the WAL has an unknown record of type " + type));
     if (type == WalRecords.IDS) {
-      owner =
-          Optional.of(
-              new DiskContent.Owner(
-                  new ClusterId(message.number(2)), new MemberId(message.number(1))));
+      owner(
+          new DiskContent.Owner(new ClusterId(message.number(2)), new MemberId(message.number(1))));
     } else if (type == WalRecords.ENTRY) {
       entry(
           message.number(1),
@@ -114,6 +121,13 @@ final class Wal {
       configurations.put(snapshot, message.bytes(3));
     }
     uncommittedSnapshot.filter(snapshot -> snapshot.index() <= commit).ifPresent(this::committed);
+  }
+
+  private void owner(DiskContent.Owner named) throws NotUnderstood {
+    if (!owner.orElse(named).equals(named)) {
+      throw new NotUnderstood("the WAL names two owners");
+    }
+    owner = Optional.of(named);
   }
 
   /** The last one that was written counts: a new leader overwrites the end of a log. */

@@ -98,7 +98,7 @@ final class WalRecords {
 
   /** Returns whether the record is right. */
   private boolean accept(ByteBuffer bytes) throws IOException {
-    Message record = Message.parse(bytes).orElse(null);
+    Message record = Message.parse(bytes).filter(one -> one.has("nnb")).orElse(null);
     if (record == null) {
       return false;
     }

@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("D01")
 @DisplayName("A data directory that is read")
 class DataDirectoryTest {
-  private interface Harm {
+  private interface Damage {
     void to(Path directory) throws IOException;
   }
 
@@ -119,7 +119,7 @@ class DataDirectoryTest {
         .flatMap(Function.identity());
   }
 
-  private static Stream<Arguments> harm(String name, State state, Harm harm) {
+  private static Stream<Arguments> harm(String name, State state, Damage harm) {
     return Samples.VERSIONS.stream()
         .map(version -> Arguments.of(version, Named.of(name, harm), state));
   }
@@ -127,7 +127,7 @@ class DataDirectoryTest {
   @ParameterizedTest(name = "etcd {0}: if {1}, it is {2}")
   @MethodSource("harms")
   @DisplayName("says which part is damaged. A last record that is torn is no damage")
-  void damaged(String version, Harm harm, State state) throws IOException {
+  void damaged(String version, Damage harm, State state) throws IOException {
     harm.to(Samples.of(version, directory));
 
     DiskContent disk = DataDirectory.read(directory, true);

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -103,6 +104,11 @@ final class EtcdProcess implements AutoCloseable {
     }
     address = logged(SERVES).orElse("");
     return runs();
+  }
+
+  boolean endsWithin(Duration limit) {
+    process.onExit().completeOnTimeout(process, limit.toMillis(), TimeUnit.MILLISECONDS).join();
+    return !runs();
   }
 
   boolean runs() {
