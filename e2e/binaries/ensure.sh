@@ -2,10 +2,10 @@
 # Makes sure that the binaries which the tests run are on this machine, and prints the directory that holds them, as files
 # NAME-VERSION. Progress goes to stderr.
 #
-#   ensure.sh [--for demo|local|cluster] [NAME...]
+#   ensure.sh [--for demo|local|cluster|versions] [NAME...]
 #
 # NAME limits it to some of them (etcd, etcdctl, kube-apiserver, ...). The demo needs one version of etcd: $ETCD_VERSION, or the first
-# in versions.env. Each binary is looked for in this order:
+# in versions.env. With --for versions, etcd is the oldest and the newest that are promised. Each binary is looked for in this order:
 #   $REQUORUM_BIN    a directory with NAME-VERSION or NAME files
 #   the cache        ${REQUORUM_CACHE:-~/.cache/requorum}
 #   the release      the project's own, checksum verified; given up within seconds if it cannot be reached, and not tried if
@@ -54,11 +54,15 @@ if [ "${1:-}" = --for ]; then
       [[ $ETCD_VERSIONS =~ ^3\.[0-9]+\.[0-9]+$ ]] || refuse "ETCD_VERSION must be a version like 3.6.16, not '$ETCD_VERSIONS'"
       ;;
     local) ;;
+    versions)
+      ETCD_VERSIONS="$ETCD_OLDEST $ETCD_NEWEST"
+      ETCD_BEFORE=""
+      ;;
     cluster)
       kube="$kube kube-scheduler kubelet kube-proxy kubectl"
       own="coredns volumes pause"
       ;;
-    *) refuse "--for takes demo, local or cluster, not '${2:-}'" ;;
+    *) refuse "--for takes demo, local, cluster or versions, not '${2:-}'" ;;
   esac
   shift 2
 fi
