@@ -5,6 +5,7 @@ import dev.requorum.jetcd.EtcdChannels;
 import dev.requorum.jetcd.MemberRevisions;
 import dev.requorum.jetcd.Revision;
 import dev.requorum.jetcd.RevisionStream;
+import dev.requorum.jetcd.RevisionStream.Answers;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.etcd.ClusterId;
 import dev.requorum.ports.etcd.MemberEndpoint;
@@ -16,7 +17,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 
-/** Follows one member at a time, and adds its revisions to the backlog, without a gap. */
+/**
+ * Follows one member at a time, and adds its revisions to the backlog, without a gap. Fragments can
+ * cost etcd minutes, so it asks for them only to get through an answer that was too large.
+ */
 final class LogFollower {
   /**
    * A larger one ends the log. With the others of its segment, it fits into {@link
@@ -43,11 +47,14 @@ final class LogFollower {
   private final Duration longestSilence;
   private final LeaseTtls ttls = new LeaseTtls();
   private long last;
+  private long fragmentsUntil;
+  private long fragmentsStalledAt = -1;
   private Optional<Revision> lastRevision = Optional.empty();
   private Optional<Revision> inBucket = Optional.empty();
   private Instant leasesDue = Instant.MIN;
   private Instant usersDue = Instant.MIN;
   private volatile OptionalLong revisionOfUsers = OptionalLong.empty();
+  private volatile Optional<String> trouble = Optional.empty();
 
   LogFollower(EtcdChannels channels, ShipOrder order, Backlog backlog, Duration longestSilence) {
     this.channels = channels;
@@ -70,21 +77,52 @@ final class LogFollower {
     return revisionOfUsers;
   }
 
+  /** The last failure of a member, until a revision has come or none is missing. */
+  Optional<String> trouble() {
+    return trouble;
+  }
+
   /**
-   * Returns when the backlog is full. It asks for the last revision again: etcd can leave out
-   * changes of the first one that a watch asks for.
+   * Returns when the backlog is full.
    *
    * @param confirmed called each time that the member has a quorum
    * @throws PortFailure if the member fails
    */
   void follow(MemberEndpoint member, Runnable confirmed) throws Ended, InterruptedException {
     MemberRevisions questions = new MemberRevisions(channels, member);
+    try {
+      while (!backlog.isFull()) {
+        watch(questions, confirmed);
+      }
+    } catch (PortFailure e) {
+      trouble = Optional.ofNullable(e.getMessage());
+      throw e;
+    }
+  }
+
+  private Answers needed() {
+    return last < fragmentsUntil ? Answers.IN_FRAGMENTS : Answers.WHOLE;
+  }
+
+  /**
+   * Returns when the backlog is full, or other answers are needed. It asks for the last revision
+   * again: etcd can leave out changes of the first one that a watch asks for.
+   */
+  private void watch(MemberRevisions questions, Runnable confirmed)
+      throws Ended, InterruptedException {
     confirm(questions);
+    Answers answers = needed();
     try (var stream =
-        new RevisionStream(channels, member, last, LARGEST_REVISION, InstantSource.system())) {
+        new RevisionStream(
+            channels,
+            questions.member(),
+            last,
+            LARGEST_REVISION,
+            answers,
+            InstantSource.system())) {
       Stopwatch unconfirmed = Stopwatch.createStarted();
       Stopwatch silent = Stopwatch.createStarted();
-      while (!backlog.isFull()) {
+      while (!backlog.isFull() && answers == needed()) {
         for (Revision revision : stream.next(CONFIRM_EVERY)) {
           take(revision, questions);
           silent.reset().start();
@@ -92,17 +130,34 @@ final class LogFollower {
         if (unconfirmed.elapsed().compareTo(CONFIRM_EVERY) >= 0) {
           if (confirm(questions) <= last) {
             silent.reset().start();
+            trouble = Optional.empty();
           } else if (silent.elapsed().compareTo(longestSilence) > 0) {
-            // The watch has its own connection, which a firewall may have dropped without a word.
-            throw new PortFailure("watch " + member.name(), "it brings no revision after " + last);
+            throw stalled(questions.member(), answers);
           }
           confirmed.run();
           unconfirmed.reset().start();
         }
       }
+    } catch (RevisionStream.NeedsFragments e) {
+      long sent = Math.min(confirm(questions), last + RevisionStream.REVISIONS_AT_ONCE);
+      fragmentsUntil = Math.max(sent, last + 1);
     } catch (RevisionStream.Unavailable e) {
       throw new Ended(String.valueOf(e.getMessage()));
     }
+  }
+
+  /**
+   * The watch has its own connection, which a firewall may have dropped without a word. If
+   * fragments stall twice in one place, etcd is at work on them, and each member would be.
+   */
+  private PortFailure stalled(MemberEndpoint member, Answers answers) throws Ended {
+    if (answers == Answers.IN_FRAGMENTS) {
+      if (fragmentsStalledAt == last) {
+        throw new Ended("etcd takes too long to send the changes after revision " + last);
+      }
+      fragmentsStalledAt = last;
+    }
+    return new PortFailure("watch " + member.name(), "it brings no revision after " + last);
   }
 
   /** Returns the revision that the cluster has. */
@@ -156,5 +211,6 @@ final class LogFollower {
     backlog.add(revision, ttls.of(revision, questions));
     last = revision.number();
     lastRevision = Optional.of(revision);
+    trouble = Optional.empty();
   }
 }

@@ -50,7 +50,6 @@ final class LogShipper {
 
   private final LogFollower follower;
   private final AtomicInteger unanswered = new AtomicInteger();
-  private volatile Optional<String> memberTrouble = Optional.empty();
   private volatile Optional<String> bucketTrouble = Optional.empty();
 
   LogShipper(ShipOrder order, EtcdChannels channels, Patience patience) {
@@ -61,7 +60,7 @@ final class LogShipper {
   }
 
   LogProgress progress() {
-    return backlog.progress(follower.revisionOfUsers(), bucketTrouble.or(() -> memberTrouble));
+    return backlog.progress(follower.revisionOfUsers(), bucketTrouble.or(follower::trouble));
   }
 
   /**
@@ -112,7 +111,6 @@ final class LogShipper {
               .formatted(patience.backlog().toMinutes(), bucketTrouble.orElse("it is too slow"));
         }
       } catch (PortFailure e) {
-        memberTrouble = Optional.ofNullable(e.getMessage());
         backlog.hurry();
         member = members.next();
         Thread.sleep(PAUSE.toMillis());
@@ -124,7 +122,6 @@ final class LogShipper {
 
   /** Only with a quorum may the pod end: etcd then has all that waits. */
   private void confirmed() {
-    memberTrouble = Optional.empty();
     if (unanswered.get() >= MOST_UNANSWERED) {
       throw new BackupFailure(bucketTrouble.orElse("the bucket does not answer"));
     }

@@ -234,7 +234,7 @@ class ContinuousLogTest {
     start("3.6.16");
     end.cancel(true);
     patience = new LogShipper.Patience(LIMIT, LIMIT, Duration.ZERO, Duration.ofMillis(50));
-    try (var firewall = new ForgetfulFirewall(etcd.endpoint.clientUrl(), "forgotten")) {
+    try (var firewall = new ForgetfulFirewall(etcd.endpoint.clientUrl(), "forgotten", 1)) {
       Await.until("the first pod has ended", LIMIT, () -> etcd.watchers() == 0, shipper::progress);
       ship(base, firewall.url());
 

@@ -13,20 +13,22 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Passes connections on to a server. The first one whose answer has a certain word stays open, and
- * gets nothing more.
+ * Passes connections on to a server. The first ones whose answer has a certain word stay open, and
+ * get nothing more.
  */
 final class ForgetfulFirewall implements AutoCloseable {
   private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final Queue<Socket> sockets = new ConcurrentLinkedQueue<>();
-  private final AtomicBoolean dropped = new AtomicBoolean();
+  private final AtomicInteger seen = new AtomicInteger();
+  private final int drops;
   private final String word;
 
-  ForgetfulFirewall(URI server, String word) throws IOException {
+  ForgetfulFirewall(URI server, String word, int drops) throws IOException {
+    this.drops = drops;
     this.word = word;
     var unused = threads.submit(() -> accept(server));
   }
@@ -36,7 +38,12 @@ final class ForgetfulFirewall implements AutoCloseable {
   }
 
   boolean hasDropped() {
-    return dropped.get();
+    return seen.get() > 0;
+  }
+
+  /** Whether the word has got through. */
+  boolean hasPassed() {
+    return seen.get() > drops;
   }
 
   private Void accept(URI server) throws IOException {
@@ -55,7 +62,7 @@ final class ForgetfulFirewall implements AutoCloseable {
     byte[] piece = new byte[1 << 16];
     for (int length = from.read(piece); length >= 0; length = from.read(piece)) {
       if (new String(piece, 0, length, StandardCharsets.ISO_8859_1).contains(word)
-          && dropped.compareAndSet(false, true)) {
+          && seen.incrementAndGet() <= drops) {
         break;
       }
       to.write(piece, 0, length);

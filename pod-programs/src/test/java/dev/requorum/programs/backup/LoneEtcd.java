@@ -36,6 +36,11 @@ final class LoneEtcd implements AutoCloseable {
 
   /** Starts with the data in this directory, if it has any. */
   LoneEtcd(String version, Path directory) throws IOException {
+    this(version, directory, 12_000_000);
+  }
+
+  /** The largest request, in bytes, is about the size of a watch's fragments, too. */
+  LoneEtcd(String version, Path directory, int largestRequest) throws IOException {
     URI url = freeUrl();
     endpoint = new MemberEndpoint("demo-0", url, Optional.empty());
     channel = ManagedChannelBuilder.forAddress(url.getHost(), url.getPort()).usePlaintext().build();
@@ -46,7 +51,7 @@ final class LoneEtcd implements AutoCloseable {
                 "--listen-client-urls=" + url,
                 "--advertise-client-urls=" + url,
                 "--listen-peer-urls=" + freeUrl(),
-                "--max-request-bytes=12000000",
+                "--max-request-bytes=" + largestRequest,
                 "--unsafe-no-fsync")
             .redirectError(directory.resolveSibling(directory.getFileName() + ".log").toFile());
     start();
@@ -106,6 +111,10 @@ final class LoneEtcd implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  Duration cpuTime() {
+    return process.info().totalCpuDuration().orElseThrow();
   }
 
   DataHash hash(long revision) {
