@@ -1,0 +1,9 @@
+# The members come back instead.
+seed 1
+setup size=3 strategy=RESTORE mode=APPROVE openEarly=false busy=0 mended=false nodes=11 operator=9 storage=NETWORK
+BREAK 1
+BREAK 2
+# Lasts: AwaitingApproval
+MEND 1
+MEND 2
+# Ends: without a rebuild

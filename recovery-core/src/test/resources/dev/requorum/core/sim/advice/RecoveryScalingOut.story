@@ -1,0 +1,7 @@
+# The operator adds the other members by itself.
+seed 1
+setup size=3 strategy=RESTORE mode=AUTOMATIC openEarly=false busy=0 mended=false nodes=11 operator=9 storage=NETWORK
+LOSE_VOLUME 1
+LOSE_VOLUME 2
+# Shown: RecoveryScalingOut
+# Ends: rebuilt, with all writes
