@@ -35,7 +35,7 @@ public final class Owners {
         controller(object)
             .map(one -> "%s %s (uid %s)".formatted(one.getKind(), one.getName(), one.getUid()))
             .orElse("no controller");
-    return "%s belongs to %s, but the cluster needs that name. Delete that object, or rename the %s"
+    return "%s belongs to %s, but the cluster needs that name. Use another name for the %s, or for that object"
         .formatted(describe(object), owner, kind);
   }
 

@@ -8,6 +8,7 @@ import dev.requorum.jetcd.TlsIdentity;
 import dev.requorum.operator.api.EtcdUser;
 import dev.requorum.operator.certificates.UserCertificates;
 import dev.requorum.operator.objects.NotWrittenException;
+import dev.requorum.operator.objects.Ownership;
 import dev.requorum.operator.objects.SecretText;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.Reason;
@@ -23,7 +24,7 @@ import java.util.stream.Collectors;
 
 /**
  * The Secret of one user. Kubernetes deletes it with the EtcdUser. A Secret of another owner is
- * neither used nor changed.
+ * neither used nor changed. One that was made for this user and has lost its owner is adopted.
  *
  * <p>RBAC: {@code secrets} get, create, patch.
  */
@@ -32,6 +33,9 @@ final class UserSecret {
   private static final String PASSWORD = "password";
   private static final String CERTIFICATE = "tls.crt";
   private static final String KEY = "tls.key";
+
+  /** Names the user and its cluster. Unlike an owner reference, it survives a backup. */
+  private static final String ORIGIN = "operator.etcd.io/user";
 
   /** Why a Secret is not as it should be. */
   record Trouble(Reason reason, String why) {}
@@ -74,7 +78,7 @@ final class UserSecret {
     if (live.filter(found -> !isOwn(found)).isPresent()) {
       return refused(
           Reason.NAME_TAKEN,
-          "Secret %s has another owner. Delete it, or create the EtcdUser with another spec.secret.name"
+          "Secret %s was not made for this user. Create the EtcdUser with another spec.secret.name"
               .formatted(user.secretName()));
     }
     try {
@@ -141,18 +145,26 @@ final class UserSecret {
               .withNamespace(user.namespace())
               .withName(user.secretName())
               .withOwnerReferences(Owners.controlledBy(user))
+              .addToAnnotations(ORIGIN, origin())
               .endMetadata()
               .withData(data)
               .build();
       live =
           Optional.of(
               NotWrittenException.write(wanted, ApiServer.resource(api.client(), wanted)::create));
-    } else if (!data.equals(live.get().getData())) {
+    } else if (!data.equals(live.get().getData())
+        || !isControlled(live.get())
+        || !hasOrigin(live.get())) {
       Secret before = live.get();
+      var annotations =
+          before.getMetadata().edit().addToAnnotations(ORIGIN, origin()).getAnnotations();
+      JsonPatch patch =
+          new JsonPatch()
+              .set("/data", data)
+              .set("/metadata/annotations", annotations)
+              .set("/metadata/ownerReferences", Ownership.ownersWith(user, before));
       live =
-          Optional.of(
-              NotWrittenException.write(
-                  before, () -> new JsonPatch().set("/data", data).applyTo(api.client(), before)));
+          Optional.of(NotWrittenException.write(before, () -> patch.applyTo(api.client(), before)));
     }
   }
 
@@ -160,7 +172,25 @@ final class UserSecret {
     return live.filter(this::isOwn).flatMap(secret -> SecretText.of(secret, user.secretKey(key)));
   }
 
+  /**
+   * Never the Secret of a predecessor: people delete a user and create it again for a new login.
+   */
   private boolean isOwn(Secret secret) {
+    return isControlled(secret)
+        || (hasOrigin(secret)
+            && Owners.controller(secret).isEmpty()
+            && !user.isMarkedForDeletion());
+  }
+
+  private boolean hasOrigin(Secret secret) {
+    return origin().equals(secret.getMetadata().getAnnotations().get(ORIGIN));
+  }
+
+  private String origin() {
+    return user.getMetadata().getName() + " of " + user.cluster();
+  }
+
+  private boolean isControlled(Secret secret) {
     return Owners.isControlledBy(user.getMetadata().getUid(), secret);
   }
 }

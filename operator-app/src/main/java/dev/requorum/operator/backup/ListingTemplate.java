@@ -50,7 +50,9 @@ record ListingTemplate(ApiServer api, String image) {
     ObjectMeta ours = wanted.getMetadata();
     String what = "write " + Owners.describe(wanted);
     Optional<PodTemplate> live = api.find(PodTemplate.class, ours.getNamespace(), ours.getName());
-    if (live.isPresent() && !Ownership.isOwned(cluster, live.get())) {
+    if (live.isPresent()
+        && !Ownership.isOwned(cluster, live.get())
+        && !Ownership.isLeft(cluster, live.get())) {
       throw new PortFailure(what, Ownership.nameTaken(live.get()));
     }
     var noted = live.map(found -> found.getMetadata().getAnnotations()).orElse(Map.of());

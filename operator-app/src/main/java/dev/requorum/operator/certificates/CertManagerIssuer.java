@@ -51,7 +51,7 @@ final class CertManagerIssuer {
   /** Asks cert-manager for what is missing, and hands out what it issued. */
   TlsRound.Result issue(Issuer named) {
     if (secrets.isEmpty() && !round.accepted()) {
-      return TlsRound.Result.NO_CERTIFICATES;
+      return round.withoutCertificates(secrets);
     }
     Map<CertificateUse, TlsIdentity> issued = new EnumMap<>(CertificateUse.class);
     List<GenericKubernetesResource> pending = new ArrayList<>();
@@ -159,7 +159,8 @@ final class CertManagerIssuer {
     return new TlsRound.Result(
         state,
         secrets.identity(CertificateUse.OPERATOR).or(() -> secrets.identity(CertificateUse.CLIENT)),
-        due);
+        due,
+        secrets);
   }
 
   private String missing(Issuer issuer) {

@@ -113,8 +113,15 @@ record CertManagerObjects(TlsRound round) {
     wanted.setMetadata(Ownership.metadata(round.cluster(), name));
     wanted.setAdditionalProperty("spec", spec);
     return find(kind, name)
-        .map(live -> Ownership.requireOwned(round.cluster(), live))
+        .map(live -> adopt(Ownership.requireOwnedOrLeft(round.cluster(), live)))
         .orElseGet(() -> all(kind).resource(wanted).create());
+  }
+
+  private GenericKubernetesResource adopt(GenericKubernetesResource live) {
+    JsonPatch patch = round.api().adoption(live);
+    return patch.isEmpty()
+        ? live
+        : all(live.getKind()).resource(live).patch(JsonPatch.CONTEXT, patch.lockedTo(live));
   }
 
   private NonNamespaceOperation<GenericKubernetesResource, ?, Resource<GenericKubernetesResource>>

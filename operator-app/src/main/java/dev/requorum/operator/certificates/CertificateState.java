@@ -32,6 +32,17 @@ public record CertificateState(
     return new CertificateState(result, Optional.empty(), Optional.of(unknown), Optional.empty());
   }
 
+  static CertificateState deleted() {
+    String why =
+        "The Secrets with the certificates were deleted, so no member can start. The operator makes new ones when the cluster is not paused and its manifest is accepted.";
+    return only(new Ensured.Done())
+        .saying(CERTIFICATES_VALID.is(false, Reason.CERTIFICATE_NOT_ISSUED, why));
+  }
+
+  CertificateState saying(Finding instead) {
+    return new CertificateState(result, trust, Optional.of(instead), end);
+  }
+
   /** A certificate is ending when half of the time for its renewal has passed. */
   static Finding validity(String secret, X509Certificate first, Instant now, String progress) {
     Instant end = first.getNotAfter().toInstant();

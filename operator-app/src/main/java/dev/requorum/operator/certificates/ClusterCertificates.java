@@ -16,11 +16,14 @@ import dev.requorum.operator.objects.ClusterApi;
 import dev.requorum.operator.objects.Ensured;
 import dev.requorum.operator.objects.Ensured.Refusal;
 import dev.requorum.operator.objects.NotWrittenException;
+import dev.requorum.operator.objects.Ownership;
 import dev.requorum.operator.spec.TlsAsked;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.kubernetes.Workload;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
@@ -40,14 +43,40 @@ public final class ClusterCertificates implements TlsIdentities {
   /** How often to look for Secrets that were changed or deleted. There is no watch. */
   private static final Duration LOOK_AGAIN = Duration.ofHours(1);
 
-  /** The certificate of the operator, the next look, and the earliest end of a certificate. */
-  private record Known(TlsIdentity identity, Instant next, Optional<Instant> end) {}
+  /** How often to read the one Secret that tells whether the cluster still has its CA. */
+  private static final Duration CHECK_CA = Duration.ofSeconds(45);
+
+  /**
+   * The certificate of the operator, the next look, and the earliest end of a certificate.
+   *
+   * @param witness the Secret of the CA, or that of the peers if there is none
+   * @param checked when that was last read
+   */
+  private record Known(
+      TlsIdentity identity,
+      Instant next,
+      Optional<Instant> end,
+      Optional<Secret> witness,
+      Instant checked) {
+
+    Known checkedAt(Instant now) {
+      return new Known(identity, next, end, witness, now);
+    }
+
+    Optional<Secret> ca(EtcdCluster cluster) {
+      return witness
+          .filter(secret -> Ownership.isOwned(cluster, secret))
+          .filter(
+              secret -> secret.getMetadata().getName().equals(CertificateUse.CA.secret(cluster)));
+    }
+  }
 
   private final ApiServer api;
   private final InstantSource clock;
   private final Duration overlap;
   private final Function<EtcdCluster, String> domains;
   private final Workload workload;
+  private final MemberTrust members;
   private final PresentedCertificates presented = new PresentedCertificates(this);
   private final Cache<ClusterRef, Known> clusters =
       CacheBuilder.newBuilder().expireAfterAccess(Duration.ofDays(1)).build();
@@ -67,6 +96,7 @@ public final class ClusterCertificates implements TlsIdentities {
     this.overlap = overlap;
     this.domains = domains;
     this.workload = new Fabric8Workload(client);
+    this.members = new MemberTrust(workload, clock);
   }
 
   /** The operator's own; empty before the first {@link #ensure} of the cluster. */
@@ -75,9 +105,39 @@ public final class ClusterCertificates implements TlsIdentities {
     return known(cluster).map(Known::identity);
   }
 
-  /** Whether {@link #ensure} should be called, though no object of the cluster has changed. */
+  /**
+   * Whether {@link #ensure} should be called, though no object of the cluster has changed. Reads
+   * one Secret if {@link #CHECK_CA} has passed.
+   */
   public boolean areDue(ClusterRef cluster) {
-    return known(cluster).filter(known -> !clock.instant().isBefore(known.next())).isPresent();
+    return known(cluster)
+        .filter(
+            known ->
+                !clock.instant().isBefore(known.next())
+                    || members.isDue(cluster)
+                    || caHasChanged(cluster, known))
+        .isPresent();
+  }
+
+  private boolean caHasChanged(ClusterRef cluster, Known known) {
+    Instant now = clock.instant();
+    if (now.isBefore(known.checked().plus(CHECK_CA))) {
+      return false;
+    }
+    boolean changed = known.witness().filter(this::hasChanged).isPresent();
+    if (!changed) {
+      clusters.put(cluster, known.checkedAt(now));
+    }
+    return changed;
+  }
+
+  /** If it cannot be read, the round says why. */
+  private boolean hasChanged(Secret before) {
+    ObjectMeta its = before.getMetadata();
+    return !ApiServer.fact(() -> api.find(Secret.class, its.getNamespace(), its.getName()))
+        .value()
+        .flatMap(now -> now.map(secret -> secret.getMetadata().getResourceVersion()))
+        .equals(Optional.of(its.getResourceVersion()));
   }
 
   /** When the first certificate of the cluster ends; empty if it has none. */
@@ -90,8 +150,8 @@ public final class ClusterCertificates implements TlsIdentities {
   }
 
   /**
-   * Creates missing certificates and renews those that are due. Does nothing for a cluster in plain
-   * text.
+   * Creates missing certificates, renews those that are due, and restarts members that refuse them.
+   * Does nothing for a cluster in plain text.
    *
    * @param accepted whether the manifest is. If not, a cluster without certificates gets none, and
    *     no CA is replaced
@@ -141,12 +201,24 @@ public final class ClusterCertificates implements TlsIdentities {
     TlsRound.Result result =
         round.asked().issuer().isPresent()
             ? new CertManagerIssuer(round).issue(round.asked().issuer().get())
-            : new OwnIssuer(round).issue(before);
+            : new OwnIssuer(round, known(cluster).flatMap(known -> known.ca(round.cluster())))
+                .issue(before);
+    Optional<Secret> witness =
+        result
+            .secrets()
+            .secret(CertificateUse.CA)
+            .or(() -> result.secrets().secret(CertificateUse.PEER));
     Instant next = result.due().stream().reduce(round.now().plus(LOOK_AGAIN), Comparators::min);
     // the adapter keeps its TLS contexts as long as it gets the same object
     Optional<TlsIdentity> operator = result.operator().equals(before) ? before : result.operator();
-    operator.ifPresent(own -> clusters.put(cluster, new Known(own, next, result.state().end())));
-    return result.state();
+    operator.ifPresent(
+        own ->
+            clusters.put(
+                cluster, new Known(own, next, result.state().end(), witness, round.now())));
+    return members
+        .repair(round, result.secrets())
+        .map(result.state()::saying)
+        .orElse(result.state());
   }
 
   private static Ensured answer(ClusterRef cluster, KubernetesClientException e) {

@@ -2,6 +2,7 @@ package dev.requorum.operator.certificates;
 
 import static java.util.Comparator.comparing;
 
+import com.google.common.collect.ImmutableSet;
 import dev.requorum.fabric8.objects.JsonPatch;
 import dev.requorum.jetcd.TlsIdentity;
 import dev.requorum.operator.api.EtcdCluster;
@@ -18,6 +19,7 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +40,8 @@ final class ClusterSecrets {
   private static final String TRUSTED = "ca.crt";
   private static final String CA_STEP_AT = "operator.etcd.io/ca-step-at";
 
+  private static final String DELETED_AT = "operator.etcd.io/deleted-at";
+
   private final TlsRound round;
   private final EtcdCluster cluster;
   private final Map<CertificateUse, Secret> live = new EnumMap<>(CertificateUse.class);
@@ -46,14 +50,18 @@ final class ClusterSecrets {
   /** More CAs whose clients are accepted; empty if the manifest names a Secret that has none. */
   private final Optional<String> bundle;
 
-  /** Reads the Secrets. Throws {@link NotWrittenException} if one has another owner. */
+  /**
+   * Reads the Secrets, and adopts those that have lost their owner. Throws {@link
+   * NotWrittenException} before that if one has another owner.
+   */
   ClusterSecrets(TlsRound round, List<CertificateUse> uses) {
     this.round = round;
     this.cluster = round.cluster();
     for (CertificateUse use : uses) {
       find(use.secret(cluster))
-          .ifPresent(found -> live.put(use, Ownership.requireOwned(cluster, found)));
+          .ifPresent(found -> live.put(use, Ownership.requireOwnedOrLeft(cluster, found)));
     }
+    live.replaceAll((use, found) -> round.api().adopt(found));
     this.bundle = round.asked().caBundleSecret().map(this::bundle).orElse(Optional.of(""));
   }
 
@@ -69,6 +77,22 @@ final class ClusterSecrets {
 
   boolean has(CertificateUse use) {
     return live.containsKey(use);
+  }
+
+  Optional<Secret> secret(CertificateUse use) {
+    return Optional.ofNullable(live.get(use));
+  }
+
+  /** Creates the deleted Secret of the CA again as it was, and notes that it was deleted. */
+  void putBackCa(Secret deleted) {
+    Instant now = round.now().truncatedTo(ChronoUnit.SECONDS); // as a certificate has its time
+    create(CertificateUse.CA, deleted.getData(), Map.of(DELETED_AT, now.toString()));
+  }
+
+  /** When the Secret of the CA was put back; empty if it never was. */
+  Optional<Instant> caDeletedAt() {
+    return secret(CertificateUse.CA)
+        .flatMap(ca -> Times.instant(ca.getMetadata().getAnnotations().get(DELETED_AT)));
   }
 
   /** What the Secret says, even if that is no certificate. */
@@ -91,6 +115,21 @@ final class ClusterSecrets {
 
   Set<X509Certificate> trusted(List<CertificateUse> by) {
     return X509.parse(by.stream().flatMap(use -> trusted(use).stream()));
+  }
+
+  /**
+   * The CAs of the certificates in use, while no Secret of a CA names them. Leaves out those that
+   * members accept only from clients.
+   */
+  Set<X509Certificate> trustedWithoutCa() {
+    Set<X509Certificate> others = trusted(List.of(CertificateUse.PEER, CertificateUse.CLIENT));
+    Set<X509Certificate> chain =
+        X509.parse(identity(CertificateUse.SERVER).map(TlsIdentity::certificate).stream());
+    return trusted(CertificateUse.MOUNTED).stream()
+        .filter(
+            ca ->
+                others.contains(ca) || chain.stream().anyMatch(one -> X509.signed(Set.of(ca), one)))
+        .collect(ImmutableSet.toImmutableSet());
   }
 
   private Optional<String> trusted(CertificateUse by) {
@@ -125,7 +164,8 @@ final class ClusterSecrets {
       return Optional.empty();
     }
     Map<String, String> annotations = secret.getMetadata().getAnnotations();
-    if (!use.secret(cluster).equals(annotations.get("cert-manager.io/certificate-name"))) {
+    if (!use.secret(cluster).equals(annotations.get("cert-manager.io/certificate-name"))
+        && !Ownership.isLeft(cluster, secret)) {
       throw new NotWrittenException(Ownership.nameRefused(secret));
     }
     if (secret.getMetadata().getOwnerReferences().isEmpty()) {
@@ -153,15 +193,21 @@ final class ClusterSecrets {
     Map<String, String> data = SecretText.encode(texts);
     Secret before = live.get(use);
     if (before == null) {
-      var wanted = new SecretBuilder().withType("kubernetes.io/tls").withData(data);
-      wanted.withMetadata(Ownership.metadata(cluster, use.secret(cluster)));
-      live.put(use, round.client().resource(wanted.build()).create());
+      create(use, data, Map.of());
     } else {
       var annotations = before.getMetadata().edit().addToAnnotations(notes).getAnnotations();
       JsonPatch patch =
           new JsonPatch().set("/data", data).set("/metadata/annotations", annotations);
       live.put(use, patch.applyTo(round.client(), before));
     }
+  }
+
+  private void create(
+      CertificateUse use, Map<String, String> data, Map<String, String> annotations) {
+    var metadata = Ownership.metadata(cluster, use.secret(cluster));
+    metadata.setAnnotations(annotations);
+    var wanted = new SecretBuilder().withType("kubernetes.io/tls").withData(data);
+    live.put(use, round.client().resource(wanted.withMetadata(metadata).build()).create());
   }
 
   /** Reports that all Secrets have these CAs. {@code progress} says how far a CA is replaced. */

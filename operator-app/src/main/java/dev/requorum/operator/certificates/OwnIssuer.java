@@ -4,6 +4,7 @@ import dev.requorum.core.trust.CaReplacement;
 import dev.requorum.core.trust.OwnCa;
 import dev.requorum.jetcd.TlsIdentity;
 import dev.requorum.operator.objects.Ensured;
+import io.fabric8.kubernetes.api.model.Secret;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -12,10 +13,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Signs the certificates of a cluster with a CA of its own, for {@code provider: auto}.
  * Certificates that etcd-operator made count as those of a CA whose key is lost.
+ *
+ * <p>Deleting the Secret of the CA counts as asking for a new CA.
  */
 final class OwnIssuer {
 
@@ -28,7 +32,11 @@ final class OwnIssuer {
   private final List<Instant> due = new ArrayList<>();
   private Optional<KeyedCertificate> signer;
 
-  OwnIssuer(TlsRound round) {
+  /**
+   * @param formerCa the Secret of the CA as this process saw it last. It is put back if it was
+   *     deleted, so that no connection fails while the CA is replaced
+   */
+  OwnIssuer(TlsRound round, Optional<Secret> formerCa) {
     this.round = round;
     this.secrets =
         new ClusterSecrets(
@@ -39,7 +47,15 @@ final class OwnIssuer {
                 CertificateUse.PEER,
                 CertificateUse.CLIENT));
     this.inUse = List.copyOf(secrets.certificates().values());
+    formerCa
+        .filter(former -> !secrets.has(CertificateUse.CA) && hasSigned(former))
+        .ifPresent(secrets::putBackCa);
     this.signer = secrets.keyed(CertificateUse.CA, ClusterSecrets.TLS);
+  }
+
+  private boolean hasSigned(Secret ca) {
+    var cas = Set.copyOf(X509.parse(ClusterSecrets.read(ca, ClusterSecrets.TLS).trusted()));
+    return inUse.stream().allMatch(one -> X509.signed(cas, one));
   }
 
   /**
@@ -50,12 +66,13 @@ final class OwnIssuer {
   TlsRound.Result issue(Optional<TlsIdentity> operator) {
     OwnCa.Stored stored = stored();
     Set<X509Certificate> trusted =
-        secrets.trusted(
-            stored.hasCa() && !stored.ca() ? CertificateUse.MOUNTED : List.of(CertificateUse.CA));
+        stored.hasCa() && !stored.ca()
+            ? secrets.trustedWithoutCa()
+            : secrets.trusted(List.of(CertificateUse.CA));
     Optional<KeyedCertificate> next = secrets.keyed(CertificateUse.CA, NEXT);
     OwnCa.Step step = view(stored, trusted, next).decide();
     if (step == OwnCa.Step.WAIT) {
-      return TlsRound.Result.NO_CERTIFICATES;
+      return round.withoutCertificates(secrets);
     } else if (step == OwnCa.Step.CREATE_FIRST) {
       signer = Optional.of(newCa());
     } else if (step == OwnCa.Step.BEGIN_REPLACEMENT) {
@@ -63,7 +80,7 @@ final class OwnIssuer {
     }
     if (signer.isEmpty() && next.isEmpty()) {
       CertificateState asTheyAre = secrets.report(new Ensured.Done(), Optional.empty(), "");
-      return new TlsRound.Result(asTheyAre, operator(operator, trusted), List.of());
+      return new TlsRound.Result(asTheyAre, operator(operator, trusted), List.of(), secrets);
     }
     CaReplacement<X509Certificate> state = advance(trusted, next, step);
     for (CertificateUse use : CertificateUse.MOUNTED) {
@@ -74,7 +91,7 @@ final class OwnIssuer {
       }
     }
     CertificateState handedOut = secrets.handedOut(state.trusted(), progress(state));
-    return new TlsRound.Result(handedOut, operator(operator, state.trusted()), due);
+    return new TlsRound.Result(handedOut, operator(operator, state.trusted()), due, secrets);
   }
 
   private KeyedCertificate newCa() {
@@ -99,8 +116,29 @@ final class OwnIssuer {
         trusted.size(),
         next.isPresent(),
         ca.map(KeyedCertificate::created),
-        round.asked().newCaSince(),
+        Stream.of(round.asked().newCaSince(), caDeletedAt())
+            .flatMap(Optional::stream)
+            .filter(at -> !at.isAfter(round.now()))
+            .max(Instant::compareTo),
         ca.map(List::of).orElse(inUse).stream().map(X509::renewal).toList());
+  }
+
+  private Optional<Instant> caDeletedAt() {
+    return secrets.has(CertificateUse.CA)
+        ? secrets.caDeletedAt()
+        : Optional.of(round.now()).filter(any -> missesCa());
+  }
+
+  /**
+   * Whether the members have their trust from this operator, or need a certificate that is missing.
+   */
+  private boolean missesCa() {
+    return CertificateUse.MOUNTED.stream().allMatch(secrets::has)
+        ? round
+            .namedTrust()
+            .filter(named -> secrets.storedTrustId().equals(Optional.of(named)))
+            .isPresent()
+        : round.hasMembers();
   }
 
   /** Stores each step in the Secret of the CA, before any other Secret shows it. */
@@ -133,21 +171,26 @@ final class OwnIssuer {
     return state;
   }
 
-  /** The same certificate if it is still good, or if no CA can sign another. */
+  /**
+   * The same certificate if it is still good, or if no CA can sign another. Without the key of the
+   * CA, the next one signs what is missing.
+   */
   private Optional<TlsIdentity> renewed(CertificateUse use, Optional<TlsIdentity> has) {
     Optional<X509Certificate> readable =
         has.flatMap(KeyedCertificate::parse).map(KeyedCertificate::certificate);
-    if (signer.isEmpty()) {
+    KeyedCertificate ca = signer.or(() -> secrets.keyed(CertificateUse.CA, NEXT)).orElse(null);
+    boolean isOfCa =
+        ca != null
+            && readable.filter(one -> X509.signed(Set.of(ca.certificate()), one)).isPresent();
+    if (ca == null || (signer.isEmpty() && readable.isPresent() && !isOfCa)) {
       return readable.isPresent() ? has : Optional.empty();
     }
     CertificateProfile profile = CertificateProfile.of(use, round);
-    if (readable.isPresent()
-        && X509.signed(Set.of(signer.get().certificate()), readable.get())
-        && profile.isMetBy(readable.get(), round.now())) {
-      due.add(profile.due(readable.get()));
+    if (isOfCa && profile.isMetBy(readable.orElseThrow(), round.now())) {
+      due.add(profile.due(readable.orElseThrow()));
       return has;
     }
-    KeyedCertificate made = signer.get().issue(profile, round.now());
+    KeyedCertificate made = ca.issue(profile, round.now());
     due.add(profile.due(made.certificate()));
     return Optional.of(made.pem());
   }

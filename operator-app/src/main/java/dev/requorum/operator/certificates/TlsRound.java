@@ -8,6 +8,7 @@ import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.objects.ClusterApi;
 import dev.requorum.operator.objects.Ensured;
 import dev.requorum.operator.objects.EtcdStatefulSet;
+import dev.requorum.operator.objects.Ownership;
 import dev.requorum.operator.spec.TlsAsked;
 import dev.requorum.ports.kubernetes.Serving;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -32,11 +33,21 @@ record TlsRound(
    *
    * @param operator the operator's own certificate
    * @param due times at which the issuer has something to do
+   * @param secrets as they are now
    */
-  record Result(CertificateState state, Optional<TlsIdentity> operator, List<Instant> due) {
+  record Result(
+      CertificateState state,
+      Optional<TlsIdentity> operator,
+      List<Instant> due,
+      ClusterSecrets secrets) {}
 
-    static final Result NO_CERTIFICATES =
-        new Result(CertificateState.only(new Ensured.Done()), Optional.empty(), List.of());
+  /** For a cluster that has no Secrets, and gets none while it is paused or refused. */
+  Result withoutCertificates(ClusterSecrets secrets) {
+    CertificateState state =
+        namedTrust().isPresent()
+            ? CertificateState.deleted()
+            : CertificateState.only(new Ensured.Done());
+    return new Result(state, Optional.empty(), List.of(), secrets);
   }
 
   KubernetesClient client() {
@@ -75,7 +86,15 @@ record TlsRound(
         pem -> X509.parse(pem).stream().anyMatch(isNew));
   }
 
-  private Optional<String> namedTrust() {
+  /** Whether the cluster has a StatefulSet of its own. */
+  boolean hasMembers() {
+    return api.statefulSet().filter(live -> Ownership.isOwned(cluster(), live)).isPresent();
+  }
+
+  /**
+   * Identifies the CAs that the members were told to trust; empty if this operator gave them none.
+   */
+  Optional<String> namedTrust() {
     return api.statefulSet().flatMap(live -> StatefulSets.annotation(live, EtcdStatefulSet.TRUST));
   }
 }

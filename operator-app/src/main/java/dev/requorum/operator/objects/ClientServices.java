@@ -167,6 +167,7 @@ public final class ClientServices {
         .withAnnotations(asked.annotations)
         .withLabels(asked.labels)
         .addToLabels(Ownership.selector(cluster))
+        .addToLabels(Ownership.origin(cluster))
         .addToLabels(LABEL, "true")
         .endMetadata()
         .withNewSpec()

@@ -16,11 +16,11 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.dsl.Resource;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -53,7 +53,7 @@ public record ClusterApi(ApiServer server, EtcdCluster cluster) {
     return pods(Owners.describe(live), live.getSpec().getSelector());
   }
 
-  private List<Pod> pods(String owner, LabelSelector selector) {
+  List<Pod> pods(String owner, LabelSelector selector) {
     var pods = server.client().pods().inNamespace(cluster.namespace()).withLabelSelector(selector);
     return server.call("list the pods of " + owner, pods::list).getItems();
   }
@@ -92,15 +92,42 @@ public record ClusterApi(ApiServer server, EtcdCluster cluster) {
     return NotWrittenException.write(live, () -> patch.applyTo(server.client(), live));
   }
 
-  /** Restores a lost owner reference, and returns the object as it is then. */
+  /**
+   * Restores a lost owner reference and the labels that tell whose the object is. Returns the
+   * object as it is then.
+   */
   public <T extends HasMetadata> T adopt(T live) {
-    if (Ownership.isOwned(cluster, live)) {
-      return live;
+    JsonPatch patch = adoption(live);
+    try {
+      return patch.isEmpty() ? live : patch(live, patch);
+    } catch (NotWrittenException e) {
+      // the garbage collector may have been quicker
+      throw find(live).isPresent() ? e : new NotWrittenException(new Ensured.Overtaken());
     }
-    var owners = new ArrayList<>(live.getMetadata().getOwnerReferences());
-    owners.removeIf(owner -> owner.getUid().equals(cluster.uid()));
-    owners.add(Owners.controlledBy(cluster));
-    return patch(live, new JsonPatch().set("/metadata/ownerReferences", owners));
+  }
+
+  /** The patch of {@link #adopt}; empty if the object lacks nothing. */
+  public JsonPatch adoption(HasMetadata live) {
+    JsonPatch patch = new JsonPatch();
+    if (!Ownership.isOwned(cluster, live)) {
+      requireCluster();
+      patch.set("/metadata/ownerReferences", Ownership.ownersWith(cluster, live));
+    }
+    Map<String, String> labels = new TreeMap<>(live.getMetadata().getLabels());
+    labels.putAll(Ownership.origin(cluster));
+    if (!labels.equals(live.getMetadata().getLabels())) {
+      patch.set("/metadata/labels", labels);
+    }
+    return patch;
+  }
+
+  /** Kubernetes would delete an object that is given to an owner that was deleted meanwhile. */
+  private void requireCluster() {
+    if (find(EtcdCluster.class, cluster.name())
+        .filter(now -> now.uid().equals(cluster.uid()) && !now.isMarkedForDeletion())
+        .isEmpty()) {
+      throw new NotWrittenException(new Ensured.Overtaken());
+    }
   }
 
   /** Deletes the pod that was read, and none that has taken its name since. */

@@ -85,7 +85,8 @@ public final class ClusterObjects {
   public Ensured ensure(ClusterRequest request, RecoveryRecord record, BooleanSupplier waits) {
     ClusterApi api = api(request.cluster());
     SupportingObjects wanted = new SupportingObjects(request.cluster());
-    LiveObjects live = read(api, find(api, wanted.service()));
+    LiveObjects live =
+        read(api, find(api, wanted.service())).withoutLeftovers(api, Bootstrap.hasLived(record));
     boolean hasSet = live.statefulSet().isPresent();
     Map<Integer, PersistentVolumeClaim> claims =
         hasSet && live.state().isPresent() ? Map.of() : api.claims();
@@ -134,7 +135,9 @@ public final class ClusterObjects {
     ClusterApi api = api(cluster);
     try {
       for (HasMetadata budget : new SupportingObjects(cluster).budgets(turn)) {
-        Optional<HasMetadata> live = find(api, budget);
+        Optional<HasMetadata> live =
+            find(api, budget)
+                .map(found -> Ownership.isLeft(cluster, found) ? api.adopt(found) : found);
         if (live.isPresent() && !Ownership.isOwned(cluster, live.get())) {
           return Optional.of(new Refusal(Reason.ACT_REFUSED, Ownership.nameTaken(live.get())));
         }

@@ -91,7 +91,9 @@ public final class NetworkPolicies {
     }
     MemberNetworkPolicy policy = new MemberNetworkPolicy(api.cluster());
     Optional<NetworkPolicy> live = api.find(NetworkPolicy.class, policy.name());
-    if (live.isPresent() && !policy.isOurs(live.get())) {
+    if (live.isPresent()
+        && !policy.isOurs(live.get())
+        && !Ownership.isLeft(api.cluster(), live.get())) {
       throw new NotWrittenException(Ownership.nameRefused(live.get()));
     }
     NetworkPolicy wanted = policy.build(asked, operatorNamespace.get());

@@ -68,11 +68,15 @@ record StatefulSetRenewal(ClusterApi api) {
     delete(marked, false);
   }
 
-  /** The StatefulSet to create, if the last one was deleted for it. */
+  /**
+   * The StatefulSet to create, if the last one was deleted for it. A restored state may name that
+   * of a former cluster.
+   */
   Optional<StatefulSet> next() {
     return api.state()
         .map(state -> state.getMetadata().getAnnotations().get(NEXT))
-        .map(json -> Serialization.unmarshal(json, StatefulSet.class));
+        .map(json -> Serialization.unmarshal(json, StatefulSet.class))
+        .filter(next -> Ownership.isOwned(api.cluster(), next));
   }
 
   /** Forgets the StatefulSet that was to be created, once it is there. Returns it as it is then. */

@@ -228,7 +228,7 @@ class CaReplacementTest extends CertificatesFixture {
     ClusterApi api = new ClusterApi(new ApiServer(operator), cluster);
     TlsRound round = new TlsRound(api, asked, "cluster.local", accepted, now, members());
     return issued.isEmpty()
-        ? new OwnIssuer(round).issue(Optional.empty()).state()
+        ? new OwnIssuer(round, Optional.empty()).issue(Optional.empty()).state()
         : new CertManagerIssuer(round).handOut(issued).state();
   }
 

@@ -55,6 +55,7 @@ abstract class CertificatesFixture extends ObjectsFixture {
     Secret secret = new SecretBuilder().withMetadata(Ownership.metadata(cluster, name)).build();
     if (!owned) {
       secret.getMetadata().setOwnerReferences(List.of());
+      secret.getMetadata().setLabels(Ownership.selector(cluster));
     }
     secret.setStringData(
         Map.of("tls.crt", pem.certificate(), "tls.key", pem.key(), "ca.crt", pem.certificate()));

@@ -104,6 +104,31 @@ class EtcdOverTlsTest extends ServedCertificatesContract {
     assertThat(ask(CA, DEMO, clientUrl).status().why()).isEmpty();
   }
 
+  @Test
+  @DisplayName(
+      "shows at both ports whether it shares a CA with a client. An expired certificate shows nothing")
+  void sharesCa() throws IOException {
+    Instant now = Instant.now();
+    TlsIdentity own = issue(CA, CertificateUse.PEER, now);
+    var trustsAnother = new TlsIdentity(own.certificate(), own.key(), OTHER_CA.pem().certificate());
+    for (URI url : List.of(clientUrl, peerUrl)) {
+      assertThat(sharesCa(own, url)).contains(true);
+      assertThat(sharesCa(issue(OTHER_CA, CertificateUse.PEER, now), url)).contains(false);
+      assertThat(sharesCa(trustsAnother, url)).contains(false);
+      assertThat(sharesCa(issue(CA, CertificateUse.PEER, now.minus(Duration.ofDays(366))), url))
+          .isEmpty();
+    }
+    assertThat(sharesCa(own, absentMember().clientUrl())).isEmpty();
+    write(CertificateUse.SERVER, now.minus(Duration.ofDays(366)));
+    Optional<Boolean> expired = sharesCa(issue(CA, CertificateUse.PEER, now), clientUrl);
+    write(CertificateUse.SERVER, now);
+    assertThat(expired).isEmpty();
+  }
+
+  private Optional<Boolean> sharesCa(TlsIdentity identity, URI url) {
+    return new PresentedCertificates(any -> Optional.of(identity)).sharesCa(member(), url).value();
+  }
+
   @Override
   protected ServedCertificates served() {
     Optional<TlsIdentity> identity = Optional.of(issue(CA, CertificateUse.OPERATOR, Instant.now()));

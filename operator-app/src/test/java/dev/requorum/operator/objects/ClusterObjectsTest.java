@@ -128,6 +128,9 @@ class ClusterObjectsTest extends ObjectsFixture {
   void orphans() {
     ensure(NEW);
     existing().forEach(one -> edit(one, live -> live.getMetadata().setOwnerReferences(List.of())));
+    existing()
+        .forEach(
+            one -> edit(one, live -> live.getMetadata().getLabels().remove(Ownership.CLUSTER)));
     refusal(Reason.NAME_TAKEN, ensure(NEW));
 
     edit(state(), live -> live.getMetadata().getLabels().remove(Ownership.CONTROLLER));

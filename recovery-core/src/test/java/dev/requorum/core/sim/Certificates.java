@@ -1,8 +1,12 @@
 package dev.requorum.core.sim;
 
 import dev.requorum.core.trust.CaReplacement;
+import dev.requorum.core.trust.TrustRepair;
+import dev.requorum.ports.Fact;
 import dev.requorum.ports.etcd.MemberEndpoint;
 import dev.requorum.ports.etcd.ServedCertificates;
+import dev.requorum.ports.kubernetes.Serving;
+import dev.requorum.ports.kubernetes.Workload;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -10,6 +14,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * The CAs of a cluster, which are numbers: in its Secrets, in the files of its pods, and in its
@@ -43,10 +48,58 @@ final class Certificates implements ServedCertificates {
   /** Empty until the owner asks for a new CA. */
   Optional<Instant> askedSince = Optional.empty();
 
+  /** The oldest CA since the Secrets were last made anew. */
+  private int first;
+
+  private boolean deleted;
+
   private final World world;
 
   Certificates(World world) {
     this.world = world;
+  }
+
+  /** Somebody deletes all Secrets, and no operator remembers the CA. Only if all serve over TLS. */
+  void delete() {
+    if (world.kube.template.serving() != Serving.TLS
+        || world.kube.pods.values().stream()
+            .anyMatch(pod -> pod.template.serving() != Serving.TLS)) {
+      return;
+    }
+    deleted = true;
+    askedSince = askedSince.or(() -> Optional.of(Instant.EPOCH));
+  }
+
+  /** Makes deleted Secrets anew, and restarts the members that do not trust their CA. */
+  void repair(Workload workload, OperatorProcess operator, Instant now) {
+    if (deleted) {
+      deleted = false;
+      first = Collections.max(stored.newest()) + 1;
+      createdAt = now;
+      stored = CaReplacement.signedBy(first, List.of(now), Set.of(first));
+      handOut();
+    }
+    if (first > 0) {
+      Function<MemberEndpoint, Fact<Boolean>> accepts =
+          member ->
+              at(member.clientUrl())
+                  .filter(one -> world.net.talk(operator.place, one.machine.place))
+                  .map(one -> Fact.known(acceptsOperator(one)))
+                  .orElse(Fact.unknown("no answer"));
+      new TrustRepair(World.CLUSTER, workload, accepts)
+          .advance(createdAt, true)
+          .toRestart()
+          .forEach(pod -> world.report.count("members restarted for a new CA"));
+    }
+  }
+
+  boolean acceptsOperator(Etcd member) {
+    return Collections.max(member.trusted) >= first;
+  }
+
+  /** Members keep their connections when the Secrets are made anew, until one of them restarts. */
+  boolean connects(Etcd one, Etcd other) {
+    return first == 0 || !Collections.disjoint(one.trusted, other.trusted);
   }
 
   /** Writes the members' Secrets, and has the pods restarted if they are to trust other CAs. */
@@ -60,10 +113,12 @@ final class Certificates implements ServedCertificates {
   }
 
   boolean isSettled() {
-    return !stored.isUnderWay() && named.equals(stored.trusted());
+    return !deleted && !stored.isUnderWay() && named.equals(stored.trusted());
   }
 
-  /** Updates the files of some pods, and checks that all members accept each other. */
+  /**
+   * Updates the files of some pods, and checks that all members of these Secrets accept each other.
+   */
   void second() {
     List<Etcd> members = world.running().filter(one -> world.kube.has(one.pod)).toList();
     for (Etcd one : members) {
@@ -72,8 +127,9 @@ final class Certificates implements ServedCertificates {
         one.pod.files = Optional.of(handedOut);
       }
     }
-    for (Etcd one : members) {
-      for (Etcd other : members) {
+    List<Etcd> current = members.stream().filter(this::acceptsOperator).toList();
+    for (Etcd one : current) {
+      for (Etcd other : current) {
         world.forbid(
             !one.trusted.contains(signer(other)),
             "%s does not trust the certificate of %s",
@@ -90,10 +146,13 @@ final class Certificates implements ServedCertificates {
   /** The certificate of a member is the number of its CA. */
   @Override
   public Optional<String> certificate(MemberEndpoint member, URI url) {
+    return at(url).map(one -> "" + signer(one));
+  }
+
+  private Optional<Etcd> at(URI url) {
     return world
         .running()
         .filter(one -> one.pod.ip.equals(url.getHost()) && !one.hangs)
-        .findFirst()
-        .map(one -> "" + signer(one));
+        .findFirst();
   }
 }

@@ -55,7 +55,7 @@ record EtcdPorts(World world, OperatorProcess operator)
 
   private MemberAnswer answer(MemberEndpoint endpoint) {
     Optional<Etcd> listening = listening(endpoint);
-    boolean expired = listening.isPresent() && world.etcd.expired;
+    boolean expired = listening.filter(this::refusesHandshake).isPresent();
     if (listening.isPresent() && listening.get().answersClients() && !expired) {
       Etcd one = listening.get();
       Fact<List<Member>> list =
@@ -257,7 +257,11 @@ record EtcdPorts(World world, OperatorProcess operator)
   private Stream<Etcd> answering(List<MemberEndpoint> endpoints) {
     return endpoints.stream()
         .flatMap(endpoint -> listening(endpoint).stream())
-        .filter(one -> one.answersClients() && !world.etcd.expired);
+        .filter(one -> one.answersClients() && !refusesHandshake(one));
+  }
+
+  private boolean refusesHandshake(Etcd member) {
+    return world.etcd.expired || !world.certificates.acceptsOperator(member);
   }
 
   private Etcd leader(List<MemberEndpoint> endpoints, String what) {

@@ -161,6 +161,9 @@ record Event(Kind kind, int a, int b, int c) {
             w.operator(e.a).stepUntil(() -> w.running().anyMatch(one -> one.defragmenting > 0))),
     NEW_CA(
         "the owner asks for a new CA", (w, e) -> w.certificates.askedSince = Optional.of(w.now())),
+    DELETE_CA(
+        "somebody deletes the Secrets with all certificates, if members serve over TLS",
+        (w, e) -> w.certificates.delete()),
     READ_DISKS("the operator reads disks, and compares hashes", (w, e) -> w.readsDisks = true),
     DAMAGE_DATABASE(
         "the database of member %d is damaged",

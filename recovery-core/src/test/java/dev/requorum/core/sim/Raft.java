@@ -53,7 +53,11 @@ record Raft(World world, SplittableRandom chance) {
   boolean talk(Etcd one, Etcd other) {
     boolean shunned =
         one.data.removed.contains(other.data.id) || other.data.removed.contains(one.data.id);
-    return one == other || (connected(one, other) && !world.etcd.expired && !shunned);
+    return one == other
+        || (connected(one, other)
+            && !world.etcd.expired
+            && world.certificates.connects(one, other)
+            && !shunned);
   }
 
   /** Includes itself, if it votes. */

@@ -68,6 +68,15 @@ final class StoryGenerator {
       int calm = restore.onceIn(2) ? story.events().size() : Math.min(story.events().size(), 12);
       story.events().addAll(restore.below(calm + 1), restore.events());
     }
+    StoryBuilder tls =
+        new StoryBuilder(
+            new SplittableRandom(Long.rotateLeft(~seed, 53)), story.setup(), new ArrayList<>());
+    if (tls.onceIn(12)) {
+      tls.event(Kind.SECURE);
+      tls.turns(20 * story.setup().size(), 0);
+      story.events().add(tls.below(story.events().size() + 1), Event.of(Kind.DELETE_CA));
+      story.events().addAll(0, tls.events());
+    }
     return new Story(seed, story.setup(), story.events());
   }
 

@@ -66,8 +66,11 @@ final class Upkeep {
     if (cas.askedSince.isEmpty() || !operator.reachesApiServer()) {
       return;
     }
-    CaReplacement<Integer> before = cas.stored;
     Instant now = clock.instant();
+    Interceptor current = call -> call.isAct() ? call.proceed() : world.kube.view();
+    Workload workload = current.wrap(Workload.class, new KubePorts(world, world.kube, operator));
+    cas.repair(workload, operator, now);
+    CaReplacement<Integer> before = cas.stored;
     OwnCa ca =
         new OwnCa(
             now,
@@ -83,13 +86,8 @@ final class Upkeep {
       before = CaReplacement.awaiting(Collections.max(before.newest()) + 1, now, before.trusted());
     }
     String newest = "" + Collections.max(before.newest());
-    Interceptor current = call -> world.kube.view();
-    CaEngine engine =
-        new CaEngine(
-            World.CLUSTER,
-            current.wrap(Workload.class, new KubePorts(world, world.kube, operator)),
-            cas,
-            Certificates.OVERLAP);
+
+    CaEngine engine = new CaEngine(World.CLUSTER, workload, cas, Certificates.OVERLAP);
     CaReplacement<Integer> next = engine.advance(before, now, cas.named::equals, newest::equals);
     if (!next.equals(cas.stored)) {
       world.report.count(

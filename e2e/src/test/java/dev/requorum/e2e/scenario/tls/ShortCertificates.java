@@ -1,10 +1,12 @@
 package dev.requorum.e2e.scenario.tls;
 
 import dev.requorum.e2e.fixture.TestCluster;
+import io.fabric8.kubernetes.api.model.Secret;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.Date;
@@ -18,17 +20,27 @@ import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
-/** Replaces the certificates of a cluster by others that say the same, and expire soon. */
-record ShortCertificates(TestCluster cluster) {
+/**
+ * Replaces the certificates of a cluster by others that say the same, but end at another time.
+ *
+ * @param authority the Secret of the CA that signs them
+ */
+record ShortCertificates(TestCluster cluster, Secret authority) {
+
+  ShortCertificates(TestCluster cluster) {
+    this(cluster, cluster.certificate("ca").require());
+  }
+
+  /** They began a year before that. */
   void expireAt(Instant end) throws IOException, OperatorCreationException {
-    var ca = new JcaPEMKeyConverter().getPrivateKey((PrivateKeyInfo) read("ca", "tls.key"));
+    var ca = new JcaPEMKeyConverter().getPrivateKey((PrivateKeyInfo) read(authority, "tls.key"));
     for (String use : List.of("server", "peer", "client")) {
-      var old = (X509CertificateHolder) read(use, "tls.crt");
+      var old = (X509CertificateHolder) read(cluster.certificate(use).require(), "tls.crt");
       var shorter =
           new X509v3CertificateBuilder(
               old.getIssuer(),
               old.getSerialNumber(),
-              old.getNotBefore(),
+              Date.from(end.minus(Duration.ofDays(365))),
               Date.from(end),
               old.getSubject(),
               old.getSubjectPublicKeyInfo());
@@ -45,8 +57,8 @@ record ShortCertificates(TestCluster cluster) {
     }
   }
 
-  private Object read(String use, String key) throws IOException {
-    byte[] pem = Base64.getDecoder().decode(cluster.certificate(use).require().getData().get(key));
+  private static Object read(Secret secret, String key) throws IOException {
+    byte[] pem = Base64.getDecoder().decode(secret.getData().get(key));
     return new PEMParser(new StringReader(new String(pem, StandardCharsets.UTF_8))).readObject();
   }
 }

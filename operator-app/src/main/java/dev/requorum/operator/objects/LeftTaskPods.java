@@ -1,0 +1,42 @@
+package dev.requorum.operator.objects;
+
+import com.google.common.collect.Maps;
+import dev.requorum.fabric8.Fabric8Restoration;
+import dev.requorum.fabric8.task.TaskPod;
+import dev.requorum.ports.task.TaskCommands;
+import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.LabelSelectorRequirement;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * The pods of a former cluster's tasks, which a restore of the namespace has brought back without
+ * owners. They follow that cluster's orders, have no data, and take names that this one needs.
+ */
+record LeftTaskPods(ClusterApi api) {
+
+  private static final List<String> TASKS =
+      List.of("backup", "log", "restore-check", "disk", TaskCommands.CHECK_DATA);
+
+  private static final String COMPONENT = "app.kubernetes.io/component";
+
+  void delete() {
+    String cluster = api.cluster().name();
+    Map<String, String> ofAnyTask =
+        Maps.filterKeys(TaskPod.labels("", cluster), key -> !key.equals(COMPONENT));
+    Stream.of(
+            new LabelSelector(
+                List.of(new LabelSelectorRequirement(COMPONENT, "In", TASKS)), ofAnyTask),
+            new LabelSelector(List.of(), Map.of(Fabric8Restoration.LABEL, cluster)))
+        .flatMap(selector -> api.pods(cluster, selector).stream())
+        .filter(this::isLeft)
+        .forEach(api::deleteIfUnchanged);
+  }
+
+  private boolean isLeft(Pod pod) {
+    return pod.getMetadata().getOwnerReferences().isEmpty()
+        && pod.getMetadata().getName().startsWith(api.cluster().name() + "-");
+  }
+}
