@@ -33,7 +33,7 @@ on_a_cluster = scripts/on-cluster $(PLAIN_JAVA) $(RUN)
 fleet = REQUORUM_BIN="$$(cat $(BIN_FILE))" scripts/bench fleet scripts/fleet $(FLEET) $(FLEET_NODES) $(FLEET_SECONDS)
 
 .PHONY: help demo picture test bench bench-fleet bench-log binaries package ready image format lint clean tools world-tools cluster cluster-down cluster-tools e2e
-.PHONY: release install-library assurance scenarios ipv6 recipes sim sim-mutants histories chaos crashpoints upgrades smallest mutation coverage api
+.PHONY: release install-library assurance scenarios ipv6 recipes sim sim-mutants disks histories chaos crashpoints upgrades smallest mutation coverage api
 
 help:
 	@echo 'make demo           a real cluster loses its quorum and comes back'
@@ -67,12 +67,13 @@ help:
 	@echo 'make recipes        Go clients, Patroni and a kube-apiserver through recoveries (docs/recipes.md). Needs what make cluster needs'
 	@echo 'make sim            10,000 simulated stories of failures. SEED=n tells one of them, SEEDS= and SEED_FROM= choose others'
 	@echo 'make sim-mutants    plants mistakes, and counts the stories until the simulator finds them'
+	@echo 'make disks          compares the disk reader with real etcd on damaged files. CASES=2000 for each version, SEED=n is the first'
 	@echo 'make histories      checks what clients see during a recovery. N=20 sets how many, SEED=1 the first, AT_ONCE=2, KEEP=1. Needs Go'
 	@echo 'make chaos          random faults for MINUTES=10. SEED=n repeats a round'
 	@echo 'make crashpoints    the operator dies at every call. CRASH_EACH=1, CRASH_LANES=2, CRASH_KIND=Backup, CRASH_POINTS="workload.arm"'
 	@echo 'make upgrades       the operator is upgraded in each step of a recovery. UPGRADE_FROM=commit and UPGRADE_IN=Restore/Fence choose'
 	@echo 'make mutation       small changes of recovery-core that a test must notice. CLASSES=dev.requorum.core.internal.growth.* limits them'
-	@echo 'make api            compares the API of the libraries with that of the first release. API_OF=commit names another'
+	@echo 'make api            compares the API of the libraries with those of earlier releases. API_OF=commit names another'
 	@echo 'make coverage       the branches of recovery-core that tests run through'
 
 tools:
@@ -183,6 +184,7 @@ test: world-tools
 scenarios: world-tools binaries
 	@for program in age azurite fake-gcs-server garage prometheus helm docker-registry health; do e2e/binaries/ensure.sh $$program >/dev/null || true; done
 	@e2e/binaries/ensure.sh --for cluster kubectl >/dev/null || true
+	@e2e/binaries/ensure.sh --for versions etcd etcdctl etcdutl >/dev/null || true
 	@scripts/example all
 	@REQUORUM_BIN="$$(cat $(BIN_FILE))" scripts/maven target/scenarios.log test -pl e2e -am -Dspotless.check.skip \
 	  '-Dscenario.groups=assurance | rule-off | prerequisite' '-Dtest=**/e2e/**/*Test' -Dsurefire.failIfNoSpecifiedTests=false
@@ -216,16 +218,19 @@ mutation: tools
 	@scripts/maven target/mutation.log process-test-classes -Pmutation -pl recovery-core -am $(if $(CLASSES),'-Dmutated.classes=$(CLASSES)')
 	@$(if $(CLASSES),scripts/mutants --list,scripts/mutants)
 
-API_OF ?= 20269f0
+API_OF ?= 20269f0 264cc784
 
 api: tools package
-	@scripts/api-check $(API_OF)
+	@for release in $(API_OF); do scripts/api-check $$release || exit; done
 
 assurance:
 	@scripts/assurance
 
 sim: tools
 	@scripts/sim stories
+
+disks: tools
+	@scripts/disks
 
 sim-mutants: tools
 	@scripts/sim mutants

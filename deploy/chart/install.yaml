@@ -271,6 +271,13 @@ spec:
                       type: object
                     maxItems: 1000
                     type: array
+                  rootPasswordSecret:
+                    description: A Secret with the password of etcd's user root in
+                      the key password. The operator logs in with it where members
+                      refuse it, because authentication was turned on by hand.
+                    maxLength: 253
+                    minLength: 1
+                    type: string
                 type: object
               backup:
                 description: Backups of the data, each proven by restoring it.
@@ -4100,7 +4107,9 @@ spec:
                           type: string
                         type: array
                       times:
-                        description: How many comparisons in a row had this result.
+                        description: How many comparisons in a row had this result;
+                          0 if the voters were not compared since they started on
+                          former data.
                         type: integer
                       voters:
                         description: The ids of the voters that were compared.
@@ -4571,6 +4580,10 @@ spec:
                           on each one's volume. Not there while it is the volume's
                           own top, as it is until a restore.
                         type: string
+                      diverged:
+                        description: True if the members were read from volumes of
+                          different moments. None of them starts before a rebuild.
+                        type: boolean
                       members:
                         description: The members, sorted by id.
                         items:

@@ -20,6 +20,7 @@ secrets:
   - podTemplate.spec.volumes[].projected.sources[].secret.name
   - tls.providerCfg.autoCfg.caBundleSecret
   - tls.providerCfg.certManagerCfg.caBundleSecret
+  - auth.rootPasswordSecret
   - bootstrap.etcd.secretRef.name
   - backup.encryption.secretRef.name
   - bootstrap.backup.encryption.secretRef.name

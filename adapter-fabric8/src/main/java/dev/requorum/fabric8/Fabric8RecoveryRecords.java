@@ -15,8 +15,15 @@ import dev.requorum.ports.record.UnreadableRecord;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stores the record in {@code status.recovery} of the EtcdCluster, and writes nothing else. Its
@@ -29,7 +36,13 @@ public final class Fabric8RecoveryRecords implements RecoveryRecords {
   /** At the end of a version: a patch has to add {@code status} first. */
   private static final String WITHOUT_STATUS = " without status";
 
+  private static final PatchContext DRY_RUN =
+      new PatchContext.Builder().withPatchType(PatchType.JSON).withDryRun(List.of("All")).build();
+
   private final ApiServer api;
+
+  /** The paths of the fields that the API server is known to keep. */
+  private final Set<String> keptFields = ConcurrentHashMap.newKeySet();
 
   public Fabric8RecoveryRecords(KubernetesClient client) {
     this.api = new ApiServer(client);
@@ -54,7 +67,8 @@ public final class Fabric8RecoveryRecords implements RecoveryRecords {
     if (version.endsWith(WITHOUT_STATUS)) {
       patch.set("/status", Map.of());
     }
-    patch.set("/status/recovery", RecoveryStatusJson.write(RecoveryStatusMapper.toStatus(next)));
+    Map<?, ?> stored = RecoveryStatusJson.write(RecoveryStatusMapper.toStatus(next));
+    patch.set("/status/recovery", stored);
     String locked = patch.lockedTo(version.replace(WITHOUT_STATUS, ""));
     // With only a name, the client would read the resource before it patches it.
     GenericKubernetesResource named = new GenericKubernetesResource();
@@ -62,8 +76,30 @@ public final class Fabric8RecoveryRecords implements RecoveryRecords {
     var all = api.client().genericKubernetesResources(ClusterReader.ETCD_CLUSTER);
     var status = all.inNamespace(cluster.namespace()).resource(named).subresource("status");
     String what = "write status of EtcdCluster " + cluster;
+    // A part of a record could not be read any more, so a new shape is tried first.
+    Set<String> fields = new TreeSet<>();
+    addFields("", stored, fields);
+    if (!keptFields.containsAll(fields)) {
+      var tried =
+          api.unlessOvertaken(what, () -> status.patch(DRY_RUN, locked))
+              .map(written -> kept(cluster, next, written));
+      if (tried.isEmpty()) {
+        return Optional.empty();
+      }
+      keptFields.addAll(fields);
+    }
     return api.unlessOvertaken(what, () -> status.patch(JsonPatch.CONTEXT, locked))
         .map(written -> kept(cluster, next, written));
+  }
+
+  private static void addFields(String path, @Nullable Object json, Set<String> fields) {
+    if (json instanceof Map<?, ?> object) {
+      object.forEach((name, value) -> addFields(path + "/" + name, value, fields));
+    } else if (json instanceof List<?> list) {
+      list.forEach(value -> addFields(path, value, fields));
+    } else {
+      fields.add(path);
+    }
   }
 
   /** The API server silently drops what its schema does not know. */

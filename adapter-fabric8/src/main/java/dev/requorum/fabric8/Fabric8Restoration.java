@@ -110,7 +110,7 @@ public final class Fabric8Restoration implements Restoration {
   }
 
   private static String stranger(ClusterRef cluster) {
-    return "Pod %s/%s, which has the name of a restore's, is not one (no label %s=%s): delete it"
+    return "Pod %s/%s, which has the name of a restore's, is not one (no label %s=%s). Give it another name"
         .formatted(cluster.namespace(), RestorePod.name(cluster), LABEL, cluster.name());
   }
 

@@ -129,7 +129,7 @@ public final class Fabric8Workload implements Workload {
 
   private static Outcome stranger(ClusterRef cluster, String pod) {
     String why =
-        "Pod %s/%s has the name of a member, but does not belong to the cluster: delete it";
+        "Pod %s/%s has the name of a member, but does not belong to the cluster. Give it another name";
     return Outcome.refused(why.formatted(cluster.namespace(), pod));
   }
 

@@ -82,6 +82,7 @@ class Fabric8RecoveryRecordsTest extends RecoveryRecordsContract {
       assertThatThrownBy(this::store)
           .isInstanceOf(RecordNotKept.class)
           .hasMessageContainingAll(demo.toString(), "CustomResourceDefinition");
+      assertThat(records().load(demo).record()).isEqualTo(RecoveryRecord.empty());
     } finally {
       installSchema("x-kubernetes-preserve-unknown-fields: true", true);
     }

@@ -29,7 +29,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Holds all connections to etcd members, and the threads that serve them.
@@ -70,10 +69,10 @@ public final class EtcdChannels implements AutoCloseable {
           .build();
   private final TlsIdentities identities;
   private final Tokens tokens;
-  private final LoadingCache<URI, AtomicBoolean> byToken =
+  private final LoadingCache<URI, Login.Accepted> accepted =
       CacheBuilder.newBuilder()
           .expireAfterAccess(KEPT_MAX)
-          .build(CacheLoader.from(url -> new AtomicBoolean("http".equals(url.getScheme()))));
+          .build(CacheLoader.from(url -> new Login.Accepted("http".equals(url.getScheme()))));
   private volatile boolean closed;
 
   /** For members in plain text. */
@@ -110,7 +109,10 @@ public final class EtcdChannels implements AutoCloseable {
     }
     ManagedChannel grpc = before == null ? build(endpoint) : before;
     Login login =
-        new Login(() -> endpoint.cluster().flatMap(tokens::find), byToken.getUnchecked(url));
+        new Login(
+            () -> endpoint.cluster().flatMap(tokens::find),
+            () -> endpoint.cluster().flatMap(tokens::rootPassword),
+            accepted.getUnchecked(url));
     var channel =
         new MemberChannel(endpoint, grpc, before != null, login, used -> release(url, used));
     inUse.add(channel);

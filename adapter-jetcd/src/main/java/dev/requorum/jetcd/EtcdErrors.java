@@ -4,6 +4,7 @@ import com.google.common.base.Strings;
 import com.google.common.base.Throwables;
 import dev.requorum.ports.Fact;
 import dev.requorum.ports.PortFailure;
+import dev.requorum.ports.etcd.Denial;
 import io.grpc.Status;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateExpiredException;
@@ -24,11 +25,8 @@ final class EtcdErrors {
   private static final String FUTURE = "required revision is a future revision";
 
   private static final String NO_USER = "user name is empty";
+  private static final String OLD_TOKEN = "revision of auth store is old";
   private static final String WRONG_TOKEN = "invalid auth token";
-
-  /** The codes that come with them differ between versions of etcd. */
-  private static final Set<String> DENIALS =
-      Set.of("permission denied", NO_USER, "user name not found", WRONG_TOKEN);
 
   private static final Set<Status.Code> REFUSALS =
       Set.of(
@@ -91,12 +89,16 @@ final class EtcdErrors {
   /** Whether etcd took neither the token nor the certificate of the call. */
   static boolean isUnknownCaller(Throwable error) {
     String said = Strings.nullToEmpty(Status.fromThrowable(error).getDescription());
-    return said.endsWith(NO_USER) || said.endsWith(WRONG_TOKEN);
+    return said.endsWith(NO_USER) || said.endsWith(WRONG_TOKEN) || said.endsWith(OLD_TOKEN);
+  }
+
+  static boolean isDenial(Throwable error) {
+    return isDenial(Strings.nullToEmpty(Status.fromThrowable(error).getDescription()));
   }
 
   /** Whether these words of a failed call say that the caller lacks the right. */
   static boolean isDenial(String why) {
-    return DENIALS.stream().anyMatch(why::endsWith);
+    return Denial.in(why).isPresent();
   }
 
   /** Reads the answer to a question for a future revision, which needs the role {@code root}. */

@@ -4,11 +4,16 @@ import com.google.common.util.concurrent.Futures;
 import com.google.common.util.concurrent.ListenableFuture;
 import com.google.protobuf.UnknownFieldSet;
 import dev.requorum.ports.Fact;
+import dev.requorum.ports.access.Accounts;
+import dev.requorum.ports.access.Password;
 import dev.requorum.ports.etcd.ClusterId;
 import dev.requorum.ports.etcd.Member;
 import dev.requorum.ports.etcd.MemberEndpoint;
 import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.ports.etcd.MemberStatus;
+import io.etcd.jetcd.api.AuthGrpc;
+import io.etcd.jetcd.api.AuthenticateRequest;
+import io.etcd.jetcd.api.AuthenticateResponse;
 import io.etcd.jetcd.api.ClusterGrpc;
 import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.api.MemberListRequest;
@@ -33,6 +38,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** The calls to one member over one connection, which may have served an earlier look. */
 final class MemberChannel implements AutoCloseable {
@@ -130,15 +136,35 @@ final class MemberChannel implements AutoCloseable {
 
   private <Q, R> CompletableFuture<R> call(
       MethodDescriptor<Q, R> method, Q request, TimeLimit limit, Metadata more) {
-    return login.call(
+    return loggedIn(
         headers -> {
           headers.merge(more);
           return send(method, request, limit, headers);
-        });
+        },
+        limit);
+  }
+
+  private CompletableFuture<String> logIn(Password password, TimeLimit limit) {
+    var request =
+        AuthenticateRequest.newBuilder()
+            .setName(Accounts.ROOT)
+            .setPassword(password.text())
+            .build();
+    return send(AuthGrpc.getAuthenticateMethod(), request, limit, new Metadata())
+        .thenApply(AuthenticateResponse::getToken);
   }
 
   Login login() {
     return login;
+  }
+
+  /**
+   * Makes a call with the headers that log in. It is repeated if the member does not know the
+   * caller.
+   */
+  <R> CompletableFuture<R> loggedIn(
+      Function<Metadata, CompletableFuture<R>> call, TimeLimit limit) {
+    return login.call(call, password -> logIn(password, limit));
   }
 
   private <Q, R> CompletableFuture<R> send(

@@ -86,8 +86,8 @@ public record MemberContent(EtcdChannels channels) {
     try (MemberChannel channel = channels.open(member);
         FileChannel out = FileChannel.open(file, CREATE, WRITE, TRUNCATE_EXISTING)) {
       channel
-          .login()
-          .call(headers -> new SnapshotReceiver(out, progress).ask(channel, headers, limit))
+          .loggedIn(
+              headers -> new SnapshotReceiver(out, progress).ask(channel, headers, limit), limit)
           .join();
     } catch (CompletionException e) {
       if (e.getCause() instanceof UncheckedIOException unwritten) {

@@ -1,6 +1,7 @@
 package dev.requorum.jetcd;
 
 import dev.requorum.ports.ClusterRef;
+import dev.requorum.ports.access.Password;
 import java.util.Optional;
 
 /**
@@ -12,6 +13,13 @@ public interface Tokens {
 
   /** One that is valid now; empty if the cluster needs none. */
   Optional<String> find(ClusterRef cluster);
+
+  /**
+   * The password of the user root, for members that take no such token. There is none by default.
+   */
+  default Optional<Password> rootPassword(ClusterRef cluster) {
+    return Optional.empty();
+  }
 
   static Tokens none() {
     return cluster -> Optional.empty();

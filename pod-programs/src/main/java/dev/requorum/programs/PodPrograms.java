@@ -28,7 +28,7 @@ public record PodPrograms(PrintStream out, PrintStream err) {
           TaskCommands.REMOVE_DIRECTORY,
           TaskCommands.REMOVE_EARLIER_TRIES,
           TaskCommands.CHECK_DATA ->
-          OptionalInt.of(new VolumeCommands(out, err).run(words));
+          OptionalInt.of(new VolumeCommands(PodFiles.POD.message(), out, err).run(words));
       case TaskCommands.SAVE_SNAPSHOT,
           TaskCommands.MAKE_BACKUP,
           TaskCommands.FETCH_BACKUP,

@@ -31,6 +31,10 @@ public enum Reason implements Worded {
   /** The volumes are copies of another cluster's, whose members must not run twice. */
   COPIED_VOLUMES,
 
+  /** The volumes were there before the cluster, and its members cannot start on their data. */
+  FORMER_DATA_UNUSABLE,
+  /** Members are alive, but their etcd refuses the operator. */
+  LOCKED_OUT,
   /** The loss is certain; the grace window is not over. */
   WAITING_GRACE_PERIOD,
   /** The loss was over before the window was. */

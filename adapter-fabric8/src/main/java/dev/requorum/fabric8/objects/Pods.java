@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -85,12 +86,12 @@ public final class Pods {
     condition(pod, "PodScheduled", "False")
         .ifPresent(found -> details.add(sentence(found.getReason(), found.getMessage())));
     containers(pod).forEach(container -> addStates(container, details));
-    return String.join("; ", details);
+    return details.stream().distinct().collect(Collectors.joining("; "));
   }
 
   private static void addStates(ContainerStatus container, List<String> details) {
     var waiting = container.getState() == null ? null : container.getState().getWaiting();
-    if (waiting != null) {
+    if (waiting != null && !"PodInitializing".equals(waiting.getReason())) {
       // The message of a back-off only says how long the node waits.
       boolean crashed = "CrashLoopBackOff".equals(waiting.getReason());
       details.add(sentence(waiting.getReason(), crashed ? "" : waiting.getMessage()));

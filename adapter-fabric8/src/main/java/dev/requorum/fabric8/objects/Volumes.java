@@ -73,7 +73,8 @@ public final class Volumes {
     for (PersistentVolume volume : all) {
       String name = volume.getMetadata().getName();
       var claim = volume.getSpec().getClaimRef();
-      if (claim != null && !cluster.namespace().equals(claim.getNamespace())) {
+      boolean givenUp = "true".equals(volume.getMetadata().getAnnotations().get(Remains.DATA_LOST));
+      if (givenUp || (claim != null && !cluster.namespace().equals(claim.getNamespace()))) {
         continue;
       }
       PersistentVolumeView.firstClaim(name).ifPresent(uid -> volumes.put(uid, name));

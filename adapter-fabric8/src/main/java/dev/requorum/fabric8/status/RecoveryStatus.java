@@ -64,7 +64,8 @@ public class RecoveryStatus extends IncidentStatus {
         "The ids of those whose data is not that of a majority; all if there is no majority.")
     public List<String> differing = new ArrayList<>();
 
-    @JsonPropertyDescription("How many comparisons in a row had this result.")
+    @JsonPropertyDescription(
+        "How many comparisons in a row had this result; 0 if the voters were not compared since they started on former data.")
     public Integer times;
   }
 
@@ -82,6 +83,10 @@ public class RecoveryStatus extends IncidentStatus {
         "The data directory of all members, by its name on each one's volume. Not there while it is"
             + " the volume's own top, as it is until a restore.")
     public String directory;
+
+    @JsonPropertyDescription(
+        "True if the members were read from volumes of different moments. None of them starts before a rebuild.")
+    public Boolean diverged;
 
     @JsonPropertyDescription("The members, sorted by id.")
     public List<KnownMember> members = new ArrayList<>();

@@ -32,6 +32,7 @@ class PodsTest {
           containerStatuses: [{name: sidecar, state: {running: {}}}, {name: etcd, state: {}}] | 0 | ''
           conditions: [{type: PodScheduled, status: "False", reason: Unschedulable, message: no nodes}] \
             | 0 | Unschedulable: no nodes
+          initContainerStatuses: [{name: a, state: {waiting: {reason: PodInitializing}}}] | 0 | ''
           initContainerStatuses: [{name: restore, state: {terminated: {exitCode: 3, reason: Error}}}] \
             | 0 | container restore ended with exit code 3 (Error)
           containerStatuses: [{name: etcd, restartCount: 4, lastState: {terminated: {exitCode: 2, reason: Error}}, \

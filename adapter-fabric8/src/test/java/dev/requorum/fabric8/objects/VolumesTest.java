@@ -40,4 +40,19 @@ class VolumesTest {
 
     assertThat(remains.usedSince().contains("claim")).isEqualTo(used);
   }
+
+  @ParameterizedTest
+  @CsvSource({"true, 0", "no, 1"})
+  @DisplayName("is left out if a human says that its data is lost")
+  void dataLost(String said, int left) {
+    var volume =
+        parse(
+            PersistentVolume.class,
+            "metadata: {name: pvc-1, annotations: {operator.etcd.io/data-lost: '%s'}}, spec: {}",
+            said);
+
+    assertThat(
+            Volumes.remaining(AT_NOON, new ClusterRef("etcd", "demo"), List.of(volume)).volumes())
+        .hasSize(left);
+  }
 }

@@ -36,7 +36,7 @@ class StoredFormatsTest {
 
   static Stream<Arguments> records() throws IOException {
     Stream.Builder<Arguments> all = Stream.builder();
-    for (int format = 1; format <= 8; format++) {
+    for (int format = 1; format <= 9; format++) {
       String file = "format-%d.json".formatted(format);
       try (InputStream stored = StoredFormatsTest.class.getResourceAsStream(file)) {
         for (Map.Entry<String, JsonNode> one : JSON.readTree(stored).properties()) {

@@ -144,7 +144,7 @@ class ApplicationTest {
               "--advertise-client-urls=" + url,
               "--listen-peer-urls=http://127.0.0.1:0",
               "--unsafe-no-fsync");
-      process = new Daemon(Binaries.path("etcd"), directory, arguments);
+      process = new Daemon(Binaries.path("etcd-" + TestCluster.VERSION), directory, arguments);
       Await.until("etcd answers", TestCluster.LIMIT, this::answers, process::lastWords);
       connection = new Connection(Endpoint.inPlainText(url));
     }

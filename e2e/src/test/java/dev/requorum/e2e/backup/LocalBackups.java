@@ -2,6 +2,7 @@ package dev.requorum.e2e.backup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.requorum.e2e.fixture.TestCluster;
 import dev.requorum.e2e.world.S3Server;
 import dev.requorum.fabric8.controlplane.Await;
 import dev.requorum.fabric8.controlplane.Binaries;
@@ -113,7 +114,7 @@ final class LocalBackups {
             "--advertise-client-urls=" + url,
             "--listen-peer-urls=http://127.0.0.1:0",
             "--unsafe-no-fsync");
-    return new Daemon(Binaries.path("etcd"), directory, arguments);
+    return new Daemon(Binaries.path("etcd-" + TestCluster.VERSION), directory, arguments);
   }
 
   String make() {

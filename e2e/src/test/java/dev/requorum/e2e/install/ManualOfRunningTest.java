@@ -117,7 +117,7 @@ class ManualOfRunningTest extends ManualScenario {
   @DisplayName("replaces one member, and then the volumes of all")
   void replaceVolumes() throws Exception {
     String formerId = member(1).status().memberId();
-    type("clusters.md", "delete pvc");
+    type("quorum-lost.md", "delete pvc");
     member(1).awaitReplaced(formerId);
 
     List<String> claims = cluster.each(TestMember::claimUid);

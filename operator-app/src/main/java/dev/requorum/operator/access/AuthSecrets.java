@@ -51,7 +51,8 @@ public final class AuthSecrets implements Tokens {
 
   private static final String HEADER = "{\"alg\":\"HS256\",\"typ\":\"JWT\"}";
 
-  private record Keys(String uid, Password signing, Password administrator) {}
+  private record Keys(
+      String uid, Password signing, Password administrator, Optional<Password> root) {}
 
   private final ApiServer server;
   private final InstantSource clock;
@@ -85,6 +86,11 @@ public final class AuthSecrets implements Tokens {
             });
   }
 
+  @Override
+  public Optional<Password> rootPassword(ClusterRef cluster) {
+    return Optional.ofNullable(known.getIfPresent(cluster)).flatMap(Keys::root);
+  }
+
   private static String encode(byte[] part) {
     return Base64.getUrlEncoder().withoutPadding().encodeToString(part);
   }
@@ -115,14 +121,24 @@ public final class AuthSecrets implements Tokens {
                           ? api.adopt(found)
                           : Ownership.requireOwned(cluster, found));
       Optional<Keys> before = Optional.ofNullable(known.getIfPresent(cluster.ref()));
+      Optional<String> named = Optional.ofNullable(cluster.getSpec().auth.rootPasswordSecret);
       Keys keys =
           new Keys(
               cluster.uid(),
               value(live, EtcdTokens.KEY, before.map(Keys::signing)),
-              value(live, EtcdTokens.PASSWORD, Optional.empty()));
+              value(live, EtcdTokens.PASSWORD, Optional.empty()),
+              named
+                  .flatMap(name -> api.find(Secret.class, name))
+                  .flatMap(secret -> SecretText.of(secret, EtcdTokens.PASSWORD))
+                  .map(Password::new));
       write(api, live, keys);
       known.put(cluster.ref(), keys);
-      return new Ensured.Done();
+      return named.isPresent() && keys.root().isEmpty()
+          ? new Ensured.Refusal(
+              Reason.INVALID_SPEC,
+              "spec.auth.rootPasswordSecret must name a Secret that has the key password, and %s is none"
+                  .formatted(named.get()))
+          : new Ensured.Done();
     } catch (NotWrittenException e) {
       return e.result;
     } catch (PortFailure e) {

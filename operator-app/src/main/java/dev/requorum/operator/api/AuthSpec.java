@@ -23,6 +23,11 @@ public class AuthSpec implements SparseJson {
   public Boolean clientCertificates;
 
   @JsonPropertyDescription(
+      "A Secret with the password of etcd's user root in the key password. The operator logs in with it where members refuse it, because authentication was turned on by hand.")
+  @Size(min = 1, max = 253)
+  public String rootPasswordSecret;
+
+  @JsonPropertyDescription(
       "The namespaces that may have EtcdUsers of this cluster. Its own may have them on all keys, unless it is listed.")
   @Size(max = 1000)
   public List<Allowed> namespaces;

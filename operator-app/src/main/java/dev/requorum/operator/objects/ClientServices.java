@@ -139,7 +139,7 @@ public final class ClientServices {
         .ifPresent(
             foreign -> {
               String why =
-                  "Service %s has another owner, so the cluster has no address of its own for clients. To get one, delete that Service";
+                  "Service %s has another owner, so the cluster has no address of its own for clients. To get one, give that Service another name";
               throw new NotWrittenException(
                   new Ensured.Refusal(
                       Reason.NAME_TAKEN, why.formatted(wanted.getMetadata().getName())));

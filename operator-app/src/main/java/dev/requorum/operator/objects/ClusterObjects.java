@@ -97,18 +97,20 @@ public final class ClusterObjects {
               request,
               record,
               live,
-              former,
               new BootstrapObjects(api, request, image, claims, clock.instant()));
       if (obstacle.isPresent()) {
         return obstacle.get();
       }
+      Optional<String> directory =
+          hasSet || live.state().isPresent()
+              ? former.directory()
+              : former.survey(request, image.name(), record);
       live = live.adopt(api);
       boolean frozen = isRebuilding(record) && live.service().isPresent();
       if (!frozen && !applied.matches(wanted.service(), live.service())) {
         applied.apply(api, wanted.service());
       }
-      var first =
-          new FirstMembers(request.goal(), record, former.claims().keySet(), former.directory());
+      var first = new FirstMembers(request.goal(), record, former.claims().keySet(), directory);
       Optional<StatefulSet> set = live.statefulSet();
       OrdinalWindow window = set.map(StatefulSets::window).orElseGet(first::window);
       if (live.state().isEmpty()) {
@@ -208,11 +210,7 @@ public final class ClusterObjects {
 
   /** Why the objects must not be written now. */
   private Optional<Ensured> obstacle(
-      ClusterRequest request,
-      RecoveryRecord record,
-      LiveObjects live,
-      FormerData former,
-      FirstData first) {
+      ClusterRequest request, RecoveryRecord record, LiveObjects live, FirstData first) {
     Optional<StatefulSet> set = live.statefulSet();
     if (set.isPresent() && StatefulSetRenewal.isGoing(set.get(), clock.instant())) {
       return Optional.of(new Ensured.Overtaken());
@@ -224,10 +222,9 @@ public final class ClusterObjects {
     if (refusal.isPresent() || live.state().isPresent() || set.isPresent()) {
       return refusal;
     }
-    if (Bootstrap.advance(first, record) instanceof BootstrapStep.Hold hold) {
-      return Optional.of(new Ensured.Bootstrapping(hold));
-    }
-    return former.obstacle(request, image.name());
+    return Bootstrap.advance(first, record) instanceof BootstrapStep.Hold hold
+        ? Optional.of(new Ensured.Bootstrapping(hold))
+        : Optional.empty();
   }
 
   private void create(ClusterRequest request, OrdinalWindow window) {

@@ -3,6 +3,7 @@ package dev.requorum.operator.objects;
 import dev.requorum.core.bootstrap.BootstrapStep;
 import dev.requorum.core.engine.Turn;
 import dev.requorum.ports.Reason;
+import dev.requorum.ports.record.RecoveryRecord;
 import java.util.Optional;
 
 /** The result of creating or changing the objects of a cluster. */
@@ -37,6 +38,11 @@ public sealed interface Ensured {
 
   /** No member may start yet. Look again soon. */
   record Waiting(String why) implements Ensured {}
+
+  /**
+   * No member may start before this record is stored, which has what was read from former volumes.
+   */
+  record Surveyed(RecoveryRecord record) implements Ensured {}
 
   /** No member may start yet, because of {@code spec.bootstrap}. */
   record Bootstrapping(BootstrapStep.Hold hold) implements Ensured {}

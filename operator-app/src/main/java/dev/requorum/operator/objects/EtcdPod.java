@@ -181,6 +181,8 @@ public record EtcdPod(ClusterRequest request, boolean inOrder, Serving serving) 
               : EtcdTls.clientArgsWithoutCertificates())
           .forEach(args::add);
       EtcdTls.peerArgs().forEach(args::add);
+    }
+    if (hasMetricsPort()) {
       args.add("--listen-metrics-urls=http://0.0.0.0:" + METRICS_PORT);
     }
     if (tokens) {
@@ -216,7 +218,7 @@ public record EtcdPod(ClusterRequest request, boolean inOrder, Serving serving) 
     return new ProbeBuilder()
         .withNewHttpGet()
         .withPath("/readyz")
-        .withNewPort(isSecure() ? METRICS_PORT : CLIENT_PORT)
+        .withNewPort(hasMetricsPort() ? METRICS_PORT : CLIENT_PORT)
         .endHttpGet()
         .withPeriodSeconds(1)
         .withTimeoutSeconds(1)
@@ -239,6 +241,13 @@ public record EtcdPod(ClusterRequest request, boolean inOrder, Serving serving) 
 
   private boolean runsAsUserOfImage() {
     return inOrder && !spec().pods().hasPlatformUser();
+  }
+
+  /** With the v2 API, etcd 3.5 serves no /readyz at its port for clients. */
+  private boolean hasMetricsPort() {
+    return isSecure()
+        || requireNonNullElse(spec().etcdOptions, List.<String>of()).stream()
+            .anyMatch(option -> option.matches("--?enable-v2(=(1|[tT].*))?"));
   }
 
   private boolean isSecure() {

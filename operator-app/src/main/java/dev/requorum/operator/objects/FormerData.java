@@ -1,9 +1,13 @@
 package dev.requorum.operator.objects;
 
 import com.google.common.collect.Maps;
+import dev.requorum.core.bootstrap.Bootstrap;
 import dev.requorum.core.bootstrap.BootstrapStep;
 import dev.requorum.core.bootstrap.DataCheck;
+import dev.requorum.core.bootstrap.FormerCluster;
+import dev.requorum.core.bootstrap.OldClaim;
 import dev.requorum.fabric8.objects.ClaimAnnotations;
+import dev.requorum.fabric8.task.TaskJson;
 import dev.requorum.fabric8.task.TaskPod;
 import dev.requorum.fabric8.task.TaskResult;
 import dev.requorum.operator.objects.Ensured.Refusal;
@@ -11,13 +15,19 @@ import dev.requorum.operator.spec.ClusterRequest;
 import dev.requorum.operator.spec.TaskPodsAsked;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.bootstrap.BootstrapAct;
+import dev.requorum.ports.disk.FoundData;
 import dev.requorum.ports.kubernetes.Serving;
+import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.task.DirectoryNames;
 import dev.requorum.ports.task.TaskCommands;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.VolumeMount;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -26,9 +36,9 @@ import java.util.OptionalInt;
 
 /**
  * The data on claims that were there before the cluster. A deleted cluster of the same name may
- * have left them, or they may be copies of another cluster's, which a backup restored. An etcd that
- * runs on a copy takes part in the original. So before the first member starts, a pod for each
- * claim reads which cluster the data belongs to.
+ * have left them, or they may be copies of another cluster's, which a backup restored. Before the
+ * first member starts, a pod for each claim lists its data, and {@link FormerCluster} decides on
+ * that.
  *
  * <p>A claim that is annotated with the uid of this EtcdCluster is not looked at again.
  *
@@ -51,27 +61,78 @@ record FormerData(ClusterApi api, Map<Integer, PersistentVolumeClaim> claims) {
             .toList());
   }
 
-  /** Looks at all claims with the operator's image. Empty if members may start. */
-  Optional<Ensured> obstacle(ClusterRequest request, String image) {
+  /**
+   * Has all claims read with the operator's image, and returns the directory in which the members
+   * start.
+   *
+   * @throws NotWrittenException if they may not start yet
+   */
+  Optional<String> survey(ClusterRequest request, String image, RecoveryRecord record) {
     PodSpec members = new EtcdPod(request, false, Serving.PLAIN_TEXT).template(false).getSpec();
-    List<Ensured> obstacles =
-        claims.entrySet().stream()
-            .filter(claim -> !Ownership.hasDataOf(api.cluster(), claim.getValue()))
-            .flatMap(one -> obstacle(one.getValue(), pod(one.getKey(), members, image)).stream())
-            .toList();
-    if (obstacles.isEmpty()) {
-      claims.keySet().stream()
-          .flatMap(ordinal -> api.find(pod(ordinal, members, image)).stream())
-          .filter(pod -> Ownership.isOwned(api.cluster(), pod))
-          .forEach(api::deleteAtOnce);
+    Map<Integer, PersistentVolumeClaim> unread =
+        Maps.filterValues(claims, claim -> !Ownership.hasDataOf(api.cluster(), claim));
+    boolean hasLived = Bootstrap.hasLived(record);
+    boolean judges =
+        !hasLived && !unread.isEmpty() && unread.size() == claims.size() && !hasMembers();
+    List<OldClaim> found = new ArrayList<>();
+    List<Ensured> obstacles = new ArrayList<>();
+    unread.forEach(
+        (ordinal, claim) -> {
+          Pod wanted = pod(ordinal, members, image);
+          Optional<Pod> live = api.find(wanted);
+          Found result = live.map(this::read).orElse(new Found(DataCheck.Result.NO_POD, ""));
+          obstacle(claim, wanted, live, result).ifPresent(obstacles::add);
+          found.add(
+              new OldClaim(
+                  api.cluster().ref().memberName(ordinal),
+                  claim.getMetadata().getName(),
+                  claim.getMetadata().getUid(),
+                  result.data()));
+        });
+    FormerCluster former =
+        new FormerCluster(found, hasLived ? record.lastKnown().dataDirectory() : directory());
+    FormerCluster.Next next =
+        judges && obstacles.isEmpty() ? former.decide() : former.unlessCopied();
+    if (next instanceof FormerCluster.Refusal refusal) {
+      throw new NotWrittenException(new Refusal(refusal.reason(), refusal.message()));
     }
-    // a refusal comes before a wait
-    return obstacles.stream().min(Comparator.comparing(Ensured.Waiting.class::isInstance));
+    if (!obstacles.isEmpty()) {
+      // a refusal comes before a wait
+      throw new NotWrittenException(
+          Collections.min(obstacles, Comparator.comparing(Ensured.Waiting.class::isInstance)));
+    }
+    FormerCluster.Start start = (FormerCluster.Start) next;
+    if (start.known().isPresent()) {
+      throw new NotWrittenException(
+          new Ensured.Surveyed(record.withLastKnown(start.known().get())));
+    }
+    claims.keySet().stream()
+        .flatMap(ordinal -> api.find(pod(ordinal, members, image)).stream())
+        .filter(pod -> Ownership.isOwned(api.cluster(), pod))
+        .forEach(api::deleteAtOnce);
+    return start.directory();
   }
 
-  private Optional<Ensured> obstacle(PersistentVolumeClaim claim, Pod wanted) {
-    Optional<Pod> live = api.find(wanted);
-    Found found = live.map(this::read).orElse(new Found(DataCheck.Result.NO_POD, ""));
+  /**
+   * Whether members run without a StatefulSet. Their disks could not be read at one moment.
+   *
+   * @throws NotWrittenException while those of a deleted StatefulSet have not ended
+   */
+  private boolean hasMembers() {
+    List<Pod> pods = api.memberPods();
+    for (Pod pod : pods) {
+      if (pod.isMarkedForDeletion() || !pod.getMetadata().getOwnerReferences().isEmpty()) {
+        throw new NotWrittenException(
+            new Ensured.Waiting(
+                "Waiting until pod %s of the former cluster has ended"
+                    .formatted(pod.getMetadata().getName())));
+      }
+    }
+    return !pods.isEmpty();
+  }
+
+  private Optional<Ensured> obstacle(
+      PersistentVolumeClaim claim, Pod wanted, Optional<Pod> live, Found found) {
     BootstrapStep step =
         new DataCheck(
                 claim.getMetadata().getName(),
@@ -94,7 +155,20 @@ record FormerData(ClusterApi api, Map<Integer, PersistentVolumeClaim> claims) {
     return Optional.empty();
   }
 
-  private record Found(DataCheck.Result result, String words) {}
+  private record Found(DataCheck.Result result, String words, List<FoundData> data) {
+    Found(DataCheck.Result result, String words) {
+      this(result, words, List.of());
+    }
+  }
+
+  private static Found listed(String json) {
+    try {
+      return new Found(
+          DataCheck.Result.OWN_DATA, "", List.of(TaskJson.read(json, FoundData[].class)));
+    } catch (IOException e) {
+      return new Found(DataCheck.Result.FAILED, "the result of its pod cannot be read");
+    }
+  }
 
   private Found read(Pod pod) {
     if (!Ownership.isOwned(api.cluster(), pod)) {
@@ -107,7 +181,7 @@ record FormerData(ClusterApi api, Map<Integer, PersistentVolumeClaim> claims) {
     }
     return switch (run.state()) {
       case UNDER_WAY, STALLED -> new Found(DataCheck.Result.UNDER_WAY, "");
-      case SUCCEEDED -> new Found(DataCheck.Result.OWN_DATA, "");
+      case SUCCEEDED -> listed(run.result());
       case FAILED -> new Found(DataCheck.Result.FAILED, run.failure());
     };
   }
@@ -126,6 +200,9 @@ record FormerData(ClusterApi api, Map<Integer, PersistentVolumeClaim> claims) {
             .withNodeSelector(members.getNodeSelector())
             .withAffinity(PodDefaults.affinity(labels))
             .build();
+    VolumeMount wholeVolume = spec.getContainers().get(0).getVolumeMounts().get(0);
+    wholeVolume.setSubPath(null);
+    wholeVolume.setReadOnly(true);
     spec.getAffinity().setNodeAffinity(members.getAffinity().getNodeAffinity());
     var metadata = Ownership.metadata(api.cluster(), member + "-" + TaskCommands.CHECK_DATA);
     metadata.setLabels(labels);

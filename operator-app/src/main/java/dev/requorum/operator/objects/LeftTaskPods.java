@@ -22,7 +22,11 @@ record LeftTaskPods(ClusterApi api) {
 
   private static final String COMPONENT = "app.kubernetes.io/component";
 
-  void delete() {
+  /**
+   * @param hasStatefulSet if that was restored, too, nobody waits for the pods that read former
+   *     data, and they would keep the claims
+   */
+  void delete(boolean hasStatefulSet) {
     String cluster = api.cluster().name();
     Map<String, String> ofAnyTask =
         Maps.filterKeys(TaskPod.labels("", cluster), key -> !key.equals(COMPONENT));
@@ -31,8 +35,13 @@ record LeftTaskPods(ClusterApi api) {
                 List.of(new LabelSelectorRequirement(COMPONENT, "In", TASKS)), ofAnyTask),
             new LabelSelector(List.of(), Map.of(Fabric8Restoration.LABEL, cluster)))
         .flatMap(selector -> api.pods(cluster, selector).stream())
-        .filter(this::isLeft)
+        .filter(pod -> isLeft(pod) || (hasStatefulSet && readsFormerData(pod)))
         .forEach(api::deleteIfUnchanged);
+  }
+
+  private boolean readsFormerData(Pod pod) {
+    return Ownership.isOwned(api.cluster(), pod)
+        && TaskCommands.CHECK_DATA.equals(pod.getMetadata().getLabels().get(COMPONENT));
   }
 
   private boolean isLeft(Pod pod) {

@@ -38,7 +38,7 @@ record LiveObjects(
     if (hasLived || statefulSet.filter(set -> !Ownership.isLeft(cluster, set)).isPresent()) {
       return this;
     }
-    new LeftTaskPods(api).delete();
+    new LeftTaskPods(api).delete(statefulSet.isPresent());
     return leftState(cluster).isPresent()
         ? new LiveObjects(service, Optional.empty(), statefulSet)
         : this;

@@ -125,6 +125,10 @@ record ClusterRound(
     if (ensured instanceof Ensured.Overtaken) {
       return AT_ONCE;
     }
+    if (ensured instanceof Ensured.Surveyed found) {
+      wiring.ports.records().store(cluster.ref(), found.record(), stored.version());
+      return AT_ONCE;
+    }
     if (ensured instanceof Ensured.Waiting waiting) {
       return withoutTurn(StatusReport.starting(waiting.why()), WHILE_WAITING);
     }

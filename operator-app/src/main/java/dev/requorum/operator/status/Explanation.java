@@ -94,7 +94,10 @@ final class Explanation {
         .filter(one -> one.dataLoss().isEmpty())
         .ifPresent(one -> unusableBackups("Backup", one));
     ifTrue("RecoveryBlocked").or(() -> cluster.condition("Progressing")).ifPresent(this::operator);
-    record.incidents().filter(Incident::unacknowledged).forEach(this::loss);
+    List<Incident> open = record.incidents().filter(Incident::unacknowledged).toList();
+    if (!open.isEmpty()) {
+      loss(open.get(open.size() - 1), open.size() - 1);
+    }
   }
 
   /** To wait for the first backup is no advice while no member has ever started. */
@@ -183,7 +186,9 @@ final class Explanation {
   private void operator(String reason, String message) {
     Optional<RecoveryPlan> plan = proposed();
     if (plan.isPresent() && Reason.AWAITING_APPROVAL.word().equals(reason)) {
-      if (plan.get().backup().isPresent() || message.contains("no majority is left")) {
+      if (plan.get().backup().isPresent()
+          || message.contains("no majority is left")
+          || message.contains("added by hand")) {
         line("Operator", "%s", message);
       }
       plan(plan.get());
@@ -207,7 +212,8 @@ final class Explanation {
     annotate(EtcdCluster.APPROVE_RECOVERY, plan.hash());
   }
 
-  private void loss(Incident incident) {
+  /** The one before it is shown when this one is acknowledged. */
+  private void loss(Incident incident, int earlier) {
     DataLoss loss = incident.dataLoss().orElseThrow();
     line(
         "Lost",
@@ -219,14 +225,21 @@ final class Explanation {
         incident.detectedAt().truncatedTo(ChronoUnit.SECONDS),
         incident.plan().map(RecoveryPlan::source).orElse("a member"),
         loss.retainedRevision());
+    incident
+        .plan()
+        .filter(plan -> !plan.why().isEmpty())
+        .ifPresent(
+            plan -> line("Lost", "%s was used, since %s.", plan.strategy().word(), plan.why()));
     unusableBackups("Lost", incident);
     Optional<Kept> kept = incident.restore().flatMap(RestoreTry::kept);
     incident
         .restore()
         .flatMap(RestoreTry::whyNotDrained)
         .ifPresent(why -> line("Lost", "The end of its log was not kept: %s", why));
-    kept.ifPresent(any -> line("Lost", "Everything that this disk held is kept."));
     boolean complete = loss.lostAtLeast() == 0 && kept.equals(Optional.of(Kept.ALL_ACKNOWLEDGED));
+    if (kept.isPresent() && !complete) {
+      line("Lost", "Everything that this disk held is kept.");
+    }
     if (complete) {
       line("Lost", "No acknowledged write is lost: it was the best of a majority of the disks.");
     } else if (loss.lostAtLeast() == 0) {
@@ -239,6 +252,12 @@ final class Explanation {
     List<String> members = loss.lastSeen().stream().map(Explanation::seen).toList();
     line("Lost", "Before the loss: %s", String.join(", ", members));
     loss.original().ifPresent(where -> line("Lost", "The original data is kept: %s", where));
+    if (earlier > 0) {
+      line(
+          "Lost",
+          "Earlier losses that are not acknowledged: %d. The next one is shown after this one.",
+          earlier);
+    }
     line(
         "To do",
         "%s the loss. This deletes the former data:",
@@ -254,7 +273,9 @@ final class Explanation {
 
   private static String seen(LastSeen member) {
     return member.name()
-        + (member.at().isPresent() ? " at revision " + member.revision() : " was never seen")
+        + (member.at().isPresent() || member.revision() > 0
+            ? " at revision " + member.revision()
+            : " was never seen")
         + member.volume().map(" (PersistentVolume %s is kept)"::formatted).orElse("");
   }
 

@@ -7,6 +7,7 @@ import dev.requorum.ports.Reason;
 import dev.requorum.ports.etcd.Alarm;
 import dev.requorum.ports.kubernetes.PodView;
 import dev.requorum.ports.kubernetes.WorkloadView;
+import dev.requorum.ports.record.LastKnown;
 import dev.requorum.ports.record.Missing;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,17 +20,35 @@ record MemberTroubles(Turn turn) {
   /** Missing members are named without details where those would make a message longer. */
   private static final int ROOM = 180;
 
-  static List<PodView> unstartedPods(WorkloadView workload) {
-    return workload.pods().value().orElse(List.of()).stream()
-        .filter(pod -> pod.lastingTrouble().isPresent())
+  List<PodView> unstartedPods() {
+    return turn.observation().workload().pods().value().orElse(List.of()).stream()
+        .filter(pod -> pod.lastingTrouble().isPresent() && !isKeptOut(pod.name()))
         .toList();
+  }
+
+  /**
+   * Whether the seal keeps this pod from starting, as it should: its member has lost its volume, or
+   * has not joined yet.
+   */
+  private boolean isKeptOut(String name) {
+    LastKnown known = turn.record().lastKnown();
+    boolean hasNoData =
+        turn.assessment().missing(Missing.GONE).stream()
+                .anyMatch(voter -> voter.name().equals(name))
+            || known.members().stream()
+                .noneMatch(
+                    one -> one.name().equals(name) && (!one.learner() || one.seenAt().isPresent()));
+    return known.bootstrapped()
+        && hasNoData
+        && turn.observation().workload().pod(name).filter(PodView::hasCrashed).isPresent();
   }
 
   /** Names the pods that do not start or cannot be created, in one clause for each cause. */
   String unstarted() {
     WorkloadView workload = turn.observation().workload();
     Set<String> names = new TreeSet<>(workload.causes().keySet());
-    unstartedPods(workload).forEach(pod -> names.add(pod.name()));
+    unstartedPods().forEach(pod -> names.add(pod.name()));
+    names.removeIf(this::isKeptOut);
     List<String> clauses = new ArrayList<>();
     for (String cause : names.stream().map(workload::whyDown).distinct().toList()) {
       var pods = names.stream().filter(name -> workload.whyDown(name).equals(cause)).toList();
@@ -50,7 +69,10 @@ record MemberTroubles(Turn turn) {
           switch (kind) {
             case GONE -> " is gone";
             case DOWN -> " is down";
-            case UNREACHABLE -> " does not answer, but may be alive";
+            case UNREACHABLE ->
+                turn.observation().etcd().refusal(voter.name()).isPresent()
+                    ? " is alive"
+                    : " does not answer, but may be alive";
           });
       String why = voter.detail();
       boolean isSaid =

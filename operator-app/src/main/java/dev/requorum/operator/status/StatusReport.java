@@ -173,7 +173,7 @@ public final class StatusReport {
   /** Warns of each pod that does not start, for a cause that waiting hardly solves. */
   public StatusReport warnOfPods() {
     WorkloadView workload = turn.orElseThrow().observation().workload();
-    for (PodView pod : MemberTroubles.unstartedPods(workload)) {
+    for (PodView pod : new MemberTroubles(turn.orElseThrow()).unstartedPods()) {
       String key = "pod-" + pod.uid() + "-" + pod.lastingTrouble().orElseThrow();
       String message = pod.name() + " does not start: " + workload.whyDown(pod.name());
       warn(key.toLowerCase(Locale.ROOT), Reason.MEMBER_UNHEALTHY, message);

@@ -13,6 +13,7 @@ import static dev.requorum.operator.status.Finding.Type.RECOVERY_BLOCKED;
 import com.google.common.collect.Streams;
 import dev.requorum.core.Action;
 import dev.requorum.core.Decision;
+import dev.requorum.core.Messages;
 import dev.requorum.core.engine.Turn;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.core.quorum.Verdict;
@@ -48,6 +49,7 @@ record TurnConditions(
           Reason.NO_RECOVERY,
           Reason.DATA_LOSS_ACKNOWLEDGED,
           Reason.SINGLE_MEMBER,
+          Reason.LOCKED_OUT,
           Reason.QUORUM_UNDETERMINED,
           Reason.MEMBER_UNHEALTHY,
           Reason.MEMBER_CORRUPT,
@@ -130,7 +132,11 @@ record TurnConditions(
 
   private Finding degraded(Finding available) {
     if (!assessment.missing().isEmpty()) {
-      String who = troubles.missing(available.message() + decision.message());
+      String who =
+          restarts()
+              ? "Restarting: "
+                  + Messages.names(assessment.missing().stream().map(Voter::name).toList())
+              : troubles.missing(available.message() + decision.message());
       Reason reason =
           assessment.verdict() == Verdict.LOST ? Reason.QUORUM_LOST : Reason.MEMBER_UNHEALTHY;
       return DEGRADED.is(TRUE, restarts() ? Reason.ROLLING_OUT : reason, who);

@@ -169,7 +169,9 @@ final class ClusterGauges implements MultiCollector {
     Instant backedUp =
         cluster.backupRecord().newest().map(one -> one.backup().takenAt()).orElse(Instant.MIN);
     boolean checkedSince =
-        check.filter(one -> one.complete() && one.at().isAfter(backedUp)).isPresent();
+        check
+            .filter(one -> one.complete() && one.times() > 0 && one.at().isAfter(backedUp))
+            .isPresent();
     boolean differ =
         check.filter(one -> !one.differing().isEmpty()).isPresent()
             || (!checkedSince && ClusterBackups.foundCorruptMember(cluster));

@@ -3,7 +3,6 @@ package dev.requorum.operator.volumes;
 import static dev.requorum.ports.Reason.DIRECTORY_NOT_REMOVED;
 import static dev.requorum.ports.Reason.REMOVING_DIRECTORY;
 
-import dev.requorum.core.Observation;
 import dev.requorum.core.engine.Turn;
 import dev.requorum.core.upkeep.CalmVolumes;
 import dev.requorum.core.upkeep.CalmVolumes.FormerDirectory;
@@ -14,6 +13,7 @@ import dev.requorum.operator.status.StatusReport;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.kubernetes.PodView;
 import dev.requorum.ports.kubernetes.Restoration;
+import dev.requorum.ports.kubernetes.Versions;
 import dev.requorum.ports.kubernetes.VolumeMark;
 import dev.requorum.ports.kubernetes.WorkloadView;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
@@ -72,7 +72,7 @@ public record VolumeUpkeep(Restoration claims, ApiServer api, String image) {
     String member = former.volume().member();
     Optional<PodView> pod = seen.pod(member);
     if (former.name().equals(calm.inUse())) {
-      forget(calm, former);
+      forget(removal, calm, former);
       report.working(REMOVING_DIRECTORY, former + " stays, because it is in use");
     } else if (!seen.pods().isKnown()
         || pod.filter(found -> found.terminating() || !found.ready()).isPresent()) {
@@ -102,7 +102,7 @@ public record VolumeUpkeep(Restoration claims, ApiServer api, String image) {
       removal.delete(job);
       report.working(REMOVING_DIRECTORY, "deleting " + name + ", which is no longer needed");
     } else if (end.isPresent() && failed.isEmpty()) {
-      if (forget(calm, former)) {
+      if (forget(removal, calm, former)) {
         removal.delete(job);
       }
       report.working(REMOVING_DIRECTORY, former + " was removed");
@@ -118,11 +118,9 @@ public record VolumeUpkeep(Restoration claims, ApiServer api, String image) {
   }
 
   /** Takes the directory off the annotations of its claim. Returns whether that was done. */
-  private boolean forget(CalmVolumes calm, FormerDirectory former) {
-    Observation seen = calm.turn().observation();
+  private boolean forget(RemovalJob removal, CalmVolumes calm, FormerDirectory former) {
+    Versions versions = calm.turn().observation().workload().versions();
     VolumeMark without = former.volume().keeping(kept -> !kept.directory().equals(former.name()));
-    return claims
-        .mark(seen.goal().cluster(), List.of(without), seen.workload().versions())
-        .isDone();
+    return claims.mark(removal.api().cluster().ref(), List.of(without), versions).isDone();
   }
 }

@@ -96,6 +96,8 @@ class EtcdPodTest {
     '' | ETCD/envFrom | [{configMapRef:{name:demo-state}}]
     '' | ETCD/readinessProbe/httpGet | {path:/readyz,port:2379}
     tls: {} | ETCD/readinessProbe/httpGet/port | 2381
+    version: v3.5.36, etcdOptions: [--enable-v2=true] | ETCD/readinessProbe/httpGet/port | 2381
+    version: v3.5.36, etcdOptions: [--enable-v2=false] | ETCD/readinessProbe/httpGet/port | 2379
     tls: {} | spec/volumes/1/secret/secretName | demo-server-tls
     tls: {} | spec/volumes/2/secret/secretName | demo-peer-tls
     # where its data is

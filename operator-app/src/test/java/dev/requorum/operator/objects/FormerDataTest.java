@@ -5,14 +5,27 @@ import static dev.requorum.fabric8.objects.ClaimAnnotations.DIRECTORY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.fabric8.objects.StatefulSets;
+import dev.requorum.fabric8.task.TaskJson;
 import dev.requorum.operator.objects.Ensured.Refusal;
+import dev.requorum.operator.spec.SampleClusters;
 import dev.requorum.operator.world.OperatorWorld;
+import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Reason;
+import dev.requorum.ports.disk.DiskContent;
+import dev.requorum.ports.disk.FoundData;
+import dev.requorum.ports.disk.LogPosition;
+import dev.requorum.ports.etcd.ClusterId;
+import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.ports.kubernetes.OrdinalWindow;
-import dev.requorum.ports.task.TaskCommands;
+import dev.requorum.ports.kubernetes.Serving;
+import dev.requorum.ports.record.RecoveryRecord;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.VolumeMount;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -37,12 +50,16 @@ class FormerDataTest extends ObjectsFixture {
     assertThat(pod.getSpec().getContainers().get(0).getImage()).isEqualTo(IMAGE.name());
     assertThat(pod.getSpec().getContainers().get(0).getArgs())
         .containsExactly("check-data", "/var/lib/etcd", ".", namespace, "demo");
+    assertThat(pod.getSpec().getContainers().get(0).getVolumeMounts())
+        .singleElement()
+        .returns(null, VolumeMount::getSubPath)
+        .returns(true, VolumeMount::getReadOnly);
     assertThat(pod.getSpec().getVolumes().get(0).getPersistentVolumeClaim().getClaimName())
         .isEqualTo("etcd-data-demo-0");
-    assertThat(end("demo-0", 0, "")).isInstanceOf(Ensured.Waiting.class);
+    assertThat(end("demo-0", 0, found("demo-0", 7, null))).isInstanceOf(Ensured.Waiting.class);
     assertThat(existing()).isEmpty();
 
-    assertThat(end("demo-4", 0, "")).isEqualTo(DONE);
+    assertThat(end("demo-4", 0, found("demo-4", 7, null))).isEqualTo(DONE);
     assertThat(StatefulSets.window(statefulSet())).isEqualTo(new OrdinalWindow(0, 5));
     assertSealedIn("/var/lib/etcd");
     assertThat(podNames()).doesNotContain("demo-0-check-data", "demo-4-check-data");
@@ -54,7 +71,7 @@ class FormerDataTest extends ObjectsFixture {
     leaveClaim("etcd-data-demo-0", Map.of());
     leaveClaim("etcd-data-demo-1", Map.of());
 
-    Ensured left = end("demo-1", TaskCommands.COPIED, "a warning\nprod/demo\n");
+    Ensured left = end("demo-1", 0, found("demo-1", 7, new ClusterRef("prod", "demo")));
 
     assertThat(refusal(Reason.COPIED_VOLUMES, left))
         .contains("copies of those of cluster prod/demo,");
@@ -117,6 +134,59 @@ class FormerDataTest extends ObjectsFixture {
     assertThat(ensure(NEW)).isEqualTo(DONE);
 
     assertThat(podNames()).contains("demo-0-check-data");
+  }
+
+  @Test
+  @DisplayName(
+      "has what it read recorded, and starts no member, if the volumes are of different moments")
+  void differentMoments() {
+    leaveClaim("etcd-data-demo-0", Map.of());
+    leaveClaim("etcd-data-demo-4", Map.of());
+    leaveClaim("etcd-data-demo-1", Map.of());
+    end("demo-0", 0, found("demo-0", 7, null));
+    end("demo-4", 0, found("demo-4", 7, null));
+
+    RecoveryRecord read = ((Ensured.Surveyed) end("demo-1", 0, found("demo-1", 8, null))).record();
+
+    assertThat(existing()).isEmpty();
+    assertThat(ensure(read)).isEqualTo(DONE);
+    assertThat(statefulSet().getSpec().getReplicas()).isZero();
+    assertThat(podNames()).isEmpty();
+  }
+
+  @Test
+  @DisplayName(
+      "deletes the pods that read the claims if a restored StatefulSet starts the members meanwhile")
+  void overtakenByRestore() {
+    leaveClaim("etcd-data-demo-0", Map.of());
+    ensure(NEW);
+    StatefulSet restored =
+        EtcdStatefulSet.create(
+            SampleClusters.request(cluster), new OrdinalWindow(0, 0), Serving.PLAIN_TEXT);
+    restored.getMetadata().setOwnerReferences(List.of());
+    admin.resource(restored).create();
+
+    ensure(NEW);
+
+    assertThat(podNames()).isEmpty();
+  }
+
+  /** What a pod reports of a member of the voters 0, 1 and 4 that has committed so many entries. */
+  private static String found(String member, long index, ClusterRef original) {
+    Map<String, MemberId> ids =
+        Map.of("demo-0", new MemberId(10), "demo-1", new MemberId(11), "demo-4", new MemberId(14));
+    LogPosition last = new LogPosition(2, index);
+    DiskContent content =
+        new DiskContent(
+            Optional.of(new DiskContent.Owner(new ClusterId(1), ids.get(member))),
+            Optional.of(new DiskContent.Log(last, false)),
+            Optional.of(new DiskContent.Database(last, index, List.copyOf(ids.values()))),
+            "",
+            new DiskContent.Space(0, 0));
+    return TaskJson.write(
+        List.of(
+            new FoundData(
+                member, Optional.of(content), 2, index, ids, Optional.ofNullable(original))));
   }
 
   private void assertSealedIn(String directory) {

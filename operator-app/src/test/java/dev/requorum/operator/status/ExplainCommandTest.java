@@ -22,6 +22,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -92,6 +93,20 @@ class ExplainCommandTest {
     assertThat(explain(Turns.lost(rebuilding.withIncident(Optional.of(rebuilt))).report()))
         .containsOnlyOnce(why)
         .containsSubsequence("was rebuilt from the backup", why);
+  }
+
+  @Test
+  @DisplayName("shows the latest loss that is not acknowledged, and counts the others")
+  void manyLosses() {
+    RecoveryRecord record = SampleRecords.scalingOut();
+    Incident latest = record.incident().orElseThrow();
+    record =
+        record.withHistory(
+            List.of(Copy.with(latest, "id", "first"), Copy.with(latest, "id", "second")));
+
+    assertThat(explain(Turns.lost(record).report()))
+        .containsOnlyOnce("was rebuilt from")
+        .contains("not acknowledged: 2", "acknowledge-data-loss=" + latest.id());
   }
 
   @Test

@@ -81,6 +81,17 @@ class TurnConditionsTest {
         .isEqualTo("False DataLossAcknowledged: Every data loss was acknowledged.");
   }
 
+  @Test
+  @DisplayName(
+      "come with no warning of a pod that the seal keeps out, since its member has lost its volume")
+  void keptOut() {
+    Turns lost = Turns.lost(SampleRecords.detecting()).podTrouble(1, "CrashLoopBackOff");
+    Turns crashing = Turns.lost(SampleRecords.detecting()).podTrouble(1, "ImagePullBackOff");
+
+    assertThat(lost.report().warnOfPods().warnings()).isEmpty();
+    assertThat(crashing.report().warnOfPods().warnings()).hasSize(1);
+  }
+
   private static StatusReport troubled(Turns turn, boolean refused, String why) {
     var trouble = Optional.of(new Turn.Trouble(refused, why));
     return StatusReport.of(Copy.with(turn.turn(), "trouble", trouble));

@@ -7,6 +7,7 @@ import static dev.requorum.programs.bolt.BoltFile.HEADER;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.stream.IntStream;
 
 /**
  * A page of a tree: a header, an element for each entry, and then the keys and values. The entries
@@ -57,6 +58,12 @@ record Page(long start, ByteBuffer bytes) {
       }
     }
     return end;
+  }
+
+  /** Whether it has all of its elements and keys, so that only a value can end after it. */
+  boolean hasAllKeys() {
+    return element(count()) <= bytes.limit()
+        && IntStream.range(0, count()).allMatch(i -> keyStart(i) + keySize(i) <= bytes.limit());
   }
 
   ByteBuffer key(int i) throws DamagedFile {

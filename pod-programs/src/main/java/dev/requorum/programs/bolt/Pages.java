@@ -116,7 +116,10 @@ final class Pages {
     Page page = beginning;
     for (long end = page.end(); end > page.bytes().limit(); end = page.end()) {
       String outside = "an entry lies outside of page %d".formatted(page.start() / size);
-      if (end > Math.min(room + FARTHEST_OUTSIDE, Integer.MAX_VALUE)) {
+      boolean tooFar = end > Math.min(room + FARTHEST_OUTSIDE, Integer.MAX_VALUE);
+      if (lenient && end > room && (tooFar || page.start() + end > fileSize) && page.hasAllKeys()) {
+        throw new NotUnderstood("etcd may never read that value, but " + outside);
+      } else if (tooFar) {
         throw new DamagedFile(outside);
       } else if (end > room) {
         tolerate(outside);

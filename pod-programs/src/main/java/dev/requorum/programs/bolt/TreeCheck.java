@@ -44,7 +44,7 @@ final class TreeCheck {
 
   private void bucket(Page.Bucket bucket, BoltFile.Entries entries) throws IOException {
     if (bucket.root() == 0) {
-      small(pages.inside(bucket), entries);
+      small(inside(bucket), entries);
       return;
     }
     tree(
@@ -55,6 +55,14 @@ final class TreeCheck {
           }
           leaf.forEach(entries);
         });
+  }
+
+  private Page inside(Page.Bucket bucket) throws IOException {
+    try {
+      return pages.inside(bucket);
+    } catch (DamagedFile e) {
+      throw new NotUnderstood("etcd may never open that small bucket, but " + e.getMessage());
+    }
   }
 
   /** bbolt does not check such a bucket. What becomes of a fault depends on what etcd looks up. */

@@ -3,6 +3,7 @@ package dev.requorum.programs.disk;
 import dev.requorum.ports.disk.DiskContent;
 import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.programs.bolt.DamagedFile;
+import dev.requorum.programs.bolt.NotUnderstood;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
@@ -55,6 +56,16 @@ public final class DataDirectory {
     }
     return data.content(
         space(Files.exists(directory) ? directory : directory.resolve("..").normalize()));
+  }
+
+  /** The last term of its member, and the index up to which its WAL is marked as committed. */
+  public record HardState(long term, long commit) {}
+
+  /** Both are 0 without a WAL. */
+  public static HardState hardState(Path directory) throws IOException {
+    return Wal.read(directory.resolve("member"))
+        .map(log -> new HardState(log.term(), log.commit()))
+        .orElse(new HardState(0, 0));
   }
 
   static DiskContent.Space space(Path directory) throws IOException {
@@ -122,14 +133,21 @@ public final class DataDirectory {
     }
   }
 
-  /** etcd panics when it announces a member that its database does not have. */
+  /**
+   * etcd panics when it announces a member that its database does not have. A young database of 3.6
+   * looks like one of 3.5.
+   */
   private void checkMembers(Wal log, StoredDatabase stored) {
     MemberId own = log.owner().orElseThrow().member();
     doubt = stored.doubt();
-    if (stored.decidesMembers()
-        && !stored.members().contains(own)
+    if (!stored.members().contains(own)
         && log.votersAt(stored.applied()).filter(voters -> voters.contains(own)).isPresent()) {
-      databaseDamage = Optional.of("its list of members lacks this member");
+      Optional<String> fault = Optional.of("its list of members lacks this member");
+      if (stored.decidesMembers()) {
+        databaseDamage = fault;
+      } else {
+        doubt = fault;
+      }
     }
   }
 

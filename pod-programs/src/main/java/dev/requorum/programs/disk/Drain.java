@@ -8,6 +8,7 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import dev.requorum.ports.disk.DiskContent;
 import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.programs.bolt.DamagedFile;
+import dev.requorum.programs.bolt.NotUnderstood;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.collect.Sets;
 import com.google.common.collect.Streams;
 import dev.requorum.ports.etcd.MemberId;
+import dev.requorum.programs.bolt.NotUnderstood;
 import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.HashMap;

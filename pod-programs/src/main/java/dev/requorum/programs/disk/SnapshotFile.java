@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.google.common.io.MoreFiles;
 import dev.requorum.ports.disk.LogPosition;
+import dev.requorum.programs.bolt.NotUnderstood;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

@@ -7,6 +7,7 @@ import dev.requorum.ports.disk.LogPosition;
 import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.programs.bolt.BoltFile;
 import dev.requorum.programs.bolt.DamagedFile;
+import dev.requorum.programs.bolt.NotUnderstood;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -6,6 +6,7 @@ import dev.requorum.ports.disk.LogPosition;
 import dev.requorum.ports.etcd.ClusterId;
 import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.programs.bolt.DamagedFile;
+import dev.requorum.programs.bolt.NotUnderstood;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -215,6 +216,10 @@ final class Wal {
     return reachesBackTo <= index;
   }
 
+  long term() {
+    return Math.max(term, last.term());
+  }
+
   /** The index up to which its entries are marked as committed. */
   long commit() {
     return commit;
@@ -227,7 +232,7 @@ final class Wal {
 
   /** The same, in place of the entries after this index. */
   void commitAfter(long kept, long type, List<byte[]> entries) throws IOException {
-    long latestTerm = Math.max(term, last.term());
+    long latestTerm = term();
     long index = kept;
     List<byte[]> records = new ArrayList<>();
     for (byte[] entry : entries) {

@@ -1,6 +1,7 @@
 package dev.requorum.programs.disk;
 
 import dev.requorum.programs.bolt.DamagedFile;
+import dev.requorum.programs.bolt.NotUnderstood;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 
@@ -98,8 +100,13 @@ final class WalRecords {
 
   /** Returns whether the record is right. */
   private boolean accept(ByteBuffer bytes) throws IOException {
-    Message record = Message.parse(bytes).filter(one -> one.has("nnb")).orElse(null);
+    Optional<Message> parsed = Message.parse(bytes);
+    Message record = parsed.filter(one -> one.has("nnb")).orElse(null);
     if (record == null) {
+      if (parsed.isPresent() && offset == 0 && checksum == 0) {
+        throw new NotUnderstood(
+            "the first record of the WAL has an unknown field, which etcd 3.7 skips");
+      }
       return false;
     }
     int stored = (int) record.number(2);

@@ -2,7 +2,10 @@ package dev.requorum.programs.volumes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.requorum.ports.etcd.Member;
+import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.programs.bolt.BoltFile;
 import java.io.IOException;
 import java.net.URI;
@@ -18,22 +21,29 @@ final class StoredMembers {
   private StoredMembers() {}
 
   /**
-   * The peer URLs of all members.
+   * Returns all members.
    *
    * @throws IOException if the file cannot be read or is no such database
    */
-  static List<URI> peerUrls(Path database) throws IOException {
-    List<URI> urls = new ArrayList<>();
+  static List<Member> read(Path database) throws IOException {
+    List<Member> members = new ArrayList<>();
     try (BoltFile file = BoltFile.open(database)) {
       file.forEach(
           "members",
           (id, member) ->
-              JSON.readTree(UTF_8.decode(member).toString())
-                  .path("peerURLs")
-                  .forEach(url -> urls.add(URI.create(url.asText()))));
+              members.add(
+                  member(
+                      MemberId.parse(UTF_8.decode(id).toString()),
+                      JSON.readTree(UTF_8.decode(member).toString()))));
     } catch (IllegalArgumentException e) {
       throw new IOException("it is not a database of etcd: " + e.getMessage(), e);
     }
-    return urls;
+    return members;
+  }
+
+  private static Member member(MemberId id, JsonNode stored) {
+    List<URI> urls = new ArrayList<>();
+    stored.path("peerURLs").forEach(url -> urls.add(URI.create(url.asText())));
+    return new Member(id, stored.path("name").asText(), urls, stored.path("isLearner").asBoolean());
   }
 }

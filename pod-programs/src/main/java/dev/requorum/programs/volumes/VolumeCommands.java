@@ -13,13 +13,13 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import com.google.common.base.VerifyException;
 import com.google.common.io.MoreFiles;
 import dev.requorum.core.bootstrap.BootstrapTry;
-import dev.requorum.core.volumes.CopiedData;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.task.TaskCommands;
 import dev.requorum.programs.disk.Drain;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -27,8 +27,12 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 
-/** Copies, removes and checks the data directories of etcd on a volume. Pods run these commands. */
-public record VolumeCommands(PrintStream out, PrintStream err) {
+/**
+ * Copies, removes and checks the data directories of etcd on a volume. Pods run these commands.
+ *
+ * @param message the file for the container's termination message
+ */
+public record VolumeCommands(Path message, PrintStream out, PrintStream err) {
 
   static final int DONE = 0;
 
@@ -71,8 +75,8 @@ public record VolumeCommands(PrintStream out, PrintStream err) {
           CHECK_DATA,
           """
           usage: check-data MOUNT DIRECTORY NAMESPACE NAME
-          Tells whether the data in DIRECTORY, a directory in MOUNT or . for MOUNT itself, is a
-          copy of that of another cluster than NAMESPACE/NAME.
+          Lists the data directories of etcd on the volume at MOUNT, those named DIRECTORY first,
+          and tells which are copies of those of another cluster than NAMESPACE/NAME.
           """);
 
   /** Runs the command that the first word names, and returns its exit code. */
@@ -97,7 +101,9 @@ public record VolumeCommands(PrintStream out, PrintStream err) {
         case REMOVE_DIRECTORY -> remove(mount, words.get(2), words.get(3));
         case REMOVE_EARLIER_TRIES ->
             removeTries(mount, BootstrapTry.of(words.get(2)).orElseThrow());
-        default -> check(mount.resolve(words.get(2)), new ClusterRef(words.get(3), words.get(4)));
+        default ->
+            check(
+                new VolumeListing(mount, words.get(2), new ClusterRef(words.get(3), words.get(4))));
       };
     } catch (VerifyException refusal) {
       String undone = name.startsWith("copy") ? "copied" : "removed";
@@ -207,18 +213,14 @@ public record VolumeCommands(PrintStream out, PrintStream err) {
     }
   }
 
-  /** Only reads. If the data is a copy, it prints {@code <namespace>/<name>} of the original. */
-  private int check(Path directory, ClusterRef cluster) {
-    Path database = directory.resolve("member/snap/db");
-    if (Files.notExists(database)) {
-      return DONE;
-    }
+  private int check(VolumeListing listing) {
     try {
-      var original = CopiedData.original(StoredMembers.peerUrls(database), cluster);
-      original.ifPresent(err::println);
-      return original.isPresent() ? TaskCommands.COPIED : DONE;
+      String found = listing.json();
+      out.println(found);
+      Files.writeString(message, found);
+      return DONE;
     } catch (IOException e) {
-      err.printf("%s cannot be read: %s%n", database, e.getMessage());
+      err.println(e instanceof FileSystemException ? e.toString() : e.getMessage());
       return FAILED;
     }
   }

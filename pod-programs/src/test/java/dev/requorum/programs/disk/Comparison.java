@@ -7,6 +7,7 @@ import com.google.common.collect.Multiset;
 import com.google.common.collect.TreeMultiset;
 import com.google.common.io.MoreFiles;
 import dev.requorum.ports.disk.DiskContent;
+import dev.requorum.programs.bolt.NotUnderstood;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -89,7 +90,7 @@ final class Comparison {
   void play(long seed) throws IOException {
     Random random = new Random(new SplittableRandom(seed).nextLong());
     LivedIn sample = samples.get(random.nextInt(samples.size()));
-    Harm.Kind kind = Harm.Kind.values()[random.nextInt(Harm.Kind.values().length)];
+    Harm.Kind kind = List.of(Harm.Kind.values()).get(random.nextInt(Harm.Kind.values().length));
     Path damaged = fresh(sample.directory(), "damaged");
     String harm = new Harm(sample, damaged, random).inflict(kind);
 

@@ -13,6 +13,7 @@ import com.google.common.io.RecursiveDeleteOption;
 import dev.requorum.ports.disk.DiskContent;
 import dev.requorum.ports.disk.DiskContent.State;
 import dev.requorum.ports.disk.LogPosition;
+import dev.requorum.programs.bolt.NotUnderstood;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

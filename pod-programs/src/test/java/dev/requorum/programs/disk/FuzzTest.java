@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import dev.requorum.ports.disk.DiskContent;
+import dev.requorum.programs.bolt.NotUnderstood;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

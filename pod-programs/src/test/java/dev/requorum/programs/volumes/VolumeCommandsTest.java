@@ -14,7 +14,9 @@ import com.google.common.collect.Lists;
 import dev.requorum.fabric8.controlplane.Await;
 import dev.requorum.fabric8.controlplane.Binaries;
 import dev.requorum.fabric8.controlplane.Daemon;
-import dev.requorum.ports.task.TaskCommands;
+import dev.requorum.ports.ClusterRef;
+import dev.requorum.ports.disk.FoundData;
+import dev.requorum.programs.backup.Json;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -40,6 +42,12 @@ class VolumeCommandsTest {
   private final ByteArrayOutputStream said = new ByteArrayOutputStream();
   @TempDir private Path volume;
   private Path mount;
+  private Path message;
+
+  @BeforeEach
+  void placeMessage(@TempDir Path outside) {
+    message = outside.resolve("message");
+  }
 
   /** Each file has its own path as content. */
   @BeforeEach
@@ -156,14 +164,15 @@ class VolumeCommandsTest {
   @ParameterizedTest(name = "{0} client URLs")
   @ValueSource(ints = {1, 100})
   @DisplayName("tell a copy from its original by the members in the database of a real etcd")
-  void check(int clientUrls, @TempDir Path logs) {
-    assertThat(run(CHECK_DATA, "real", "drill", "demo")).as("without data").isEqualTo(DONE);
+  void check(int clientUrls, @TempDir Path logs) throws IOException {
+    mount = Files.createDirectory(volume.resolve("whole"));
+    assertThat(listed("drill", "demo")).isEmpty();
     var urls = IntStream.rangeClosed(1, clientUrls).mapToObj(port -> "http://127.0.0.1:" + port);
     String peerUrl = "http://demo-0.demo.prod.svc.cluster.local:2380";
     List<String> arguments =
         List.of(
             "--name=demo-0",
-            "--data-dir=" + mount.resolve("real"),
+            "--data-dir=" + mount.resolve("demo-0/real"),
             "--listen-client-urls=http://127.0.0.1:0",
             "--advertise-client-urls=" + String.join(",", urls.toList()),
             "--listen-peer-urls=http://127.0.0.1:0",
@@ -171,29 +180,58 @@ class VolumeCommandsTest {
             "--initial-cluster=demo-0=" + peerUrl);
     try (Daemon etcd = new Daemon(Binaries.path("etcd-3.6.16"), logs, arguments)) {
       BooleanSupplier copied =
-          () -> run(CHECK_DATA, "real", "drill", "demo") == TaskCommands.COPIED;
+          () ->
+              run(CHECK_DATA, "real", "drill", "demo") == DONE
+                  && said.toString(UTF_8).contains("\"original\"")
+                  && said.toString(UTF_8).contains("\"term\":2,\"commit\"");
       Await.until("etcd stores its members", Duration.ofMinutes(1), copied, etcd::lastWords);
     }
 
-    assertThat(said.toString(UTF_8)).isEqualTo("prod/demo\n");
-    assertThat(run(CHECK_DATA, "real", "prod", "other")).isEqualTo(TaskCommands.COPIED);
-    assertThat(run(CHECK_DATA, "real", "prod", "demo")).isEqualTo(DONE);
+    assertThat(listed("prod", "other").get(0).original()).contains(new ClusterRef("prod", "demo"));
+    FoundData own = listed("prod", "demo").get(0);
+    assertThat(own.original()).isEmpty();
+    assertThat(own.path()).isEqualTo("demo-0/real");
+    assertThat(own.members()).containsOnlyKeys("demo-0");
+    assertThat(own.commit()).isGreaterThan(1);
+  }
+
+  @Test
+  @DisplayName(
+      "list as many directories as a termination message holds, the one that matters first")
+  void manyDirectories() throws IOException {
+    mount = Files.createDirectory(volume.resolve("whole"));
+    for (int i = 100; i < 200; i++) {
+      Files.createDirectories(mount.resolve("demo-0/x-%d/member/snap".formatted(i)));
+    }
+    Files.createDirectories(mount.resolve("demo-0/real/member/snap"));
+
+    assertThat(listed("prod", "demo"))
+        .map(FoundData::path)
+        .startsWith("demo-0/real", "demo-0/x-199");
+    assertThat(Files.size(message)).isLessThanOrEqualTo(4096);
   }
 
   @ParameterizedTest(name = "{0} bytes")
   @ValueSource(ints = {0, 100, 100_000})
-  @DisplayName("fail to check a file that is no database")
+  @DisplayName("list a file that is no database as none")
   void unreadable(int size) throws IOException {
     Files.write(mount.resolve("member/snap/db"), new byte[size]);
 
-    assertThat(run(CHECK_DATA, ".", "drill", "demo")).isEqualTo(FAILED);
-    assertThat(said.toString(UTF_8)).contains("db cannot be read: it ");
+    assertThat(listed("drill", "demo"))
+        .filteredOn(data -> data.path().equals("."))
+        .singleElement()
+        .matches(data -> data.content().orElseThrow().database().isEmpty());
+  }
+
+  private List<FoundData> listed(String namespace, String name) throws IOException {
+    assertThat(run(CHECK_DATA, "real", namespace, name)).as("%s", said).isEqualTo(DONE);
+    return List.of(Json.read(Files.readString(message), FoundData[].class));
   }
 
   private int run(String command, String... more) {
     said.reset();
     PrintStream out = new PrintStream(said, true, UTF_8);
-    return new VolumeCommands(out, out).run(Lists.asList(command, mount.toString(), more));
+    return new VolumeCommands(message, out, out).run(Lists.asList(command, mount.toString(), more));
   }
 
   private List<Path> files() throws IOException {

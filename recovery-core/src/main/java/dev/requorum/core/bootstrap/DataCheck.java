@@ -37,7 +37,7 @@ public record DataCheck(
     /** A pod of another owner has its name. */
     NAME_TAKEN,
     UNDER_WAY,
-    /** The claim has no data, or that of a former cluster of the same name. */
+    /** It has listed the data. {@link FormerCluster} decides on that of all claims. */
     OWN_DATA,
     COPIED,
     FAILED

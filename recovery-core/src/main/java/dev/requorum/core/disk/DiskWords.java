@@ -4,6 +4,9 @@ import dev.requorum.ports.disk.DiskContent;
 
 /** Says what a disk holds. Each text can follow "The disk of demo-0". */
 public final class DiskWords {
+  /** For a disk that lacks what its member once had. */
+  public static final String WENT_BACK = "has gone back in time";
+
   private DiskWords() {}
 
   /** Its state in a few words. */
@@ -17,7 +20,7 @@ public final class DiskWords {
     };
   }
 
-  static String of(DiskContent disk, boolean own) {
+  static String of(String state, DiskContent disk, boolean own) {
     String damage = disk.damage().isEmpty() ? "" : " (%s)".formatted(disk.damage());
     String owner =
         disk.owner()
@@ -33,6 +36,6 @@ public final class DiskWords {
                     ". Its last entry has term %d and index %d"
                         .formatted(entry.term(), entry.index()))
             .orElse("");
-    return state(disk) + damage + owner + last;
+    return state + damage + owner + last;
   }
 }

@@ -2,11 +2,9 @@ package dev.requorum.core.disk;
 
 import dev.requorum.core.Observation;
 import dev.requorum.core.internal.Sha256;
-import dev.requorum.core.internal.quorum.QuorumRule;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.core.quorum.Voter;
 import dev.requorum.ports.Fact;
-import dev.requorum.ports.Reason;
 import dev.requorum.ports.disk.DiskContent;
 import dev.requorum.ports.disk.DiskReading;
 import dev.requorum.ports.etcd.MemberId;
@@ -15,13 +13,14 @@ import dev.requorum.ports.kubernetes.VolumeView;
 import dev.requorum.ports.kubernetes.WorkloadView;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.KnownMember;
+import dev.requorum.ports.record.LastKnown;
 import dev.requorum.ports.record.Missing;
 import dev.requorum.ports.record.Phase;
 import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.RecoveryRecord;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * What the readings of one observation say of the members' disks.
@@ -32,6 +31,10 @@ import java.util.Optional;
  */
 public record MemberDisks(Observation seen, RecoveryRecord record) {
   private static final int STAMP_DIGITS = 10;
+
+  /** How etcd panics when its leader remembers more of its log than it has. */
+  private static final Pattern LOG_TOO_SHORT =
+      Pattern.compile("tocommit\\(\\d+\\) is out of range");
 
   /** Changes whenever the member's etcd is seen to have run, or its volume is another one. */
   String stamp(String member) {
@@ -121,6 +124,61 @@ public record MemberDisks(Observation seen, RecoveryRecord record) {
   }
 
   /**
+   * Whether the member's disk lacks what it once had, by its reading or by the last words of its
+   * etcd.
+   */
+  public boolean wentBackInTime(MemberId id) {
+    return record
+        .lastKnown()
+        .member(id)
+        .filter(
+            member ->
+                of(id).stream()
+                    .flatMapToLong(disk -> disk.highestRevision().stream())
+                    .anyMatch(
+                        highest ->
+                            highest < member.revision()
+                                || LOG_TOO_SHORT
+                                    .matcher(seen.workload().whyDown(member.name()))
+                                    .find()))
+        .isPresent();
+  }
+
+  /** Whether the member's disk has the data of a member that has left this cluster. */
+  public boolean hasDataOfFormerMember(MemberId id) {
+    LastKnown known = record.lastKnown();
+    return known
+        .member(id)
+        .flatMap(this::found)
+        .flatMap(DiskContent::owner)
+        .filter(
+            owner ->
+                known.clusterId().equals(Optional.of(owner.cluster()))
+                    && known.member(owner.member()).isEmpty())
+        .isPresent();
+  }
+
+  /** Whether the member's etcd has ended on its disk, and does not run. */
+  public boolean crashes(MemberId id) {
+    return record
+        .lastKnown()
+        .member(id)
+        .flatMap(member -> seen.workload().pod(member.name()))
+        .filter(PodView::hasCrashed)
+        .isPresent();
+  }
+
+  /** Whether the WAL on the member's disk has a voter that is not on record in any role. */
+  public boolean listsUnknownVoter(MemberId id) {
+    return of(id)
+        .flatMap(DiskContent::log)
+        .flatMap(DiskContent.Log::voters)
+        .orElse(List.of())
+        .stream()
+        .anyMatch(voter -> record.lastKnown().member(voter).isEmpty());
+  }
+
+  /**
    * The member's claim, if no rebuild can use its data. A rebuild stops the members, which ends
    * their readings. So its plan counts until there is a new reading, or the member runs.
    */
@@ -153,11 +211,19 @@ public record MemberDisks(Observation seen, RecoveryRecord record) {
         .isPresent();
   }
 
-  /** Whether each voter has lost its volume, or has one that cannot be used. */
+  /**
+   * Whether each voter has lost its volume, has one that cannot be used, or runs in no pod of the
+   * cluster.
+   */
   public boolean noneHasData(Assessment assessment) {
     return !assessment.voters().isEmpty()
         && assessment.voters().stream()
-            .allMatch(voter -> voter.isMissing(Missing.GONE) || unusableVolume(voter).isPresent());
+            .allMatch(
+                voter ->
+                    voter.isMissing(Missing.GONE)
+                        || unusableVolume(voter).isPresent()
+                        || (voter.isMissing(Missing.DOWN)
+                            && seen.goal().cluster().ordinalOf(voter.name()).isEmpty()));
   }
 
   /** What is known of the member's disk, for a human; empty if it has no reading. */
@@ -173,39 +239,22 @@ public record MemberDisks(Observation seen, RecoveryRecord record) {
       return "is being read";
     }
     return found(member)
-        .map(disk -> DiskWords.of(disk, isOwn(disk, member.id())))
+        .map(disk -> DiskWords.of(state(member.id(), disk), disk, isOwn(disk, member.id())))
         .orElseGet(() -> "is unknown: " + reading.result().get().why().orElse("its etcd uses it"));
   }
 
-  /**
-   * Whether the member's disk is whole, and has the latest log of a majority of the voters. Such a
-   * log could have won an election, so it has every entry that was ever committed, unless a rebuilt
-   * cluster has served since.
-   */
+  /** A reading can miss damage, so it does not outweigh an etcd that fails on the same files. */
+  private String state(MemberId id, DiskContent disk) {
+    if (wentBackInTime(id)) {
+      return DiskWords.WENT_BACK;
+    }
+    return disk.state() == DiskContent.State.WHOLE && crashes(id)
+        ? "shows no damage, but etcd crashes, so it may have some"
+        : DiskWords.state(disk);
+  }
+
+  /** Whether the disks prove that this one has every entry that was ever committed. */
   public boolean hasAllAcknowledged(MemberId member) {
-    return !rebuildMayHaveServed()
-        && of(member)
-            .filter(own -> own.state() == DiskContent.State.WHOLE)
-            .filter(this::isBestOfMajority)
-            .isPresent();
-  }
-
-  /** The record does not say whether a survivor was lost before or after its start. */
-  private boolean rebuildMayHaveServed() {
-    Optional<Instant> loss = record.incident().map(Incident::detectedAt);
-    return record.history().stream()
-        .filter(one -> loss.equals(Optional.of(one.detectedAt())))
-        .anyMatch(one -> one.reason() == Reason.SURVIVOR_LOST && one.restore().isPresent());
-  }
-
-  private boolean isBestOfMajority(DiskContent own) {
-    DiskContent.Log log = own.log().orElseThrow();
-    List<MemberId> voters = own.database().orElseThrow().voters();
-    long noLater =
-        voters.stream()
-            .flatMap(id -> of(id).flatMap(DiskContent::log).stream())
-            .filter(other -> other.last().compareTo(log.last()) <= 0)
-            .count();
-    return !log.changesMembership() && noLater >= QuorumRule.majority(voters.size());
+    return new MajorityProof(this, record).holdsFor(member);
   }
 }

@@ -26,6 +26,7 @@ import java.util.stream.Stream;
  * <ul>
  *   <li>if the member's etcd has crashed, and does not run;
  *   <li>during a loss of quorum also if it runs, to rank the voters;
+ *   <li>without a pod, if the volumes cannot be one history;
  *   <li>once more while a rebuild makes its new directory, when no member can run. A requested
  *       restore does not depend on any disk.
  * </ul>
@@ -52,7 +53,9 @@ public record Readings(MemberDisks disks, Assessment assessment) {
         .filter(member -> disks.reading(member.name()).isEmpty() && hasMountableVolume(member))
         .flatMap(
             member ->
-                (rebuild.isPresent() ? behindFence(member, rebuild.get()) : besidePod(member))
+                (rebuild.isPresent()
+                        ? behindFence(member, rebuild.get())
+                        : besidePod(member).or(() -> neverStarted(member)))
                     .stream())
         .toList();
   }
@@ -86,9 +89,16 @@ public record Readings(MemberDisks disks, Assessment assessment) {
         .map(pod -> order(member, pod.node(), !pod.running()));
   }
 
+  private Optional<ReadOrder> neverStarted(KnownMember member) {
+    return known().diverged() && workload().pod(member.name()).isEmpty()
+        ? Optional.of(order(member, Optional.empty(), true))
+        : Optional.empty();
+  }
+
+  /** Only the disk of a single voter tells for whose vote it waits. */
   private boolean isToRank(KnownMember member) {
     return assessment.verdict() == Verdict.LOST
-        && disks.record().ongoing().isPresent()
+        && (disks.record().ongoing().isPresent() || assessment.voters().size() == 1)
         && assessment
             .voter(member.id())
             .filter(voter -> voter.isUp() || voter.awaitsLeader())

@@ -25,9 +25,12 @@ public record FirstMembers(
 
   /**
    * Returns the ordinals to run: those of the goal, plus those of former volumes. A bootstrapped
-   * cluster runs its last known members.
+   * cluster runs its last known members, and none if their volumes cannot be one history.
    */
   public OrdinalWindow window() {
+    if (record.lastKnown().diverged()) {
+      return new OrdinalWindow(0, 0);
+    }
     OrdinalWindow all = new OrdinalWindow(0, goal.size());
     if (!record.lastKnown().bootstrapped()) {
       return all.including(former.stream().mapToInt(ordinal -> ordinal).toArray());

@@ -2,6 +2,8 @@ package dev.requorum.core.internal;
 
 import dev.requorum.ports.kubernetes.PersistentVolumeView;
 import dev.requorum.ports.kubernetes.PersistentVolumeView.Reach;
+import dev.requorum.ports.kubernetes.PodView;
+import dev.requorum.ports.kubernetes.Storage;
 import dev.requorum.ports.kubernetes.VolumeView;
 import dev.requorum.ports.kubernetes.WorkloadView;
 import dev.requorum.ports.record.KnownMember;
@@ -51,5 +53,21 @@ public final class MemberVolume {
   /** The PersistentVolume of the pod's claim; empty if there is none, or it is unknown. */
   public static Optional<PersistentVolumeView> persistent(String podName, WorkloadView workload) {
     return workload.volume(podName).flatMap(VolumeView::persistentVolume);
+  }
+
+  /** Whether a new pod in the place of this one is known to get its data. */
+  public static boolean outlastsRestart(PodView pod, WorkloadView workload) {
+    return workload
+            .statefulSet()
+            .value()
+            .flatMap(set -> set)
+            .filter(set -> set.storage() != Storage.EPHEMERAL)
+            .isPresent()
+        && workload.nodeReports(pod)
+        && workload.cordonedNode(pod.name()).isEmpty()
+        && workload
+            .volume(pod.name())
+            .filter(volume -> !volume.terminating() && !volume.isStranded())
+            .isPresent();
   }
 }

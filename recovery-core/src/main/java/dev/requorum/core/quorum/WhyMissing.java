@@ -131,8 +131,8 @@ public record WhyMissing(Missing kind, boolean awaitsLeader, String detail) {
   private static String whyStranded(VolumeView volume) {
     String name = volume.persistentVolume().orElseThrow().name();
     return volume.is(Reach.NOT_FOUND)
-        ? "its node does not find volume %s. Mount the disk, or if it was wiped, delete claim %s and the pod"
-            .formatted(name, volume.claim())
+        ? "its node does not find volume %s. Mount the disk, or if it was wiped, put the volume aside"
+            .formatted(name)
         : NO_NODE + name;
   }
 

@@ -1,9 +1,9 @@
 package dev.requorum.core.trust;
 
 import dev.requorum.core.Messages;
+import dev.requorum.core.internal.MemberVolume;
 import dev.requorum.ports.kubernetes.PodView;
 import dev.requorum.ports.kubernetes.Serving;
-import dev.requorum.ports.kubernetes.Storage;
 import dev.requorum.ports.kubernetes.WorkloadView;
 import java.time.Instant;
 import java.util.List;
@@ -88,21 +88,7 @@ public record Distrust(
     return refusing().stream().filter(pod -> !getsItsDataBack(pod)).toList();
   }
 
-  /** False if that is not known. */
   private boolean getsItsDataBack(PodView pod) {
-    boolean onClaim =
-        workload
-            .statefulSet()
-            .value()
-            .flatMap(set -> set)
-            .filter(set -> set.storage() != Storage.EPHEMERAL)
-            .isPresent();
-    return onClaim
-        && workload.nodeReports(pod)
-        && workload.cordonedNode(pod.name()).isEmpty()
-        && workload
-            .volume(pod.name())
-            .filter(volume -> !volume.terminating() && !volume.isStranded())
-            .isPresent();
+    return MemberVolume.outlastsRestart(pod, workload);
   }
 }

@@ -44,7 +44,7 @@ public final class CopiedData {
 
   /** What to do about the volumes of this original. */
   public static String advice(String original) {
-    return "The volumes are copies of those of cluster %s, whose members must not run twice. To use the data, create the EtcdCluster anew with spec.bootstrap.volumes"
+    return "The volumes are copies of those of cluster %s, whose members must not run twice. To use the data, give the EtcdCluster spec.bootstrap.volumes"
         .formatted(original);
   }
 }

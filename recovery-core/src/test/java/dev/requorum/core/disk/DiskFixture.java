@@ -6,6 +6,7 @@ import dev.requorum.ports.Fact;
 import dev.requorum.ports.disk.DiskContent;
 import dev.requorum.ports.disk.DiskReading;
 import dev.requorum.ports.disk.LogPosition;
+import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.ports.record.RecoveryRecord;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,11 +24,11 @@ public final class DiskFixture {
   /** The member's own data, whose log and database end at this index in term 3. */
   public static DiskContent whole(int ordinal, long index) {
     LogPosition last = new LogPosition(3, index);
+    List<MemberId> voters = List.of(Look.id(0), Look.id(1), Look.id(2));
     return new DiskContent(
         Optional.of(new DiskContent.Owner(Look.OURS, Look.id(ordinal))),
-        Optional.of(new DiskContent.Log(last, false)),
-        Optional.of(
-            new DiskContent.Database(last, 40, List.of(Look.id(0), Look.id(1), Look.id(2)))),
+        Optional.of(new DiskContent.Log(last, false, Optional.of(voters))),
+        Optional.of(new DiskContent.Database(last, 40, voters)),
         "",
         ROOMY);
   }

@@ -114,7 +114,7 @@ class TemplateChangeTest {
         operator.step().decision(),
         "block",
         Reason.SINGLE_MEMBER,
-        "demo-0, the only member, does not run, but has its data...flag provided but not defined...");
+        "demo-0, the only member, does not run, but has its volume...flag provided but not defined...");
     assertCorrected();
   }
 

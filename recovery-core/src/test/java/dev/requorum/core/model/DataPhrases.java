@@ -33,6 +33,14 @@ record DataPhrases(Look look, int member, Phrases.Phrase phrase) {
       }
       case "log to #/#" -> log("last", position());
       case "log changes members" -> log("changesMembership", true);
+      case "database lists only itself" -> database("voters", List.of(Look.id(member)));
+      case "log lists voter #" ->
+          log(
+              "voters",
+              Optional.of(
+                  Stream.concat(look.voters().stream(), Stream.of(Look.id(phrase.number())))
+                      .toList()));
+      case "log lists no voters" -> log("voters", Optional.empty());
       case "database damaged" -> found(DiskFixture.withoutDatabase(disk()));
       case "WAL damaged" -> found(DiskFixture.withoutWal(disk()));
       case "disk empty" ->
@@ -92,7 +100,10 @@ record DataPhrases(Look look, int member, Phrases.Phrase phrase) {
 
   private DiskContent whole() {
     DiskContent disk = DiskFixture.whole(member, 50);
-    return with(disk, "database", disk.database().map(own -> with(own, "voters", look.voters())));
+    DiskContent listing =
+        with(disk, "database", disk.database().map(own -> with(own, "voters", look.voters())));
+    return with(
+        listing, "log", disk.log().map(own -> with(own, "voters", Optional.of(look.voters()))));
   }
 
   private void found(DiskContent disk) {

@@ -47,6 +47,7 @@ import dev.requorum.ports.record.RecoveryRecord;
 import java.net.URI;
 import java.time.Instant;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -71,6 +72,7 @@ public final class Look {
   final Map<Integer, Member> members = new TreeMap<>();
   final Map<Integer, MemberStatus> answers = new TreeMap<>();
   final Map<Integer, ClusterId> servingPeersOnly = new TreeMap<>();
+  final Set<Integer> refusing = new HashSet<>();
   final Map<Integer, String> tlsFailures = new TreeMap<>();
   final Map<Integer, PodView> pods = new TreeMap<>();
   final Map<Integer, VolumeView> volumes = new TreeMap<>();
@@ -302,7 +304,10 @@ public final class Look {
     MemberStatus status = answers.get(ordinal);
     return new MemberAnswer(
         new MemberEndpoint(name(ordinal), URI.create("http://10.0.0." + ordinal + ":2379")),
-        status == null ? Fact.unknown("no answer") : Fact.known(status),
+        status == null
+            ? Fact.unknown(
+                refusing.contains(ordinal) ? "etcdserver: user name is empty" : "no answer")
+            : Fact.known(status),
         status == null || status.learner() ? Fact.unknown("no answer") : list,
         status == null ? Optional.ofNullable(servingPeersOnly.get(ordinal)) : Optional.empty(),
         Optional.ofNullable(tlsFailures.get(ordinal)));

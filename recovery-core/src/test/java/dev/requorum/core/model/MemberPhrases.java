@@ -63,6 +63,10 @@ record MemberPhrases(Look look, int member, Phrases.Phrase phrase) {
         look.members.put(
             member, new Member(Look.newId(member), "", List.of(look.goal.peerUrl(member)), true));
       }
+      case "added by hand" ->
+          look.members.put(
+              member, new Member(Look.id(member), "", List.of(look.goal.peerUrl(member)), false));
+      case "added elsewhere" -> listed("", "elsewhere.example", false);
       case "votes elsewhere" -> listed("elsewhere", "elsewhere.example", false);
       case "learns elsewhere" -> listed("elsewhere", "elsewhere.example", true);
       case "listed at:" -> listed(Look.name(member), phrase.text(), false);
@@ -78,6 +82,7 @@ record MemberPhrases(Look look, int member, Phrases.Phrase phrase) {
     switch (phrase.form()) {
       case "silent" -> look.answers.remove(member);
       case "certificate expired" -> is("silent").tlsFailures.put(member, "it has expired");
+      case "refuses" -> is("silent").refusing.add(member);
       case "leads" -> Phrases.lead(look, Optional.of(Look.id(member)));
       case "follows #" -> look.follows(member, Optional.of(Look.id(phrase.number())));
       case "knows no leader" -> look.follows(member, Optional.empty());

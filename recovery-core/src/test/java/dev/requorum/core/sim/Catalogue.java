@@ -331,9 +331,31 @@ final class Catalogue {
         new PlantedBug(
             "one disk is proof",
             "the log of one disk is said to have every acknowledged write",
-            "disk.MemberDisks",
+            "disk.MajorityProof",
             "noLater >= QuorumRule.majority(voters.size())",
             "noLater >= 1"),
+        new PlantedBug(
+            "voters of the database",
+            "a majority is counted among the voters that the database lists",
+            List.of(
+                new PlantedBug.Edit(
+                    "disk.MajorityProof",
+                    "List<MemberId> voters = votersOnRecord();",
+                    "List<MemberId> voters = own.database().orElseThrow().voters();"),
+                new PlantedBug.Edit(
+                    "disk.MajorityProof", "database.voters().equals(votersOnRecord())", "true"))),
+        new PlantedBug(
+            "any moments",
+            "members start on volumes of different moments",
+            "bootstrap.FormerVoters",
+            "!new OneHistory(whole).holds()",
+            "whole.isEmpty()"),
+        new PlantedBug(
+            "not compared",
+            "voters that start on former data are not compared",
+            "internal.growth.HashChecks",
+            "return owed ?",
+            "return !owed && owed ?"),
         new PlantedBug(
             "sessions kept",
             "a rebuild that loses writes keeps the leases of sessions",

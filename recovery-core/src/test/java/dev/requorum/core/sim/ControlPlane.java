@@ -61,6 +61,12 @@ final class ControlPlane {
   /** The uids of the pods that started with other CAs. */
   private Set<String> toRestart = Set.of();
 
+  /**
+   * The uids of the claims that were there before the StatefulSet; empty if their age is unknown.
+   */
+  Set<String> olderThanSet = Set.of();
+
+  String imageTag = "v3.6.16";
   long generation = 1;
 
   /** The resource version of the initial cluster. */
@@ -261,7 +267,7 @@ final class ControlPlane {
         template.armedFor(),
         template.forceFlag(),
         Storage.CLAIM_PER_MEMBER,
-        Optional.of("v3.6.16"),
+        Optional.of(imageTag),
         template.serving(),
         toRestart);
   }
@@ -279,7 +285,7 @@ final class ControlPlane {
         claim.uid,
         true,
         claim.terminating,
-        false,
+        !olderThanSet.isEmpty() && !olderThanSet.contains(claim.uid),
         OptionalLong.empty(),
         claim.marks,
         Optional.of(new PersistentVolumeView(volume.name, reach, silentNode)),

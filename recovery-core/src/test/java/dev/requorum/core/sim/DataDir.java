@@ -51,6 +51,10 @@ final class DataDir {
   boolean crashes;
   boolean corrupt;
   boolean foreign;
+
+  /** It lacks entries that its leader knows it to have had. */
+  boolean wentBack;
+
   boolean walDamaged;
   boolean databaseDamaged;
 
@@ -89,6 +93,7 @@ final class DataDir {
     copy.flushedRevision = flushedRevision;
     copy.crashes = crashes;
     copy.corrupt = corrupt;
+    copy.wentBack = wentBack;
     copy.walDamaged = walDamaged;
     copy.databaseDamaged = databaseDamaged;
     copy.copied = true;
@@ -251,6 +256,18 @@ final class DataDir {
     base.ifPresent(from -> all.or(from.writes()));
     log.stream().limit(flushed).mapToInt(Entry::write).filter(one -> one >= 0).forEach(all::set);
     return all;
+  }
+
+  /** The voters once the whole log is applied. */
+  List<MemberId> latestVoters() {
+    return log.stream()
+        .flatMap(entry -> entry.members().stream())
+        .reduce((earlier, later) -> later)
+        .orElse(members)
+        .stream()
+        .filter(one -> !one.learner())
+        .map(Member::id)
+        .toList();
   }
 
   boolean changesMembership() {

@@ -72,7 +72,7 @@ final class DecisionChecks {
     // Only a member that answers can prove a quorum between two looks.
     boolean answered = survivor.basis() == Survivor.Basis.ANSWERED && plan.backup().isEmpty();
     boolean chosen = world.chosen.equals(Optional.of(survivor.ordinal()));
-    if (!chosen) {
+    if (!chosen && !world.snapshots.hasNotServed()) {
       mustHaveWaited(survivor, world.kube.second - (answered ? quorumLastThere : quorumLastSeen));
     }
     approved = world.approved.equals(Optional.of(plan.hash()));

@@ -57,7 +57,7 @@ final class DiskPods implements DiskReader {
                     volume.canBeOn(one) && reader.order.node().map(one.node::equals).orElse(true));
   }
 
-  static DiskContent content(Optional<DataDir> directory) {
+  DiskContent content(Optional<DataDir> directory) {
     if (directory.isEmpty()) {
       return new DiskContent(Optional.empty(), Optional.empty(), Optional.empty(), "", ROOMY);
     }
@@ -65,10 +65,21 @@ final class DiskPods implements DiskReader {
     boolean changes =
         data.log.stream().skip(data.flushed).anyMatch(entry -> entry.members().isPresent());
     List<MemberId> voters =
-        data.members.stream().filter(one -> !one.learner()).map(Member::id).toList();
+        data.members.stream()
+            .filter(
+                one ->
+                    !one.learner()
+                        && (!world.etcd.forgetsPromotions
+                            || data.base.stream()
+                                .flatMap(base -> base.members().stream())
+                                .anyMatch(first -> first.id().equals(one.id()))))
+            .map(Member::id)
+            .toList();
     return new DiskContent(
         Optional.of(new DiskContent.Owner(data.cluster, data.id)),
-        Optional.of(new DiskContent.Log(data.position(data.log.size()), changes))
+        Optional.of(
+                new DiskContent.Log(
+                    data.position(data.log.size()), changes, Optional.of(data.latestVoters())))
             .filter(any -> !data.walDamaged),
         Optional.of(
                 new DiskContent.Database(data.position(data.flushed), data.flushedRevision, voters))

@@ -57,6 +57,10 @@ record EtcdPorts(World world, OperatorProcess operator)
     Optional<Etcd> listening = listening(endpoint);
     boolean expired = listening.filter(this::refusesHandshake).isPresent();
     if (listening.isPresent() && listening.get().answersClients() && !expired) {
+      if (world.etcd.locksOut(listening.get())) {
+        String refusal = endpoint.name() + ": etcdserver: user name is empty";
+        return new MemberAnswer(endpoint, Fact.unknown(refusal), Fact.unknown(refusal));
+      }
       Etcd one = listening.get();
       Fact<List<Member>> list =
           one.data.isVoter()
@@ -257,7 +261,7 @@ record EtcdPorts(World world, OperatorProcess operator)
   private Stream<Etcd> answering(List<MemberEndpoint> endpoints) {
     return endpoints.stream()
         .flatMap(endpoint -> listening(endpoint).stream())
-        .filter(one -> one.answersClients() && !refusesHandshake(one));
+        .filter(one -> one.answersClients() && !refusesHandshake(one) && !world.etcd.locksOut(one));
   }
 
   private boolean refusesHandshake(Etcd member) {

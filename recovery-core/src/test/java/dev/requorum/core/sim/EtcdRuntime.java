@@ -27,6 +27,12 @@ final class EtcdRuntime {
   /** Whether etcd lets the operator change nothing. */
   boolean denies;
 
+  /** Whether databases go on listing promoted members as learners, as before 3.5.20. */
+  boolean forgetsPromotions;
+
+  /** Members whose pod has the template of this number demand a login that the operator lacks. */
+  Optional<Integer> locksOutWith = Optional.empty();
+
   /** Replaces the linearizable member list in all answers. */
   Optional<Fact<List<Member>>> memberList = Optional.empty();
 
@@ -43,6 +49,10 @@ final class EtcdRuntime {
 
   EtcdRuntime(World world) {
     this.world = world;
+  }
+
+  boolean locksOut(Etcd one) {
+    return locksOutWith.equals(Optional.of(one.pod.template.number()));
   }
 
   MemberId nextId() {
@@ -75,6 +85,9 @@ final class EtcdRuntime {
     pod.claim.volume.hadMember = true;
     data.walDamaged &= !data.repaired;
     data.databaseDamaged &= !data.repaired;
+    if (data.wentBack) {
+      return Optional.of("tocommit(9) is out of range [lastIndex(8)]");
+    }
     if (data.crashes || data.isDamaged()) {
       return Optional.of("panic");
     }

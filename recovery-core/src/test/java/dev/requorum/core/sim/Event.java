@@ -182,6 +182,40 @@ record Event(Kind kind, int a, int b, int c) {
     FAIL_DRAINS("no node has room to drain a log", (w, e) -> w.disks.drainsFail = true),
     CHOOSE("a human chooses member %d as the survivor", (w, e) -> w.chosen = Optional.of(e.a)),
 
+    SNAPSHOT("the volume of member %d is copied", (w, e) -> w.snapshots.take(w.member(e.a))),
+    ROLL_BACK(
+        "the volume of member %d is put back to its copy, if it follows",
+        (w, e) -> w.snapshots.rollBack(w.member(e.a))),
+    RECREATE(
+        e ->
+            "the cluster is created again over the copies, with %d more members. Member %d starts last"
+                .formatted(e.b, e.a),
+        (w, e) -> w.snapshots.recreate(w.member(e.a), e.b)),
+    ADD_VOTER(
+        e ->
+            "somebody adds a voter "
+                + pick(
+                    new String[] {"for the next pod", "elsewhere", "elsewhere, which starts once"},
+                    e.a),
+        (w, e) -> new Etcdctl(w).addVoter(e.a % 3 > 0, e.a % 3 > 1)),
+    REMOVE_MEMBER(
+        "somebody removes member %d, if it follows",
+        (w, e) -> new Etcdctl(w).remove(w.member(e.a))),
+    MISTYPE_URL(
+        "somebody gives member %d a wrong peer URL",
+        (w, e) -> new Etcdctl(w).mistypeUrl(w.member(e.a))),
+    APPROVE_ASKED("a human approves what the operator asks for", (w, e) -> w.approveAsked()),
+    LOCK_OUT(
+        "somebody turns authentication on, which the pods of this template refuse the operator for",
+        (w, e) -> w.etcd.locksOutWith = Optional.of(w.kube.template.number())),
+    NEVER_READY(
+        "the pod template gets an option with which etcd fails its probe",
+        (w, e) -> w.kube.editTemplate(Pod.Template.NEVER_READY)),
+    IMAGE_WITHOUT_VERSION(
+        "the tag of the image names no version", (w, e) -> w.kube.imageTag = "latest"),
+    OLD_ETCD(
+        "databases go on listing promoted members as learners",
+        (w, e) -> w.etcd.forgetsPromotions = true),
     COPY("another cluster is made over copies of the volumes", (w, e) -> startCopies(w));
 
     private final Function<Event, String> words;

@@ -79,7 +79,7 @@ record GroundTruth(boolean majorityLives, boolean witnessesAllowIt, boolean sile
   static boolean isHeard(World world, Etcd one, OperatorProcess operator) {
     boolean ending = one.pod.terminating && one.machine.reports();
     boolean reached = world.kube.has(one.pod) && world.net.talk(operator.place, one.machine.place);
-    return reached && !ending && one.answersClients() && !one.hangs;
+    return reached && !ending && one.answersClients() && !one.hangs && !world.etcd.locksOut(one);
   }
 
   /** By what the API server stores: its pod or its data is on a silent node, or its pod runs. */

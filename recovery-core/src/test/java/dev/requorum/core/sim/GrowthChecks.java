@@ -67,7 +67,12 @@ record GrowthChecks(World world) {
     boolean sound =
         claim
             .data(world.directory())
-            .filter(data -> !data.isDamaged() && !data.corrupt)
+            .filter(
+                data ->
+                    !data.isDamaged()
+                        && !data.corrupt
+                        && !data.wentBack
+                        && !world.removedMembers().contains(data.id))
             .isPresent();
     world.forbid(
         sound && !claim.terminating, "set the volume of %s aside, whose data is sound", member);

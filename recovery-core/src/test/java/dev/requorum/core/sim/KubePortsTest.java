@@ -113,7 +113,7 @@ class KubePortsTest {
     public DiskContent finish(ClusterRef cluster, ReadOrder order) {
       sandbox.world.diskPods.second();
       sandbox.world.diskPods.second();
-      return DiskPods.content(sandbox.world.member(order.member()).data());
+      return sandbox.world.diskPods.content(sandbox.world.member(order.member()).data());
     }
 
     @Override

@@ -61,7 +61,9 @@ record Kubelets(World world, ControlPlane kube, EtcdRuntime etcd) {
       Optional<Etcd> process = etcd.process(pod);
       // In a story, a container that exits at once is seen to run for a moment.
       pod.running = (started && !world.byHand) || process.isPresent();
-      pod.ready = process.filter(one -> one.leader.isPresent() && !one.hangs).isPresent();
+      pod.ready =
+          process.filter(one -> one.leader.isPresent() && !one.hangs).isPresent()
+              && pod.template.number() != Pod.Template.NEVER_READY;
     }
   }
 

@@ -63,6 +63,14 @@ record LivenessChecks(World world) {
         world.etcd.alarms.isEmpty()
             && world.record().differing().isEmpty()
             && world.kube.claims.values().stream().noneMatch(claim -> claim.terminating);
+    if (restarts
+        && world.leaders().get(0).data.peerUrls().stream()
+            .anyMatch(url -> !url.getHost().startsWith(World.CLUSTER.name()))) {
+      return Optional.of("a member is listed under a wrong URL");
+    }
+    if (restarts && world.kube.pods.values().stream().anyMatch(pod -> !pod.ready)) {
+      return Optional.of("the corrected template does not reach a pod");
+    }
     return restarts && !world.certificates.isSettled()
         ? Optional.of("the CA is still being replaced")
         : Optional.empty();
@@ -84,6 +92,7 @@ record LivenessChecks(World world) {
   private void endAllFaults() {
     world.net.healAll();
     world.etcd.expired = false;
+    world.etcd.locksOutWith = Optional.empty();
     world.kube.unreadable.clear();
     world.kube.refusesPods = false;
     world.disks.restoresKilled = 0;
@@ -138,9 +147,7 @@ record LivenessChecks(World world) {
       world.member(named).keepVolume();
       world.member(named).loseVolume();
     }
-    if (last.reason() == Reason.AWAITING_APPROVAL && last.message().contains("To replace it")) {
-      world.approved = Optional.of(last.message().substring(last.message().lastIndexOf('=') + 1));
-    }
+    world.approveAsked();
     if (last.reason() == Reason.MEMBER_CORRUPT
         && (!world.readsDisks || last.message().contains("other members"))) {
       String named = last.message().split(" differs", 2)[0];
@@ -229,7 +236,7 @@ record LivenessChecks(World world) {
     boolean gone =
         survivor
             .flatMap(one -> world.member(one.name()).data())
-            .map(data -> data.crashes || data.isDamaged())
+            .map(data -> data.crashes || data.wentBack || data.isDamaged())
             .orElse(true);
     ControlPlane kube = world.kube;
     return switch (reason) {
@@ -269,6 +276,7 @@ record LivenessChecks(World world) {
                 one ->
                     one.foreign
                         || one.crashes
+                        || one.wentBack
                         || removed.contains(one.id)
                         || isDamagedLearnerNeverSeen(one, leader))
         || hasDoomedClaimWithoutData();
@@ -385,14 +393,22 @@ record LivenessChecks(World world) {
 
   /**
    * Only a lost leader may have known of a removal or promotion. The members that are left are then
-   * a majority by the record, but elect nobody: one of them is mute, or counts other voters.
+   * a majority by the record, but elect nobody: one of them is mute, or counts other voters that
+   * have had data.
    */
   private boolean majorityLivesByTheRecord() {
     List<MemberId> voters =
         world.record().lastKnown().voters().stream().map(KnownMember::id).toList();
     List<Etcd> alive = voters.stream().flatMap(world::running).toList();
     Predicate<DataDir> agrees =
-        data -> data.voters() == voters.size() && voters.stream().allMatch(data::votes);
+        data ->
+            voters.stream().allMatch(data::votes)
+                && data.members.stream()
+                    .noneMatch(
+                        one ->
+                            !one.learner()
+                                && !voters.contains(one.id())
+                                && world.disks.all().anyMatch(its -> its.id.equals(one.id())));
     return 2 * alive.size() > voters.size()
         && alive.stream().anyMatch(one -> !one.serves || !agrees.test(one.data));
   }

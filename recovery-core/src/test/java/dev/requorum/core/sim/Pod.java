@@ -11,6 +11,9 @@ class Pod {
   record Template(Optional<String> armedFor, Serving serving, int number) {
     static final Template FIRST = new Template(Optional.empty(), Serving.PLAIN_TEXT, 1);
 
+    /** With this number, etcd serves, but fails its probe. */
+    static final int NEVER_READY = 7;
+
     boolean forceFlag() {
       return armedFor.isPresent();
     }

@@ -13,7 +13,7 @@ import java.util.SplittableRandom;
  * story of a negative seed ends with the loss of all volumes, and with trouble in the restore of a
  * backup. One story in five also has {@link UpkeepScenarios}. In three of four the operator reads
  * disks, and half of these have {@link DiskScenarios}. One in four has {@link LogScenarios}, and
- * one in five a restore that a human asks for.
+ * one in five a restore that a human asks for. One in five begins with {@link ByHandScenarios}.
  */
 final class StoryGenerator {
 
@@ -76,6 +76,13 @@ final class StoryGenerator {
       tls.turns(20 * story.setup().size(), 0);
       story.events().add(tls.below(story.events().size() + 1), Event.of(Kind.DELETE_CA));
       story.events().addAll(0, tls.events());
+    }
+    StoryBuilder byHand =
+        new StoryBuilder(
+            new SplittableRandom(Long.rotateLeft(~seed, 29)), story.setup(), new ArrayList<>());
+    if (byHand.onceIn(5)) {
+      new ByHandScenarios(byHand).play();
+      story.events().addAll(0, byHand.events());
     }
     return new Story(seed, story.setup(), story.events());
   }

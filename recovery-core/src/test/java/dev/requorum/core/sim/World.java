@@ -3,6 +3,7 @@ package dev.requorum.core.sim;
 import dev.requorum.ports.ClusterGoal;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Fact;
+import dev.requorum.ports.Reason;
 import dev.requorum.ports.RecoveryWish;
 import dev.requorum.ports.etcd.Member;
 import dev.requorum.ports.etcd.MemberId;
@@ -60,6 +61,7 @@ final class World {
   final LogShippers shippers = new LogShippers(this);
   final RestoreRequests restores = new RestoreRequests(this);
   final Certificates certificates = new Certificates(this);
+  final Snapshots snapshots = new Snapshots(this);
   final BackupChecks backupChecks;
   final List<Look> looks = new ArrayList<>();
   boolean keepsLooks;
@@ -137,6 +139,15 @@ final class World {
   void approvePlan() {
     approved =
         record().ongoing().flatMap(Incident::plan).map(RecoveryPlan::hash).or(() -> approved);
+  }
+
+  /** A replacement and a removal have no plan on record: only the message names their hash. */
+  void approveAsked() {
+    String message = operator(0).last.message();
+    if (operator(0).last.reason() == Reason.AWAITING_APPROVAL
+        && message.matches(".*To (replace|remove) it.*")) {
+      approved = Optional.of(message.substring(message.lastIndexOf('=') + 1));
+    }
   }
 
   /** Fails the story if this happened. */

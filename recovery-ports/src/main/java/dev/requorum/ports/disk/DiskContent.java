@@ -4,6 +4,7 @@ import dev.requorum.ports.etcd.ClusterId;
 import dev.requorum.ports.etcd.MemberId;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * What a member's data directory holds. A log that lost entries at its end looks whole, unless the
@@ -81,6 +82,17 @@ public record DiskContent(
   /** The last entry that a rebuild from this disk can keep; empty if it cannot be used. */
   public Optional<LogPosition> lastUsableEntry() {
     return database.map(own -> log.map(Log::last).orElse(own.applied()));
+  }
+
+  /**
+   * The highest revision that etcd can reach with these files; empty unless both parts are whole.
+   * An entry raises it by one at most.
+   */
+  public OptionalLong highestRevision() {
+    return log.isPresent() && database.isPresent()
+        ? OptionalLong.of(
+            database.get().revision() + log.get().last().index() - database.get().applied().index())
+        : OptionalLong.empty();
   }
 
   /** Whether both parts are whole, and the log has entries that the database lacks. */

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * etcd's view of a cluster in one observation.
@@ -47,6 +48,17 @@ public record EtcdView(Map<String, MemberAnswer> answers, Fact<List<Member>> lin
   /** Returns why TLS connections to this member failed although its port is open. */
   public Optional<String> tlsFailure(String name) {
     return answer(name).flatMap(MemberAnswer::tlsFailure);
+  }
+
+  /**
+   * Returns the words with which this member refused to tell its status or its members. It is alive
+   * then.
+   */
+  public Optional<String> refusal(String name) {
+    return answer(name).stream()
+        .flatMap(answer -> Stream.of(answer.status(), answer.membersAsKnown()))
+        .flatMap(fact -> fact.why().flatMap(Denial::in).stream())
+        .findFirst();
   }
 
   /** Returns this member's status; empty if it reported none. */

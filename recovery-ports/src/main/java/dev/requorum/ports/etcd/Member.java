@@ -23,9 +23,15 @@ public record Member(MemberId id, String name, List<URI> peerUrls, boolean learn
    * the first label of its peer URL's host, or else an empty string.
    */
   public String podName() {
-    if (!name.isEmpty()) {
-      return name;
-    }
+    return name.isEmpty() ? firstLabel() : name;
+  }
+
+  /** Whether the host of its peer URL begins with the name of its pod. */
+  public boolean hasUrlOfItsPod() {
+    return firstLabel().equals(podName());
+  }
+
+  private String firstLabel() {
     return peerUrls.stream()
         .map(URI::getHost)
         .filter(Objects::nonNull)

@@ -84,6 +84,11 @@ public record PodView(
         : LASTING.matcher(detail).results().map(MatchResult::group).findFirst();
   }
 
+  /** Whether its etcd has ended, and does not run now. */
+  public boolean hasCrashed() {
+    return !running && !terminating && (restarts > 0 || detail.contains("CrashLoopBackOff"));
+  }
+
   /** Whether this is the same pod, and its etcd has neither started nor ended since. */
   public boolean isStill(PodView now) {
     return uid.equals(now.uid) && restarts == now.restarts && running == now.running;

@@ -27,6 +27,12 @@ public record Remains(
     boolean mayBeWrong,
     Optional<Remains> earlier) {
 
+  /**
+   * The annotation by which a human says that a PersistentVolume has no data that could come back.
+   * It is left out then.
+   */
+  public static final String DATA_LOST = "operator.etcd.io/data-lost";
+
   /** Creates the remains with at most one backup, which is in one place. */
   public Remains(Optional<Backup> backup, Map<String, String> volumes, Set<String> usedSince) {
     this(backup, volumes, usedSince, Optional.empty(), false, Optional.empty());

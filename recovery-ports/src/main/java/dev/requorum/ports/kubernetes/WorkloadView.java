@@ -16,10 +16,10 @@ import java.util.function.Predicate;
  * @param nodes all nodes that exist, so that the node of a pod that vanished can be looked up too;
  *     a node missing here is gone
  * @param initialCluster a known empty if the ConfigMap is not there
- * @param causes why pods are missing or do not run, by pod name, from events and logs.
- *     Informational: no decision depends on them
- * @param risks settings that could block a recovery, and how to correct them. Also informational:
- *     {@link Restoration#rehearse} must refuse anything that is certain to block a rebuild
+ * @param causes why pods are missing or do not run, by pod name, from events and logs. A decision
+ *     may take them as a second witness, but never depends on their absence
+ * @param risks settings that could block a recovery, and how to correct them. Informational: {@link
+ *     Restoration#rehearse} must refuse anything that is certain to block a rebuild
  * @param versions for the writes that are decided on this view
  */
 public record WorkloadView(

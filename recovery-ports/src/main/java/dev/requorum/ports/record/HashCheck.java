@@ -11,7 +11,8 @@ import java.util.List;
  *     components are those of the comparison before
  * @param voters those that were compared, sorted
  * @param differing those whose data is not that of a majority, sorted; all if there is no majority
- * @param times how many comparisons in a row had this result
+ * @param times how many comparisons in a row had this result; 0 if the voters were not compared
+ *     since they started on former data
  */
 public record HashCheck(
     Instant at, boolean complete, List<MemberId> voters, List<MemberId> differing, int times) {

@@ -13,12 +13,24 @@ import java.util.Optional;
  * @param members sorted by member id
  * @param dataDirectory the name of the data directory on every member's volume; empty for the top
  *     directory
+ * @param diverged the members were never seen: this is what their volumes say, and those are of
+ *     moments that cannot be one history. No member starts before a rebuild
  */
 public record LastKnown(
     boolean bootstrapped,
     Optional<ClusterId> clusterId,
     List<KnownMember> members,
-    Optional<String> dataDirectory) {
+    Optional<String> dataDirectory,
+    boolean diverged) {
+
+  /** Creates a state whose volumes are of one history. */
+  public LastKnown(
+      boolean bootstrapped,
+      Optional<ClusterId> clusterId,
+      List<KnownMember> members,
+      Optional<String> dataDirectory) {
+    this(bootstrapped, clusterId, members, dataDirectory, false);
+  }
 
   /** Creates a state with the data in the top directory. */
   public LastKnown(boolean bootstrapped, Optional<ClusterId> clusterId, List<KnownMember> members) {
@@ -30,7 +42,7 @@ public record LastKnown(
   }
 
   public LastKnown withMembers(List<KnownMember> next) {
-    return new LastKnown(bootstrapped, clusterId, next, dataDirectory);
+    return new LastKnown(bootstrapped, clusterId, next, dataDirectory, diverged);
   }
 
   public static LastKnown nothing() {

@@ -42,7 +42,10 @@ public final class TaskCommands {
   /** Takes a mount, and the directory of the current try of a bootstrap. */
   public static final String REMOVE_EARLIER_TRIES = "remove-earlier-tries";
 
-  /** Takes a mount, a directory, and the namespace and name of a cluster. */
+  /**
+   * Takes the mount of a whole volume, the directory that matters most, and the namespace and name
+   * of a cluster. Its termination message is a list of {@link dev.requorum.ports.disk.FoundData}.
+   */
   public static final String CHECK_DATA = "check-data";
 
   /**
@@ -69,7 +72,10 @@ public final class TaskCommands {
    */
   public static final String END_SESSIONS = "end-sessions";
 
-  /** The exit code of {@value #CHECK_DATA} if the data is a copy of another cluster's. */
+  /**
+   * The exit code of an earlier release's {@value #CHECK_DATA} if the data is a copy of another
+   * cluster's.
+   */
   public static final int COPIED = 3;
 
   /**

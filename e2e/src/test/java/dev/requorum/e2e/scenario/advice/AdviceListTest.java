@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -20,16 +19,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 @DisplayName("advice.txt")
 class AdviceListTest {
-  /** Advice that no test follows. Do not add to it. */
-  private static final Set<String> OPEN =
-      Set.of(
-          "VersionUnsafe",
-          "VolumeFull",
-          "CertificateEnding",
-          "CertificateExpired",
-          "CertificateUntrusted",
-          "CertificateNotIssued",
-          "NameTaken");
 
   private static final Path PAGE = Path.of("../docs/reasons.md");
   private static final Path LIST = Path.of("src/test/resources/advice.txt");
@@ -40,7 +29,7 @@ class AdviceListTest {
 
   record Line(String reason, List<String> words) {
     List<String> entries() {
-      return words.stream().filter(word -> !Set.of("(waits)", "(open)").contains(word)).toList();
+      return words.stream().filter(word -> !word.equals("(waits)")).toList();
     }
   }
 
@@ -70,13 +59,9 @@ class AdviceListTest {
   }
 
   @Test
-  @DisplayName(
-      "names a story or a test for each reason, except for those that are known to lack one")
-  void open() throws IOException {
-    assertThat(lines().stream().filter(line -> line.entries().isEmpty()))
-        .allMatch(line -> line.words.equals(List.of("(open)")))
-        .map(Line::reason)
-        .containsExactlyInAnyOrderElementsOf(OPEN);
+  @DisplayName("names a story or a test for each reason")
+  void noneIsOpen() throws IOException {
+    assertThat(lines()).noneMatch(line -> line.entries().isEmpty());
   }
 
   @ParameterizedTest(name = "{0}")
@@ -101,7 +86,7 @@ class AdviceListTest {
           .containsPattern("^Wait\\b|, wait:|^Clients may write")
           .doesNotContain("If it lasts", "If they do not");
       assertThat(acts(line)).as("a person acts, so the mark is wrong").isFalse();
-    } else if (!OPEN.contains(line.reason)) {
+    } else {
       assertThat(acts(line)).as("a person acts in one of %s", line.entries()).isTrue();
     }
   }

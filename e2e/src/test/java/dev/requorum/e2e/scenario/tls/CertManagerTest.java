@@ -1,5 +1,6 @@
 package dev.requorum.e2e.scenario.tls;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.requorum.e2e.fixture.Baseline;
@@ -55,7 +56,9 @@ class CertManagerTest extends Scenario {
     EtcdHttpClient.assertServesOnlyItsClients(another("first"), second);
 
     cluster.create(issuedBy("first"), PATIENT);
-    cluster.awaitMessage("Progressing", "Issuer first, which does not exist");
+    assertThat(
+            cluster.awaitMessage("Progressing", "Issuer first, which does not exist").getReason())
+        .isEqualTo("CertificateNotIssued");
     apply(ISSUER, "first");
     cluster.awaitHealthy();
 

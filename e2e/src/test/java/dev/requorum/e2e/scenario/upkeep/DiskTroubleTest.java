@@ -38,6 +38,7 @@ class DiskTroubleTest extends Scenario {
 
     assertThat(cluster.awaitMessage("SpaceLeft", "is full, so demo-2 does not run").getMessage())
         .contains("It needs 456Mi");
+    assertThat(cluster.condition("SpaceLeft").getReason()).isEqualTo("VolumeFull");
     cluster.change("storageSpec: {volumeSizeLimit: 400Mi}");
 
     cluster.await("demo-2 is back", () -> member(2).tryPut("probe", "1"));

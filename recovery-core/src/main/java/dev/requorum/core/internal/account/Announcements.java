@@ -33,17 +33,20 @@ public final class Announcements {
     record.history().stream()
         .filter(old -> old.abandoned() || old.reason() == Reason.SURVIVOR_LOST)
         .forEach(old -> all.add(givenUp(old)));
-    record.incident().ifPresent(incident -> addAll(incident, record.attempts(), all));
+    record.incident().ifPresent(incident -> addAll(incident, record, all));
 
     record.incident().flatMap(Announcements::acknowledgement).ifPresent(all::add);
     all.removeIf(one -> Duration.between(one.at(), at).compareTo(age) > 0);
     return all;
   }
 
-  private static void addAll(Incident incident, int attempts, List<Announcement> all) {
+  private static void addAll(Incident incident, RecoveryRecord record, List<Announcement> all) {
     String id = incident.id();
     if (incident.request().isEmpty()) {
-      String lost = "The cluster lost its quorum. Nothing is changed before the loss is certain";
+      String lost =
+          record.lastKnown().diverged()
+              ? "No member is started, since " + Words.DIFFERENT_MOMENTS
+              : "The cluster lost its quorum. Nothing is changed before the loss is certain";
       all.add(
           new Announcement(id + "-lost", true, Reason.QUORUM_LOST, lost, incident.detectedAt()));
     }
@@ -51,7 +54,7 @@ public final class Announcements {
       return;
     }
     RecoveryPlan plan = incident.plan().orElseThrow();
-    all.add(started(id + "-started", plan, attempts, incident.startedAt().get()));
+    all.add(started(id + "-started", plan, record.attempts(), incident.startedAt().get()));
     if (incident.dataLoss().isPresent()) {
       String loss = incident.dataLoss().get().message();
       Instant at = incident.dataLoss().get().recoveredAt();

@@ -37,7 +37,7 @@ public final class Revisions {
 
   /** Counts the revisions that are certainly lost if the cluster goes back to this backup. */
   public static long lostAtLeast(RecoveryRecord record, Backup backup) {
-    return writtenSince(backup.revision(), reached(record).max().orElse(0), record);
+    return writtenSince(backup.revision(), highest(record), record);
   }
 
   private static long writtenSince(long kept, long latest, RecoveryRecord record) {
@@ -58,6 +58,11 @@ public final class Revisions {
             .filter(incident -> incident.newDirectory().equals(directory))
             .flatMap(incident -> incident.dataLoss().stream())
             .anyMatch(loss -> !raisesAbove(kept, loss));
+  }
+
+  /** The highest revision that was seen anywhere; 0 if none was. */
+  public static long highest(RecoveryRecord record) {
+    return reached(record).max().orElse(0);
   }
 
   static LongStream reached(RecoveryRecord record) {
@@ -118,7 +123,7 @@ public final class Revisions {
 
   /** How far the highest revision that was seen is above that of the backup. */
   public static long lead(RecoveryRecord record, Backup backup) {
-    return Math.max(0, reached(record).max().orElse(0) - backup.revision());
+    return Math.max(0, highest(record) - backup.revision());
   }
 
   static Stream<Backup> unusable(RecoveryRecord record) {

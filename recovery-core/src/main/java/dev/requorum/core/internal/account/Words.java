@@ -23,6 +23,10 @@ public final class Words {
   /** The maximum length of a message, with names of usual length. */
   public static final int LONGEST = 250;
 
+  /** Why no member starts on former data as it is. */
+  public static final String DIFFERENT_MOMENTS =
+      "the volumes are of different moments, and cannot be one history";
+
   private static final int LONGEST_QUOTE = 100;
 
   private Words() {}

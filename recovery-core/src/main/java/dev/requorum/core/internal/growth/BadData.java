@@ -5,30 +5,43 @@ import dev.requorum.core.disk.MemberDisks;
 import dev.requorum.core.internal.NextStep;
 import dev.requorum.core.quorum.Voter;
 import dev.requorum.ports.Reason;
-import dev.requorum.ports.etcd.Member;
+import dev.requorum.ports.disk.DiskContent;
 import dev.requorum.ports.etcd.MemberId;
 import java.util.List;
 import java.util.Optional;
 
 /**
  * Finds the members that are to be replaced for their data. That takes two witnesses: its etcd
- * crashes and its disk is shown to be damaged or empty, or it has differed twice from a majority.
+ * crashes and its disk is shown to be of no use, or it has differed twice from a majority.
  */
 record BadData(GrowthContext context) {
-  /** A learner that never answered has an empty disk by rights. */
   Optional<NextStep> replaceDamaged(boolean learners) {
+    return context.ours.stream()
+        .filter(member -> member.learner() == learners)
+        .flatMap(
+            member ->
+                fault(member.id())
+                    .map(fault -> "The disk of %s %s".formatted(member.podName(), fault))
+                    .map(why -> new Replacing(context, member, Reason.MEMBER_DAMAGED, why).next())
+                    .stream())
+        .findFirst();
+  }
+
+  /** A learner that never answered has an empty disk by rights. */
+  private Optional<String> fault(MemberId id) {
     MemberDisks disks = new MemberDisks(context.seen, context.record);
-    for (Member member : context.ours) {
-      if (member.learner() == learners
-          && context.wasSeen(member.id())
-          && disks.isDamaged(member.id())) {
-        String why =
-            "The disk of %s %s"
-                .formatted(member.podName(), DiskWords.state(disks.of(member.id()).orElseThrow()));
-        return Optional.of(new Replacing(context, member, Reason.MEMBER_DAMAGED, why).next());
-      }
+    if (disks.isDamaged(id)) {
+      return disks
+          .of(id)
+          .filter(disk -> context.wasSeen(id) || disk.state() != DiskContent.State.EMPTY)
+          .map(DiskWords::state);
     }
-    return Optional.empty();
+    if (!disks.crashes(id)) {
+      return Optional.empty();
+    }
+    return disks.hasDataOfFormerMember(id)
+        ? Optional.of("has the data of a member that was removed")
+        : Optional.of(DiskWords.WENT_BACK).filter(any -> disks.wentBackInTime(id));
   }
 
   Optional<NextStep> replaceCorrupt() {
@@ -68,6 +81,16 @@ record BadData(GrowthContext context) {
         NextStep.hold(
             Reason.COMPARING_MEMBERS,
             "The voters had different data, and are compared again" + absent));
+  }
+
+  /** Nobody is told that all is well, and no member copies data, before former data is compared. */
+  Optional<NextStep> awaitFirstComparison() {
+    return new HashChecks(context.seen, context.assessment, context.record).isAwaited()
+        ? Optional.of(
+            NextStep.hold(
+                Reason.COMPARING_MEMBERS,
+                "Comparing the voters, which have started on former data"))
+        : Optional.empty();
   }
 
   private List<MemberId> confirmed() {

@@ -94,7 +94,7 @@ record FormerVolume(GrowthContext context, String name) {
     if (incident.isPresent() || context.record.volumesToKeep().contains(volume.uid())) {
       return hold(
           Reason.VOLUME_KEPT,
-          "%s cannot be added: claim %s has data%s that may be lost elsewhere. Acknowledge the data loss, or copy the data and delete the claim"
+          "%s cannot be added: claim %s has data%s that may be lost elsewhere. Acknowledge the data loss, or put the volume aside"
               .formatted(
                   name, volume.claim(), incident.map(" from before incident "::concat).orElse("")));
     }

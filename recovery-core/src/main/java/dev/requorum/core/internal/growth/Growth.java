@@ -40,6 +40,7 @@ public final class Growth {
   private final Learners learners;
   private final Alarms alarms;
   private final BadData badData;
+  private final ByHand byHand;
 
   private Growth(GrowthContext context) {
     this.context = context;
@@ -48,6 +49,7 @@ public final class Growth {
     this.learners = new Learners(context, seal, lostVolumes);
     this.alarms = new Alarms(context);
     this.badData = new BadData(context);
+    this.byHand = new ByHand(context);
   }
 
   /**
@@ -82,7 +84,9 @@ public final class Growth {
         this::disarmLeftover,
         alarms::removeLearner,
         alarms::clearNeedless,
+        byHand::removeUnstartedVoter,
         this::runAllVoters,
+        byHand::correctHost,
         this::correctPeerUrl,
         learners::removeSurplus,
         () -> Replacing.finish(context),
@@ -92,8 +96,10 @@ public final class Growth {
         lostVolumes::replaceVoter,
         () -> badData.replaceDamaged(/* learners= */ false),
         badData::replaceCorrupt,
+        byHand::removeOutsider,
         alarms::awaitEqualData,
         badData::awaitEqualData,
+        badData::awaitFirstComparison,
         this::awaitAllButJoining,
         this::runMembersOnly,
         learners::add,

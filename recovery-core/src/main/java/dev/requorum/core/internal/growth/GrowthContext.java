@@ -39,7 +39,7 @@ final class GrowthContext {
   final ClusterRef cluster;
   final int size;
 
-  /** The members that run in this cluster's pods. Other members are left alone. */
+  /** The members that run in this cluster's pods. */
   final List<Member> ours;
 
   GrowthContext(
@@ -93,14 +93,19 @@ final class GrowthContext {
    * differ from the listed URL: another host would be another member.
    */
   URI peerUrl(Member member) {
-    Serving serving =
-        workload.pod(member.podName()).map(PodView::serving).orElseGet(statefulSet::serving);
-    URI own = seen.goal().with(serving.scheme()).peerUrl(ordinal(member));
+    URI own = ownPeerUrl(member);
     return member.peerUrls().stream()
         .findFirst()
         .map(URI::getHost)
         .map(host -> URI.create("%s://%s:%d".formatted(own.getScheme(), host, own.getPort())))
         .orElse(own);
+  }
+
+  /** The URL that the goal gives its pod. */
+  URI ownPeerUrl(Member member) {
+    Serving serving =
+        workload.pod(member.podName()).map(PodView::serving).orElseGet(statefulSet::serving);
+    return seen.goal().with(serving.scheme()).peerUrl(ordinal(member));
   }
 
   /** Whether the member list has its actual peer URL. */

@@ -6,7 +6,9 @@ import dev.requorum.core.quorum.DataComparison;
 import dev.requorum.core.quorum.Voter;
 import dev.requorum.ports.etcd.DataHash;
 import dev.requorum.ports.etcd.MemberId;
+import dev.requorum.ports.kubernetes.InitialCluster;
 import dev.requorum.ports.record.HashCheck;
+import dev.requorum.ports.record.KnownMember;
 import dev.requorum.ports.record.RecoveryRecord;
 import java.time.Duration;
 import java.util.Collections;
@@ -17,7 +19,8 @@ import java.util.Optional;
 
 /**
  * Decides when the voters' hashes are compared, and records the result. They are compared when the
- * goal asks for it, when the alarm CORRUPT shows a minority, and again and again while they differ.
+ * goal asks for it, after a start on former data, when the alarm CORRUPT shows a minority, and
+ * again and again while they differ.
  */
 public record HashChecks(Observation seen, Assessment assessment, RecoveryRecord record) {
   /** So many comparisons in a row must have the same result before anything is done. */
@@ -26,9 +29,15 @@ public record HashChecks(Observation seen, Assessment assessment, RecoveryRecord
   private static final Duration FIRST_PAUSE = Duration.ofSeconds(5);
   private static final Duration LONGEST_PAUSE = Duration.ofMinutes(10);
 
+  /** Some adapters never compare. */
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+
   public boolean isDue() {
     if (assessment.members().isEmpty() || !assessment.missing().isEmpty()) {
       return false;
+    }
+    if (isOwed()) {
+      return true;
     }
     Optional<HashCheck> last = record.hashCheck();
     boolean alarm =
@@ -47,6 +56,41 @@ public record HashChecks(Observation seen, Assessment assessment, RecoveryRecord
                 last.map(check -> check.at().isBefore(time)).orElse(true)
                     && !time.isAfter(seen.at()))
         .isPresent();
+  }
+
+  private boolean isOwed() {
+    return record.hashCheck().filter(check -> check.complete() && check.times() == 0).isPresent();
+  }
+
+  /** Whether the comparison after a start on former data is about to end. */
+  boolean isAwaited() {
+    return isOwed() && isDue() && !hasPassed(PATIENCE, record.hashCheck().orElseThrow());
+  }
+
+  /**
+   * The record with a comparison that is owed, if a voter has started on former data since it was
+   * stored.
+   */
+  public RecoveryRecord owing() {
+    boolean owed =
+        assessment.members().isPresent()
+            && voters().size() > 1
+            && record.differing().isEmpty()
+            && assessment.up().stream().anyMatch(this::startedOnFormerData);
+    return owed ? record.with(new HashCheck(seen.at(), true, List.of(), List.of(), 0)) : record;
+  }
+
+  /**
+   * A new cluster is not sealed before its members were seen, and no member's revision ever falls.
+   */
+  private boolean startedOnFormerData(Voter voter) {
+    Optional<KnownMember> last = record.lastKnown().member(voter.id());
+    if (last.flatMap(KnownMember::seenAt).isPresent()) {
+      return voter.status().orElseThrow().revision() < last.orElseThrow().revision();
+    }
+    return isOwed()
+        || (seen.workload().told().filter(InitialCluster::isSealed).isPresent()
+            && record.lastKnown().members().stream().allMatch(one -> one.seenAt().isEmpty()));
   }
 
   /** It doubles while the same voters differ. */

@@ -76,7 +76,7 @@ record Learners(GrowthContext context, Seal seal, LostVolumes lostVolumes) {
 
   private NextStep runAgain(Member learner) {
     String pod = learner.podName();
-    String silent = "Learner %s does not answer: %s".formatted(pod, whySilent(pod));
+    String silent = "Learner %s does not answer: %s".formatted(pod, whySilent(learner));
     return run(learner, "Running learner %s again".formatted(pod))
         .orElse(hold(Reason.MEMBER_UNHEALTHY, silent));
   }
@@ -122,16 +122,16 @@ record Learners(GrowthContext context, Seal seal, LostVolumes lostVolumes) {
       String claim = context.workload.volume(pod).map(volume -> " " + volume.claim()).orElse("");
       return hold(
           Reason.MEMBER_UNHEALTHY,
-          "Learner %s cannot start, since its claim%s has data of %s. If nobody needs that data, delete the claim and the pod"
+          "Learner %s cannot start, since its claim%s has data of %s. Put that volume aside"
               .formatted(pod, claim, other.get()));
     }
     if (context.workload.pod(pod).filter(Learners::waitsLong).isPresent()) {
       return hold(
           Reason.MEMBER_UNHEALTHY,
-          "Learner %s does not start: %s. If its data is damaged, remove it (etcdctl member remove %s), and delete its claim and pod"
-              .formatted(pod, Words.quote(context.workload.whyDown(pod)), learner.id()));
+          "Learner %s does not start: %s. If its data is the cause, put its volume aside"
+              .formatted(pod, Words.quote(context.workload.whyDown(pod))));
     }
-    String message = "Waiting for learner %s to start: %s".formatted(pod, whySilent(pod));
+    String message = "Waiting for learner %s to start: %s".formatted(pod, whySilent(learner));
     return hold(Reason.STARTING_LEARNER, message);
   }
 
@@ -142,7 +142,15 @@ record Learners(GrowthContext context, Seal seal, LostVolumes lostVolumes) {
         .or(() -> etcd.peersOnly(pod).map(cluster -> "cluster " + cluster));
   }
 
-  private String whySilent(String pod) {
+  private String whySilent(Member learner) {
+    String pod = learner.podName();
+    if (context
+        .workload
+        .pod(pod)
+        .filter(own -> own.hasCrashed() && !context.wasSeen(learner.id()))
+        .isPresent()) {
+      return "its etcd is started again, now that it may join";
+    }
     String why = context.workload.whyDown(pod);
     if (!why.isEmpty()) {
       return Words.quote(why);
@@ -166,7 +174,11 @@ record Learners(GrowthContext context, Seal seal, LostVolumes lostVolumes) {
   private NextStep promote(Member learner, Optional<MemberStatus> status) {
     String pod = learner.podName();
     if (!context.hasItsVolume(learner)) {
-      return GrowthContext.unreadable("The claim of learner " + pod);
+      return context.workload.volumes().isKnown()
+          ? hold(
+              Reason.STARTING_LEARNER,
+              "Waiting to see on which claim learner %s runs".formatted(pod))
+          : GrowthContext.unreadable("The claim of learner " + pod);
     }
     return seal.close()
         .or(() -> status.flatMap(own -> catchingUp(pod, own.revision())))

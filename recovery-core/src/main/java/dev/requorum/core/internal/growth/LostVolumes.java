@@ -8,6 +8,7 @@ import dev.requorum.ports.Reason;
 import dev.requorum.ports.etcd.Member;
 import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.ports.kubernetes.PersistentVolumeView;
+import dev.requorum.ports.kubernetes.PodView;
 import dev.requorum.ports.kubernetes.VolumeView;
 import dev.requorum.ports.record.KnownMember;
 import java.time.Duration;
@@ -113,14 +114,16 @@ record LostVolumes(GrowthContext context, Duration downGracePeriod) {
 
   /**
    * In a cluster that was recreated over former volumes, no member may start on an empty one. So a
-   * volume that is newer than the StatefulSet never had data. In a cluster that was taken over, all
+   * volume that is newer than the StatefulSet never had data, unless the member has joined on it as
+   * a learner. Its etcd confirms that by not starting. In a cluster that was taken over, all
    * volumes are newer, and all have data.
    */
   private boolean neverHadData(Member voter) {
     List<VolumeView> volumes = context.workload.volumes().value().orElse(List.of());
     return context.beganSealed()
         && volumes.stream().anyMatch(volume -> !volume.youngerThanSet())
-        && !context.wasSeen(voter.id())
+        && !context.mayHaveStarted(voter.id())
+        && context.workload.pod(voter.podName()).filter(PodView::hasCrashed).isPresent()
         && context.workload.volume(voter.podName()).filter(VolumeView::youngerThanSet).isPresent();
   }
 }

@@ -27,8 +27,9 @@ import java.util.Optional;
  * sees no failed write.
  *
  * <p>The next pod is restarted only when all members answer, their pods are Ready and none of them
- * is being deleted, and all are in sync with the leader. Pods that do not run are not waited for
- * here: see {@link UnstartedPod}.
+ * is being deleted, and all are in sync with the leader. The template may be why an outdated pod is
+ * not Ready, so for such a pod only etcd's answer counts, and it comes first. Pods that do not run
+ * or do not answer are not waited for here: see {@link UnstartedPod} and {@link SilentPods}.
  */
 public record Rollout(Observation seen, Assessment assessment) {
 
@@ -80,7 +81,8 @@ public record Rollout(Observation seen, Assessment assessment) {
     return seen.workload().pods().value().orElse(List.of()).stream()
         .filter(pod -> isDue(pod) && seen.workload().doomedClaim(pod.name()).isEmpty())
         .min(
-            Comparator.comparing(this::leads)
+            Comparator.comparing(PodView::ready)
+                .thenComparing(this::leads)
                 .thenComparing(this::ordinal, Comparator.reverseOrder()));
   }
 
@@ -117,7 +119,7 @@ public record Rollout(Observation seen, Assessment assessment) {
     if (pod.filter(PodView::terminating).isPresent()) {
       return Optional.of(voter.name() + " is being deleted");
     }
-    if (!voter.isUp() || pod.filter(found -> !found.ready()).isPresent()) {
+    if (!voter.isUp() || pod.filter(found -> !found.ready() && !found.outdated()).isPresent()) {
       return Optional.of(voter.name() + " is not Ready");
     }
     if (leader().isEmpty()) {
@@ -165,10 +167,13 @@ public record Rollout(Observation seen, Assessment assessment) {
     return GrowthContext.replace(removal, volume.member(), why);
   }
 
-  /** The budget of a cluster of two never allows an eviction. */
+  /**
+   * The budget of a cluster of two never allows an eviction, and no budget counts a pod that is not
+   * Ready.
+   */
   private Action restarted(PodView pod) {
     int members = assessment.voters().size();
-    return DisruptionBudget.minAvailable(members, assessment, false) < members
+    return pod.ready() && DisruptionBudget.minAvailable(members, assessment, false) < members
         ? new Action.EvictPod(pod.name(), pod.uid())
         : new Action.RestartPod(pod.name(), pod.uid());
   }

@@ -4,6 +4,8 @@ import dev.requorum.core.Observation;
 import dev.requorum.core.internal.NextStep;
 import dev.requorum.ports.kubernetes.OrdinalWindow;
 import dev.requorum.ports.kubernetes.StatefulSetView;
+import dev.requorum.ports.record.KnownMember;
+import dev.requorum.ports.record.LastKnown;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -16,12 +18,18 @@ public final class StoppedVoters {
 
   private StoppedVoters() {}
 
+  /** Runs the last known voters, unless their volumes cannot be one history. */
+  public static Optional<NextStep> runLastKnown(Observation seen, LastKnown known) {
+    return known.diverged()
+        ? Optional.empty()
+        : run(seen, known.voters().stream().map(KnownMember::name));
+  }
+
   /**
    * Runs them. Empty if there are none, if the StatefulSet cannot be read, and while its pods would
    * start with {@code --force-new-cluster}.
    *
-   * @param voters the names of the current voters if a quorum confirms them, otherwise of the last
-   *     known
+   * @param voters their names
    */
   public static Optional<NextStep> run(Observation seen, Stream<String> voters) {
     Optional<StatefulSetView> set = seen.workload().statefulSet().value().flatMap(found -> found);

@@ -24,7 +24,8 @@ public final class TemplateChange {
 
   /**
    * Whether the change must wait for a quorum. It does not wait if it may be a needed fix: a member
-   * with data does not start, or a running member would not start again.
+   * with data does not start, a running member would not start again, or a member that is Ready
+   * refuses the operator.
    */
   public static boolean waits(Observation seen, Assessment assessment) {
     WorkloadView workload = seen.workload();
@@ -33,7 +34,10 @@ public final class TemplateChange {
         && assessment.missing(Missing.DOWN).stream()
             .noneMatch(voter -> doesNotStart(voter, workload))
         && workload.pods().value().orElse(List.of()).stream()
-            .noneMatch(pod -> pod.running() && pod.outdated());
+            .noneMatch(
+                pod ->
+                    (pod.running() && pod.outdated())
+                        || (pod.ready() && seen.etcd().refusal(pod.name()).isPresent()));
   }
 
   private static boolean doesNotStart(Voter voter, WorkloadView workload) {

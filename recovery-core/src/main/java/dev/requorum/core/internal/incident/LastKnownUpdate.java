@@ -56,7 +56,8 @@ public final class LastKnownUpdate {
             .or(before::clusterId);
     boolean bootstrapped = before.bootstrapped() || complete(seen, members, assessment);
     LastKnown after = new LastKnown(bootstrapped, clusterId, known, dataDirectory(seen, before));
-    boolean worthIt = !withoutProgress(after).equals(withoutProgress(before));
+    boolean worthIt =
+        !withoutProgress(after).equals(withoutProgress(before)) || hasFallen(after, before);
     return worthIt || progressIsDue(seen.at(), after, before, interval) ? after : before;
   }
 
@@ -193,6 +194,13 @@ public final class LastKnownUpdate {
     boolean due =
         written.map(w -> Duration.between(w, at).abs().compareTo(interval) >= 0).orElse(true);
     return due && !revisions(after).equals(revisions(before));
+  }
+
+  private static boolean hasFallen(LastKnown after, LastKnown before) {
+    return after.members().stream()
+        .anyMatch(
+            now ->
+                before.member(now.id()).filter(was -> now.revision() < was.revision()).isPresent());
   }
 
   private static List<Long> revisions(LastKnown known) {

@@ -6,9 +6,11 @@ import dev.requorum.core.internal.account.Revisions;
 import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.internal.incident.Incidents;
 import dev.requorum.core.internal.incident.Situation;
+import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.RecoveryWish;
 import dev.requorum.ports.record.Backup;
+import dev.requorum.ports.record.Missing;
 import dev.requorum.ports.record.RecoveryPlan;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -41,6 +43,7 @@ record Clearance(RecoveryPlan plan, Situation now) {
     return plan.backup()
         .flatMap(backup -> doubtAbout(backup, wish))
         .or(this::doubtAboutSurvivor)
+        .or(this::doubtAboutOutsider)
         .or(() -> wish.mode() == RecoveryWish.Mode.AUTOMATIC ? Optional.empty() : awaited(wish));
   }
 
@@ -86,6 +89,22 @@ record Clearance(RecoveryPlan plan, Situation now) {
                 alarm ? "etcd has raised the alarm CORRUPT" : "The voters had different data",
                 plan.survivor().name(),
                 howToApprove()));
+  }
+
+  /** Nothing is known of the data of a voter that runs in no pod of the cluster. */
+  private Optional<NextStep> doubtAboutOutsider() {
+    ClusterRef cluster = now.seen().goal().cluster();
+    boolean unseen =
+        now.assessment().voters().size() == 1
+            && now.disks().listsUnknownVoter(plan.survivor().id());
+    return unseen
+            || now.assessment().missing(Missing.DOWN).stream()
+                .anyMatch(voter -> cluster.ordinalOf(voter.name()).isEmpty())
+        ? Plan.blocked(
+            Reason.AWAITING_APPROVAL,
+            "A voter that was added by hand may have later writes than %s. Bring it back, or to rebuild without it, %s"
+                .formatted(plan.source(), howToApprove()))
+        : Optional.empty();
   }
 
   private Optional<NextStep> awaited(RecoveryWish wish) {

@@ -99,13 +99,12 @@ public final class LastBackup {
     if (newest(now).isEmpty()) {
       return Plan.blocked(Reason.NO_SURVIVOR, Words.noSurvivor());
     }
-    Optional<String> volume =
-        left(now.record(), usable(remains.value().orElseThrow().volumes(), now));
+    Optional<String> volume = left(now, usable(remains.value().orElseThrow().volumes(), now));
     return volume.isEmpty()
         ? Optional.empty()
         : fresher(
-            "The last backup is older than PersistentVolume %s, which a member had. Bring it back with a claim for that member, or delete it with its claim if the data is lost"
-                .formatted(volume.get()));
+            "The last backup is older than PersistentVolume %s, which a member had. Bring it back with a claim for that member, or if its data is lost, annotate it with %s=true"
+                .formatted(volume.get(), Remains.DATA_LOST));
   }
 
   /** Its container runs for a moment at each start. */
@@ -139,8 +138,12 @@ public final class LastBackup {
    * Finds a remaining volume of a member, including learners and members that were passed over. If
    * a voter's volume is unknown, any volume counts.
    */
-  private static Optional<String> left(RecoveryRecord record, Map<String, String> volumes) {
-    List<KnownMember> members = record.lastKnown().members();
+  private static Optional<String> left(Situation now, Map<String, String> volumes) {
+    RecoveryRecord record = now.record();
+    List<KnownMember> members =
+        record.lastKnown().members().stream()
+            .filter(one -> now.seen().goal().cluster().ordinalOf(one.name()).isPresent())
+            .toList();
     boolean anyUnknown =
         members.stream().anyMatch(one -> !one.learner() && one.volumeUid().isEmpty());
     Stream<String> had =

@@ -168,7 +168,7 @@ public record Plan(Optional<RecoveryPlan> plan, Optional<NextStep> hold) {
           "The pod template changed after pod %1$s was created, so %1$s may not start again. Take the change back until the cluster is rebuilt"
               .formatted(survivor));
     }
-    return pod.filter(found -> !found.terminating()).isPresent()
+    return pod.filter(found -> !found.terminating()).isPresent() || now.known().diverged()
         ? Optional.empty()
         : blocked(
             Reason.SURVIVOR_POD_MISSING,
@@ -191,6 +191,9 @@ public record Plan(Optional<RecoveryPlan> plan, Optional<NextStep> hold) {
     Voter voter = now.assessment().voter(survivor.get().id()).orElseThrow();
     String version = voter.status().map(MemberStatus::version).orElse(tag);
     ClusterGoal goal = now.seen().goal();
+    if (now.known().diverged()) {
+      return StrategyChoice.ofDifferentMoments(version);
+    }
     if (!voter.isUp() && !voter.awaitsLeader()) {
       return StrategyChoice.ofStoppedMember(version, goal.recovery().strategy());
     }

@@ -1,5 +1,6 @@
 package dev.requorum.core.internal.plan;
 
+import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.release.EtcdRelease;
 import dev.requorum.ports.Vocabulary;
 import dev.requorum.ports.record.Strategy;
@@ -71,6 +72,14 @@ public record StrategyChoice(Optional<Strategy> strategy, String why) {
     return restore.strategy().isPresent() && asked.equals(Optional.of(Strategy.FORCE_NEW_CLUSTER))
         ? new StrategyChoice(
             restore.strategy(), "etcd does not run on the data of the survivor as it is")
+        : restore;
+  }
+
+  /** Clients may have seen revisions that no volume has, and only a restore passes them. */
+  static StrategyChoice ofDifferentMoments(String version) {
+    StrategyChoice restore = ofBackup(version);
+    return restore.strategy().isPresent()
+        ? new StrategyChoice(restore.strategy(), Words.DIFFERENT_MOMENTS)
         : restore;
   }
 

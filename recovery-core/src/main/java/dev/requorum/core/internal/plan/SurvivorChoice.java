@@ -59,7 +59,8 @@ public final class SurvivorChoice {
 
   /**
    * Whether a majority has whole disks, and no voter shows that etcd can start. A rebuilt member
-   * would not start either. A voter that is alone shows nothing by waiting for a leader.
+   * would not start either. A voter that is alone shows nothing by waiting for a leader, unless its
+   * disk lists another one.
    */
   private static boolean onlyFailsToStart(Situation now) {
     int size = now.assessment().voters().size();
@@ -68,8 +69,14 @@ public final class SurvivorChoice {
             .flatMap(voter -> now.disks().of(voter.id()).stream())
             .filter(disk -> disk.state() == DiskContent.State.WHOLE)
             .count();
-    return whole >= QuorumRule.majority(size)
-        && voters(now).noneMatch(voter -> voter.isUp() || (voter.awaitsLeader() && size > 1));
+    return !now.known().diverged()
+        && whole >= QuorumRule.majority(size)
+        && voters(now)
+            .noneMatch(
+                voter ->
+                    voter.isUp()
+                        || (voter.awaitsLeader()
+                            && (size > 1 || now.disks().listsUnknownVoter(voter.id()))));
   }
 
   /**
@@ -112,13 +119,29 @@ public final class SurvivorChoice {
           .formatted(now.chosenSurvivor().get());
     }
     if (onlyFailsToStart(now)) {
-      return "No member starts, although a majority has whole disks. Correct what keeps them from starting: a rebuild would not help";
+      return "No member starts, although no damage was found on a majority of the disks. Correct what keeps them from starting, or choose the survivor if their logs blame the data";
     }
     List<String> waiting = voters(now).filter(Voter::awaitsLeader).map(Voter::name).toList();
     return waiting.isEmpty() || !now.assessment().up().isEmpty()
-        ? Words.noSurvivor()
+        ? withUnreadVolume(now).orElseGet(Words::noSurvivor)
         : "%s cannot tell their data's age before they see a leader. Start more members until a majority runs, or choose the survivor"
             .formatted(Messages.names(waiting));
+  }
+
+  private static Optional<String> withUnreadVolume(Situation now) {
+    return now.assessment().missing(Missing.DOWN).stream()
+        .filter(
+            voter ->
+                now.workload().volume(voter.name()).isPresent()
+                    && now.disks().describe(voter.id()).isEmpty())
+        .findFirst()
+        .map(
+            voter ->
+                Words.around(
+                    "%s may have usable data, but its disk cannot be read: "
+                        .formatted(voter.name()),
+                    voter.detail(),
+                    ". Make its pod run"));
   }
 
   private static Optional<Survivor> onlyWaiting(Situation now) {

@@ -63,8 +63,10 @@ public final class QuorumAssessor {
     }
     if (lost(voters) && accounts.stream().allMatch(account -> agrees(account, voters))) {
       String why =
-          "%d of %d voters are gone or down, so no leader can be elected"
-              .formatted(Collections.frequency(votes(voters), CanVote.NO), voters.size());
+          known.diverged()
+              ? Words.DIFFERENT_MOMENTS
+              : "%d of %d voters are gone or down, so no leader can be elected"
+                  .formatted(Collections.frequency(votes(voters), CanVote.NO), voters.size());
       return new Assessment(Verdict.LOST, voters, confirmed, leader, why);
     }
     return new Assessment(Verdict.UNDETERMINED, voters, confirmed, leader, whyUndetermined(voters));
@@ -84,13 +86,20 @@ public final class QuorumAssessor {
   /**
    * Whether another member list confirms the loss among these voters. It does if it shows a loss
    * too. It also does if no leader is known, each of its voters cannot vote or has a member list
-   * that shows a loss, and every missing one of {@code voters} is in the record.
+   * that shows a loss, and every missing one of {@code voters} is in the record or was added by
+   * hand.
    */
   private boolean agrees(List<Voter> account, List<Voter> voters) {
     return lost(account)
         || (!leaderKnown()
             && account.stream().allMatch(this::cannotElect)
-            && voters.stream().allMatch(one -> one.isUp() || known.member(one.id()).isPresent()));
+            && voters.stream()
+                .allMatch(
+                    one ->
+                        one.isUp()
+                            || known.member(one.id()).isPresent()
+                            || neverStarted(one.id())
+                            || isOutside(one.name())));
   }
 
   private boolean cannotElect(Voter one) {
@@ -109,6 +118,15 @@ public final class QuorumAssessor {
       if (voter.canVote() == CanVote.PERHAPS) {
         String hint = ". It could elect one with others; look for what separates them";
         return voter.name() + ": " + voter.detail() + (voter.awaitsLeader() ? hint : "");
+      }
+    }
+    for (Member member : freshestAccount().orElse(List.of())) {
+      if (!member.hasUrlOfItsPod()
+          && !isOutside(member.podName())
+          && !member.peerUrls().isEmpty()
+          && !leaderKnown()) {
+        return "the voters elect no leader, and %s is listed under %s"
+            .formatted(member.podName(), Words.quote(member.peerUrls().get(0).toString()));
       }
     }
     String list = etcd.linearizableMembers().why().orElse("it is empty");
@@ -139,7 +157,7 @@ public final class QuorumAssessor {
     List<List<Voter>> accounts = new ArrayList<>();
     freshestAccount().map(this::votersOf).filter(v -> !v.isEmpty()).ifPresent(accounts::add);
     if (!known.members().isEmpty()) {
-      accounts.add(known.voters().stream().map(member -> voter(member.asMember())).toList());
+      accounts.add(votersOf(known.members().stream().map(KnownMember::asMember).toList()));
     }
     return accounts;
   }
@@ -157,7 +175,46 @@ public final class QuorumAssessor {
   }
 
   private List<Voter> votersOf(List<Member> members) {
-    return members.stream().filter(member -> !member.learner()).sorted().map(this::voter).toList();
+    List<Voter> voters =
+        members.stream().filter(member -> !member.learner()).sorted().map(this::voter).toList();
+    return outsidersCannotLead(voters)
+        ? voters.stream()
+            .map(voter -> isOutside(voter.name()) ? withoutLeader(voter) : voter)
+            .toList()
+        : voters;
+  }
+
+  /**
+   * Voters outside of the cluster's pods are no majority, and no voter inside can be following one
+   * of them.
+   */
+  private boolean outsidersCannotLead(List<Voter> voters) {
+    List<Voter> inside = voters.stream().filter(voter -> !isOutside(voter.name())).toList();
+    return !leaderKnown()
+        && !etcd.linearizableMembers().isKnown()
+        && voters.size() - inside.size() < QuorumRule.majority(voters.size())
+        && inside.stream().noneMatch(voter -> voter.isMissing(Missing.UNREACHABLE));
+  }
+
+  private Voter withoutLeader(Voter outsider) {
+    WhyMissing why =
+        neverStarted(outsider.id())
+            ? new WhyMissing(Missing.GONE, false, "it was added by hand, and has never started")
+            : new WhyMissing(
+                Missing.DOWN,
+                false,
+                "it runs in no pod of this cluster, and no member hears of a leader");
+    return Voter.missing(outsider.id(), outsider.name(), why);
+  }
+
+  private boolean isOutside(String name) {
+    return observation.goal().cluster().ordinalOf(name).isEmpty();
+  }
+
+  /** etcd lists a member without a name until it has started. */
+  private boolean neverStarted(MemberId id) {
+    return freshestAccount().orElse(List.of()).stream()
+        .anyMatch(member -> member.id().equals(id) && member.name().isEmpty());
   }
 
   private Voter voter(Member member) {
@@ -168,8 +225,12 @@ public final class QuorumAssessor {
 
   private WhyMissing whyMissing(Member member) {
     String name = member.podName();
-    if (observation.goal().cluster().ordinalOf(name).isEmpty()) {
+    if (isOutside(name)) {
       return unreachable("it runs in no pod of this cluster, so Kubernetes does not know it");
+    }
+    Optional<String> refusal = etcd.refusal(name);
+    if (refusal.isPresent()) {
+      return unreachable("its etcd runs, and refuses the operator: " + refusal.get());
     }
     Optional<KnownMember> last = known.member(member.id());
     boolean peersOnly = etcd.servesPeersOnly(name, known.clusterId());

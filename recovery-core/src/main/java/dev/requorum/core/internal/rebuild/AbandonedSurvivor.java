@@ -21,7 +21,6 @@ import dev.requorum.ports.record.UnusableBackup;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Abandons the survivor, runs all voters, and observes the loss again as a new incident. This
@@ -189,10 +188,13 @@ record AbandonedSurvivor(RebuildContext context) {
   }
 
   private Decision runAllVoters() {
-    Stream<String> voters = context.known.voters().stream().map(KnownMember::name);
+
     return new Rebuild(context)
         .undo(context.incident.reason(), "its survivor was abandoned")
-        .or(() -> StoppedVoters.run(context.now.seen(), voters).map(context.now::within))
+        .or(
+            () ->
+                StoppedVoters.runLastKnown(context.now.seen(), context.known)
+                    .map(context.now::within))
         .orElseGet(
             context.incident.calledOff()
                 ? new RequestedRestore(context)::close

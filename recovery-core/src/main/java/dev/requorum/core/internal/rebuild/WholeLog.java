@@ -16,6 +16,7 @@ import java.util.Optional;
 /**
  * Checks a new directory against the disks as they are while no member can run, and says what it is
  * certain to have. Earlier readings only chose the survivor: a quorum may have come and gone since.
+ * But only they could see on which disks etcd crashes, so a proof needs both.
  */
 record WholeLog(RebuildContext context, RestoreView pod, RestoreTry tried) {
   /** From the first try on. The readings of a backup's rebuild show that no disk can be used. */
@@ -93,7 +94,8 @@ record WholeLog(RebuildContext context, RestoreView pod, RestoreTry tried) {
             .filter(own -> pod.drains() || !own.hasUnappliedEntries())
             .map(
                 own ->
-                    context.now.disks().hasAllAcknowledged(context.survivor.id())
+                    context.plan.complete()
+                            && context.now.disks().hasAllAcknowledged(context.survivor.id())
                         ? Kept.ALL_ACKNOWLEDGED
                         : Kept.ALL_OF_ITS_DISK));
   }

@@ -43,7 +43,7 @@ import java.util.Optional;
  * </ul>
  *
  * @param length the longer one if it is of use to wait for a voter that is down; none if a human
- *     has chosen the survivor
+ *     has chosen the survivor, or no member may start on its volume as it is
  */
 record GraceWindow(Duration observed, Duration length) {
   /** How long after the window a plan waits for disks to be read. */
@@ -59,7 +59,7 @@ record GraceWindow(Duration observed, Duration length) {
   }
 
   private static Duration length(Situation now) {
-    if (now.chosenSurvivor().isPresent()) {
+    if (now.chosenSurvivor().isPresent() || now.known().diverged()) {
       return Duration.ZERO;
     }
     return mayGain(now) ? now.policy().downGracePeriod() : now.policy().gracePeriod();

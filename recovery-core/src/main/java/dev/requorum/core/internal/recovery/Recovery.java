@@ -13,6 +13,7 @@ import dev.requorum.core.internal.growth.Growth;
 import dev.requorum.core.internal.growth.HashChecks;
 import dev.requorum.core.internal.growth.PodRestart;
 import dev.requorum.core.internal.growth.Rollout;
+import dev.requorum.core.internal.growth.SilentPods;
 import dev.requorum.core.internal.growth.StoppedVoters;
 import dev.requorum.core.internal.growth.UnstartedPod;
 import dev.requorum.core.internal.incident.Incidents;
@@ -33,7 +34,6 @@ import dev.requorum.ports.Reason;
 import dev.requorum.ports.kubernetes.InitialCluster;
 import dev.requorum.ports.record.DataLoss;
 import dev.requorum.ports.record.Incident;
-import dev.requorum.ports.record.KnownMember;
 import dev.requorum.ports.record.LastKnown;
 import dev.requorum.ports.record.LossEvidence;
 import dev.requorum.ports.record.Missing;
@@ -129,14 +129,13 @@ public final class Recovery {
 
   private String neverBootstrapped() {
     return seen.workload().told().filter(InitialCluster::isSealed).isPresent()
-        ? "Waiting for all members, over the volumes of a former cluster. Bring back those that are missing, or delete the %s and its claims if none has data"
-            .formatted(seen.goal().vocabulary().kind())
+        ? "Waiting for a quorum on the volumes of a former cluster: " + assessment.why()
         : "Waiting until all members are healthy for the first time: " + assessment.why();
   }
 
   /**
    * A single voter is recovered only from a backup, from its database if its WAL is damaged, or if
-   * it waits for the vote of a learner that is gone.
+   * it waits for the vote of a learner that is gone or of a voter that was added by hand.
    */
   private boolean isRecoverable() {
     return assessment.voters().size() > 1
@@ -157,7 +156,7 @@ public final class Recovery {
     String state =
         member.isMissing(Missing.GONE)
             ? "lost its data: %s. Restore it from a backup".formatted(member.detail())
-            : "does not run, but has its data: %s. Correct what keeps it from starting"
+            : "does not run, but has its volume: %s. Correct what keeps it from starting"
                 .formatted(member.detail());
     return NextStep.block(Reason.SINGLE_MEMBER, member.name() + ", the only member, " + state);
   }
@@ -193,7 +192,8 @@ public final class Recovery {
 
   private Situation withMembersOfNow() {
     Duration interval = policy.lastKnownInterval();
-    return now.knowing(LastKnownUpdate.after(seen, assessment, now.known(), interval));
+    RecoveryRecord owing = new HashChecks(seen, assessment, now.record()).owing();
+    return now.with(owing).knowing(LastKnownUpdate.after(seen, assessment, now.known(), interval));
   }
 
   private Decision detecting() {
@@ -270,10 +270,19 @@ public final class Recovery {
   private Decision meanwhile(Decision wait) {
     LastKnown known = wait.next().lastKnown();
     Optional<NextStep> act =
-        StoppedVoters.run(seen, known.voters().stream().map(KnownMember::name))
-            .or(() -> UnstartedPod.makeAnew(seen, known));
+        StoppedVoters.runLastKnown(seen, known)
+            .or(() -> UnstartedPod.makeAnew(seen, known))
+            .or(
+                () ->
+                    wait.next().ongoing().isPresent()
+                        ? Optional.empty()
+                        : new SilentPods(seen, known).restartOutdated());
     if (act.isPresent()) {
       return act.get().decided(wait.next(), Situation.AT_ONCE, wait.announcements());
+    }
+    Optional<NextStep> lockedOut = new SilentPods(seen, known).lockedOut();
+    if (lockedOut.isPresent()) {
+      return lockedOut.get().decided(wait.next(), wait.recheckAfter(), wait.announcements());
     }
     if (wait.next().ongoing().isPresent() || !known.bootstrapped()) {
       return wait;

@@ -102,10 +102,10 @@ class GrowthTest {
       1 because: exceeded quota: team     | wait | STARTING_LEARNER | ...to start: exceeded quota: team
       1 pod waits                         | wait | STARTING_LEARNER | ...demo-1 to start: its pod is starting
       1 pod waits; 1 ContainerCreating    | wait | STARTING_LEARNER | ...demo-1 to start: ContainerCreating
-      1 runs; 1 crashed once              | wait | STARTING_LEARNER | ...to start: CrashLoopBackOff...
+      1 runs; 1 crashed once              | wait | STARTING_LEARNER | ...now that it may join
       1 runs; 1 crashed twice; 1 pod ends | wait | STARTING_LEARNER
       # a human has to look at it
-      1 runs; 1 crashed twice            | wait | MEMBER_UNHEALTHY | ...does not start: CrashLoopBackOff...etcdctl member remove 201...
+      1 runs; 1 crashed twice            | wait | MEMBER_UNHEALTHY | ...does not start: CrashLoopBackOff...put its volume aside
       1 runs; 1 answers as of cluster 9  | wait | MEMBER_UNHEALTHY | ...its claim etcd-data-demo-1 has data...
       1 pod Ready; 1 answers as member 9 | wait | MEMBER_UNHEALTHY | ...since its claim has data of member 9 of cluster c1...
       # it is not listed at another URL, since etcd could make it a voter
@@ -135,7 +135,7 @@ class GrowthTest {
         "1 new volume; 1 restarted on other data",
         "wait",
         Reason.MEMBER_UNHEALTHY,
-        "...has data of cluster 9. If nobody needs that data, delete the claim and the pod");
+        "...has data of cluster 9. Put that volume aside");
   }
 
   @Table(
@@ -164,7 +164,10 @@ class GrowthTest {
       """
       never healthy; unsealed                         | wait       | BOOTSTRAPPING
       # made again over former volumes: a voter is replaced only if its own was not among them
-      nothing on record; 1 claim younger              | Remove 101 | MEMBER_REPLACED
+      nothing on record; 1 claim younger              | wait       | BOOTSTRAPPING
+      nothing on record; 1 claim younger; 1 crashed once | Remove 101 | MEMBER_REPLACED
+      # it has joined on that claim as a learner
+      on record; never healthy; 1 claim younger; 1 crashed once | wait | BOOTSTRAPPING
       nothing on record                               | wait       | BOOTSTRAPPING
       1 claim younger                                 | wait       | MEMBER_UNHEALTHY
       # a new cluster, or one that was taken over

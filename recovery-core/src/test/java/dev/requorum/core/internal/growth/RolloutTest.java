@@ -57,7 +57,6 @@ class RolloutTest {
   @Table(
       """
       2 pod ends        | demo-2 is being deleted
-      2 pod runs        | demo-2 is not Ready
       1 down            | demo-1 is not Ready
       1 knows no leader | demo-1 does not follow the leader
       0 knows no leader | no leader is known

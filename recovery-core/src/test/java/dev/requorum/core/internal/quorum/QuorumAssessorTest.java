@@ -70,7 +70,7 @@ class QuorumAssessorTest {
       no leader; 0 gone; 1 pod waits; 1 certificate expired; 1 new volume | LOST
       no leader; 0 gone; 1 pod waits; 1 certificate expired               | UNDETERMINED
       # Kubernetes knows nothing of a voter in no pod of this cluster
-      2 voters; 7 votes elsewhere; no leader; 1 gone | UNDETERMINED
+      2 voters; 7 votes elsewhere; no leader; 1 unreachable | UNDETERMINED
       # a voter that awaits a leader votes, but an only one would lead itself
       no leader; 0 1 restarted         | UNDETERMINED
       no leader; 0 gone; 1 restarted   | UNDETERMINED | ...until it has seen a leader. It could elect one with others...

@@ -68,7 +68,9 @@ class SessionsTest {
     OptionalInt count = ended == null ? OptionalInt.empty() : OptionalInt.of(ended);
     look.restore = look.restore.map(found -> found.map(pod -> with(pod, "endedSessions", count)));
 
-    Decision decision = look.decide(Recorded.rebuilding(stopped(""), Step.RESTORE, PLAN, number));
+    Decision decision =
+        look.decide(
+            Recorded.rebuilding(stopped(""), Step.RESTORE, with(PLAN, "complete", true), number));
 
     boolean repeated = act.equals("DiscardRestore");
     assertStep(decision, act, repeated ? Reason.RESTORING : Reason.ADOPTING, null);

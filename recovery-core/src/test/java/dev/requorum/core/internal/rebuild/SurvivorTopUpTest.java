@@ -98,7 +98,9 @@ class SurvivorTopUpTest {
   @Table(
       """
       log of: first | 2 disk whole   | DiscardRestore
-      log of: first | 1 2 disk whole | MarkVolumes
+      log of: first | 1 2 disk at 3/55/45 | MarkVolumes
+      # the log has a later revision than the best disk of a majority
+      log of: first | 1 2 disk whole | DiscardRestore
       after 0 s     | 2 disk whole   | MarkVolumes
       """)
   @DisplayName("is read by a second try if the disks no longer prove that nothing is lost:")

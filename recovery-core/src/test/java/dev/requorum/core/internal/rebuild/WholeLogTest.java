@@ -84,7 +84,7 @@ class WholeLogTest {
       """)
   @DisplayName("is recorded as kept with the point of no return, as far as the disks prove it:")
   void kept(boolean drains, String given, Kept kept, String whyNot) {
-    RecoveryRecord before = ordered(with(PLAN, "drains", drains)).next();
+    RecoveryRecord before = ordered(with(with(PLAN, "complete", true), "drains", drains)).next();
 
     Decision decision = stopped("1 own volume; restored; " + given).decide(before);
 

@@ -1,8 +1,6 @@
-seed 1
-setup size=3 strategy=RESTORE mode=AUTOMATIC openEarly=true busy=40 mended=true nodes=5 operator=3 storage=NETWORK
+seed 116
+setup size=3 strategy=FORCE_NEW_CLUSTER mode=AUTOMATIC openEarly=false busy=40 mended=true nodes=3 operator=1 storage=ZONAL
 LOSE_VOLUME 2        # pod and claim of member 2 are deleted by force
 UNTIL_LEARNER        # operator A takes turns until a learner is added
-INTERRUPT 0 4 468    # operator A will be interrupted: right before it acts it is stopped while the other one takes 30 turns
+INTERRUPT 0 3 357    # operator A will be interrupted: right after the record is stored it is stopped while the other one takes 23 turns
 TURN                 # operator A takes a turn
-LOSE_VOLUME 2        # pod and claim of member 2 are deleted by force
-WAIT 10              # 10 seconds pass, and no operator looks
