@@ -36,7 +36,12 @@ class LockedOutTest extends AdviceScenario {
 
   private void rootPassword(String password) {
     apply(
-        "{apiVersion: v1, kind: Secret, metadata: {name: root}, stringData: {password: %s}}",
+        """
+        apiVersion: v1
+        kind: Secret
+        metadata: {name: root}
+        stringData: {password: %s}
+        """,
         password);
   }
 }
