@@ -1,6 +1,7 @@
 package dev.requorum.core.sim;
 
 import dev.requorum.core.trust.CaReplacement;
+import dev.requorum.core.trust.Distrust;
 import dev.requorum.core.trust.TrustRepair;
 import dev.requorum.ports.Fact;
 import dev.requorum.ports.etcd.MemberEndpoint;
@@ -51,6 +52,9 @@ final class Certificates implements ServedCertificates {
   /** The oldest CA since the Secrets were last made anew. */
   private int first;
 
+  /** What the operator said last about members that refuse the certificates. */
+  private String said = "";
+
   private boolean deleted;
 
   private final World world;
@@ -86,11 +90,20 @@ final class Certificates implements ServedCertificates {
                   .filter(one -> world.net.talk(operator.place, one.machine.place))
                   .map(one -> Fact.known(acceptsOperator(one)))
                   .orElse(Fact.unknown("no answer"));
-      new TrustRepair(World.CLUSTER, workload, accepts)
-          .advance(createdAt, true)
-          .toRestart()
-          .forEach(pod -> world.report.count("members restarted for a new CA"));
+      Distrust found = new TrustRepair(World.CLUSTER, workload, accepts).advance(createdAt, true);
+      said = found.message().orElse("");
+      found.toRestart().forEach(pod -> world.report.count("members restarted for a new CA"));
     }
+  }
+
+  /** The members whose etcd a human is asked to restart, once their pods have the new files. */
+  List<String> toRestartByHand() {
+    return world
+        .running()
+        .filter(one -> said.contains("A new pod of %s might not".formatted(one.name)))
+        .filter(one -> !acceptsOperator(one) && one.pod.files.equals(Optional.of(handedOut)))
+        .map(one -> one.name)
+        .toList();
   }
 
   boolean acceptsOperator(Etcd member) {

@@ -165,6 +165,7 @@ record LivenessChecks(World world) {
           .toList()
           .forEach(one -> world.member(one.name).loseVolume());
     }
+    world.certificates.toRestartByHand().forEach(name -> world.member(name).kill());
     world.approvePlan();
   }
 

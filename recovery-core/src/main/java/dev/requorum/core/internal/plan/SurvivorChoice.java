@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  *
  * <p>A voter that was restarted without a quorum serves no clients. If its disk was not read, only
  * its last seen revision is known. It cannot be ranked then, so it qualifies only if all other
- * voters are gone for good.
+ * voters are gone for good, or were added by hand. A human approves the latter.
  *
  * <p>Not guaranteed: that the survivor has every acknowledged write.
  */
@@ -147,9 +147,13 @@ public final class SurvivorChoice {
   private static Optional<Survivor> onlyWaiting(Situation now) {
     Assessment assessment = now.assessment();
     int others = assessment.voters().size() - 1;
+    long outsiders =
+        assessment.missing(Missing.DOWN).stream()
+            .filter(voter -> now.seen().goal().cluster().ordinalOf(voter.name()).isEmpty())
+            .count();
     boolean allOthersAreGone =
         others > 0
-            ? assessment.missing(Missing.GONE).size() == others
+            ? assessment.missing(Missing.GONE).size() + outsiders == others
             : learnersAreGone(now.known(), now.workload());
     return voters(now)
         .filter(voter -> allOthersAreGone && isLastKnown(assessment, now.known()))
