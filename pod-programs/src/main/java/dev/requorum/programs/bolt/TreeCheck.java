@@ -57,9 +57,14 @@ final class TreeCheck {
         });
   }
 
-  private Page inside(Page.Bucket bucket) throws IOException {
+  /** bbolt may read a copy of a small bucket, so nobody knows what it finds after its end. */
+  private static Page inside(Page.Bucket bucket) throws IOException {
     try {
-      return pages.inside(bucket);
+      Page page = bucket.inside();
+      if (page.end() > page.bytes().limit()) {
+        throw new DamagedFile("an entry lies outside of it");
+      }
+      return page;
     } catch (DamagedFile e) {
       throw new NotUnderstood("etcd may never open that small bucket, but " + e.getMessage());
     }
