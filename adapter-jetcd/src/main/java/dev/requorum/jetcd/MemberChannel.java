@@ -47,7 +47,7 @@ final class MemberChannel implements AutoCloseable {
       Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER);
 
   /** Sets {@code bool linearizable = 1} by its number, because jetcd 0.8.7 lacks the field. */
-  private static final MemberListRequest LINEARIZABLE =
+  static final MemberListRequest LINEARIZABLE =
       MemberListRequest.newBuilder()
           .setUnknownFields(
               UnknownFieldSet.newBuilder()

@@ -7,11 +7,12 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.etcd.ClusterId;
 import dev.requorum.ports.etcd.MemberEndpoint;
-import io.etcd.jetcd.api.KVGrpc;
+import io.etcd.jetcd.api.ClusterGrpc;
 import io.etcd.jetcd.api.LeaseGrpc;
 import io.etcd.jetcd.api.LeaseTimeToLiveRequest;
-import io.etcd.jetcd.api.RangeRequest;
+import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.api.ResponseHeader;
+import io.etcd.jetcd.api.StatusRequest;
 import io.grpc.MethodDescriptor;
 import io.grpc.protobuf.ProtoUtils;
 import java.time.Duration;
@@ -34,10 +35,14 @@ public record MemberRevisions(EtcdChannels channels, MemberEndpoint member) {
   /** No write that was acknowledged before the question has a later revision. */
   public record Confirmed(ClusterId cluster, long revision) {}
 
-  /** Makes a linearizable read, which fails without a quorum. */
+  /**
+   * Makes a linearizable read, which fails without a quorum. It reads no key, because etcd refuses
+   * that to a token that does not name the last change of its users.
+   */
   public Confirmed confirmed() {
-    var one = RangeRequest.newBuilder().setKey(ByteString.copyFrom(new byte[1])).setCountOnly(true);
-    ResponseHeader header = ask(KVGrpc.getRangeMethod(), one.build()).getHeader();
+    var unused = ask(ClusterGrpc.getMemberListMethod(), MemberChannel.LINEARIZABLE);
+    ResponseHeader header =
+        ask(MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance()).getHeader();
     return new Confirmed(new ClusterId(header.getClusterId()), header.getRevision());
   }
 
