@@ -19,15 +19,15 @@ import java.util.stream.Stream;
 public record SilentPods(Observation seen, LastKnown known) {
 
   /**
-   * Restarts such a pod if its template is outdated, since that may be the cause. Its data must
-   * come back, and etcd must show that the cluster can do without it: all others have a leader, or
-   * no pod has ever had one.
+   * Restarts such a pod if its template or its secrets are outdated, since that may be the cause.
+   * Its data must come back, and etcd must show that the cluster can do without it: all others have
+   * a leader, or no pod has ever had one.
    */
   public Optional<NextStep> restartOutdated() {
     return pods()
         .filter(
             pod ->
-                pod.outdated()
+                seen.workload().isToRestart(pod)
                     && pod.running()
                     && !pod.terminating()
                     && !answers(pod.name())

@@ -20,6 +20,7 @@ class SilentPodsTest {
       # a corrected template reaches it while the others are Ready
       0 1 2 pod outdated                    | RestartPod demo-2 | ROLLING_OUT
       0 1 2 pod outdated; nothing on record | RestartPod demo-2 | ROLLING_OUT
+      0 1 2 to restart                      | RestartPod demo-2 | ROLLING_OUT
       0 1 pod outdated; 2 pod runs          | block             | LOCKED_OUT
       0 1 pod outdated; 2 pod ends          | block             | LOCKED_OUT
       0 1 pod outdated; 2 no pod            | block             | LOCKED_OUT
