@@ -74,4 +74,18 @@ public final class AccessEngine {
   public void remove(String user) {
     UserChanges.toRemove(user, stored).forEach(accounts::apply);
   }
+
+  /** See {@link SharedUser}. Call it only if authentication {@link #wasOn}. */
+  public void addShared(String user) {
+    SharedUser.toAdd(user, stored).forEach(accounts::apply);
+  }
+
+  /** The users that people have made, in the order of their names. */
+  public List<String> madeByHand(Authentication wanted) {
+    List<String> own = UserChanges.withOwnPasswords(stored);
+    return stored.users().stream()
+        .filter(user -> !own.contains(user) && !wanted.users().contains(user))
+        .sorted()
+        .toList();
+  }
 }

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
  *
  * @param operators the users that the operator is. They always get the role root
  * @param shared the user of the certificate that all clients share. Unless it has a role, it gets
- *     root before authentication is turned on, so that those clients go on. Later it is never given
- *     more
+ *     root before authentication is turned on, so that those clients go on. Later see {@link
+ *     SharedUser}
  * @param password of {@link #ADMINISTRATOR}
  */
 public record Authentication(

@@ -31,10 +31,16 @@ public record User(String name, Optional<Password> password, Set<Permission> per
    */
   public static String nameOf(
       String namespace, String resource, String uid, boolean byCertificate) {
+    return nameOf(namespace, resource, uid, byCertificate, 0);
+  }
+
+  /** The same for the {@link UserLogin} of this number. */
+  public static String nameOf(
+      String namespace, String resource, String uid, boolean byCertificate, int login) {
     String readable = resource + "." + namespace;
     return readable.substring(0, Math.min(readable.length(), LONGEST_READABLE))
         + "."
-        + Sha256.shortened(uid + " " + byCertificate, DIGITS);
+        + Sha256.shortened(uid + " " + byCertificate + (login == 0 ? "" : " " + login), DIGITS);
   }
 
   static String roleOf(String user) {

@@ -84,4 +84,15 @@ public final class UserChanges {
     }
     return changes;
   }
+
+  /** The users whose passwords the operator makes, of a database with these users and roles. */
+  public static List<String> withOwnPasswords(Accounts.Overview stored) {
+    return stored.users().stream()
+        .filter(
+            user ->
+                user.equals(Authentication.ADMINISTRATOR)
+                    || stored.roles().contains(User.roleOf(user)))
+        .sorted()
+        .toList();
+  }
 }

@@ -8,6 +8,7 @@ import dev.requorum.ports.kubernetes.Workload;
 import dev.requorum.ports.kubernetes.WorkloadView;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -42,6 +43,21 @@ public record CaEngine(
     WorkloadView seen = workload.observe(cluster);
     Set<String> presenting = state.newestInUse() ? presenting(seen, isNew) : Set.of();
     return state.next(new TrustObservation(now, Optional.of(seen), named, presenting), overlap);
+  }
+
+  /** Whether each member presents such a certificate, in PEM, at its port for peers. */
+  public boolean allPeersPresent(Predicate<String> wanted) {
+    WorkloadView seen = workload.observe(cluster);
+    List<MemberEndpoint> members = Endpoints.of(cluster, seen);
+    return seen.pods().value().filter(pods -> pods.size() == members.size()).isPresent()
+        && members.stream()
+            .allMatch(
+                member ->
+                    member
+                        .peerUrl()
+                        .flatMap(url -> served.certificate(member, url))
+                        .filter(wanted)
+                        .isPresent());
   }
 
   /**

@@ -30,10 +30,15 @@ public record TrustObservation(
 
   /** Whether all members have started with the CAs that are in {@code ca.crt} now. */
   boolean allTrustTheFile() {
-    return templateTrusts
-        && workload
-            .filter(seen -> seen.statefulSet().isKnown() && allPods(pod -> !seen.isToRestart(pod)))
-            .isPresent();
+    return templateTrusts && workload.filter(TrustObservation::haveRestarted).isPresent();
+  }
+
+  /** Whether there are pods, and it is known that none of them has yet to restart. */
+  public static boolean haveRestarted(WorkloadView seen) {
+    List<PodView> pods = seen.pods().value().orElse(List.of());
+    return seen.statefulSet().isKnown()
+        && !pods.isEmpty()
+        && pods.stream().noneMatch(seen::isToRestart);
   }
 
   boolean allPresentNewest() {

@@ -2,6 +2,7 @@ package dev.requorum.core.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.requorum.core.release.EtcdRelease;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.access.AccountChange;
 import dev.requorum.ports.access.Accounts;
@@ -13,7 +14,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
@@ -88,12 +91,55 @@ class AccessProperties {
 
   @Example
   @Tag("A03")
-  @Label("If authentication is on already, the shared certificate gets no rights")
+  @Label(
+      "If authentication is on already, a user with the name of the shared certificate gets no further rights")
   void sharedStaysOut() {
-    engine()
-        .follow(new Authentication(true, ON.operators(), Optional.empty(), PASSWORD), () -> true);
+    turnOnWithoutSharedUser();
+    etcd.apply(new AccountChange.AddUser("demo", Optional.empty()));
 
     assertChangesNothing(engine -> engine.follow(ON, () -> true));
+    assertChangesNothing(engine -> engine.addShared("demo"));
+  }
+
+  @Property
+  @Tag("A03")
+  @Label(
+      "If the data has no user for the shared certificate, it is added with the role root, wherever the operator dies")
+  void sharedIsAdded(@ForAll @IntRange(max = 4) int changes) {
+    turnOnWithoutSharedUser();
+    Set<String> roles = etcd.overview().roles();
+
+    diesAfter(changes, engine -> engine.addShared("demo"));
+    engine().addShared("demo");
+
+    assertThat(etcd.rolesOf("demo")).containsExactly(Accounts.ROOT);
+    assertThat(etcd.overview().roles()).isEqualTo(roles);
+    assertChangesNothing(engine -> engine.addShared("demo"));
+  }
+
+  private void turnOnWithoutSharedUser() {
+    engine()
+        .follow(new Authentication(true, ON.operators(), Optional.empty(), PASSWORD), () -> true);
+  }
+
+  @Example
+  @Tag("A03")
+  @Label(
+      "A version of etcd in which users can get around their roles is told the first one of its line without that")
+  void bypasses() {
+    Function<String, String> advice =
+        version ->
+            Bypasses.fixedIn(EtcdRelease.parse(version).orElseThrow())
+                .map(EtcdRelease::toString)
+                .orElse("none");
+
+    assertThat(
+            Stream.of(
+                    "3.5.11", "3.5.32", "3.5.33", "3.6.0", "3.6.13", "3.6.14", "3.7.0", "3.7.1",
+                    "3.8.0")
+                .map(advice))
+        .containsExactly(
+            "3.5.33", "3.5.33", "none", "3.6.14", "3.6.14", "none", "3.7.1", "none", "none");
   }
 
   @Property
@@ -163,12 +209,13 @@ class AccessProperties {
   @Example
   @Tag("A04")
   @Label(
-      "A resource that is made again, or logs in another way, is another user. Its name fits into a certificate")
+      "A resource that is made again, gets a new login, or logs in another way, is another user. Its name fits into a certificate")
   void names() {
     assertThat(
             List.of(
                 User.nameOf("apps", "shop", "1", true),
                 User.nameOf("apps", "shop", "2", true),
+                User.nameOf("apps", "shop", "1", true, 1),
                 User.nameOf("apps", "shop", "1", false)))
         .doesNotHaveDuplicates()
         .allMatch(name -> name.matches("shop[.]apps[.][0-9a-f]{8}"));
