@@ -160,6 +160,8 @@ ifdef UPGRADE_FROM
 else
 	@$(call upgrades_from,99eef6f,$(FORMAT_1))
 	@$(call upgrades_from,47f6296,$(FORMAT_2))
+	@release=$$(scripts/earlier-release 264cc784) && REQUORUM_WORLD_LOGS=target/upgrades/logs \
+	  $(in_the_world) dev.requorum.e2e.hunt.UpgradeWithUsers "$$release"
 endif
 
 smallest: ready

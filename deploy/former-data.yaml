@@ -1,5 +1,5 @@
 # Starts an etcd on a copy of former data, so that you can read it. The original is only read.
-# Change demo-1 (three times) to the name of the member.
+# Change demo-1 (three times) to the name of the member, and demo-auth to that of its cluster with -auth.
 apiVersion: v1
 kind: Pod
 metadata:
@@ -40,6 +40,12 @@ spec:
     - name: etcd
       image: gcr.io/etcd-development/etcd:v3.6.16
       command: [/usr/local/bin/etcd, --data-dir=/copy/data]
+      # If the cluster has spec.auth, etcdctl logs in as its administrator.
+      env:
+        - name: ETCDCTL_USER
+          valueFrom: {secretKeyRef: {name: &auth demo-auth, key: username, optional: true}}
+        - name: ETCDCTL_PASSWORD
+          valueFrom: {secretKeyRef: {name: *auth, key: password, optional: true}}
       securityContext: *least
       volumeMounts:
         - name: copy

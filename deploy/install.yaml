@@ -4951,6 +4951,31 @@ spec:
                       type: object
                     type: array
                 type: object
+              rotation:
+                description: The last rotation of the secrets. Condition SecretsRotated
+                  explains it.
+                properties:
+                  askedAt:
+                    description: The time in the annotation operator.etcd.io/rotate-secrets.
+                    type: string
+                  formerCas:
+                    description: Hashes of the public keys of the former CAs.
+                    items:
+                      type: string
+                    type: array
+                  revokedAt:
+                    description: When the former logins were removed. A restore of
+                      an older backup removes them again.
+                    type: string
+                  since:
+                    description: When that step began. With Done, the former secrets
+                      had stopped working by then.
+                    type: string
+                  step:
+                    description: HandingOut, Overlapping, Revoking, Restarting or
+                      Done.
+                    type: string
+                type: object
             type: object
         type: object
         x-kubernetes-validations:
@@ -5256,6 +5281,24 @@ spec:
                       type: string
                   type: object
                 type: array
+              login:
+                description: Which login the user has. Each one has another username.
+                properties:
+                  issued:
+                    description: Whether the Secret has had it.
+                    type: boolean
+                  keepsFormer:
+                    description: Whether the login before it works until that rotation
+                      revokes it.
+                    type: boolean
+                  number:
+                    description: How many it had before.
+                    type: integer
+                  rotation:
+                    description: The last rotation of the cluster's secrets that the
+                      user has followed.
+                    type: string
+                type: object
               nextLook:
                 description: When they are looked at again in any case.
                 type: string

@@ -4787,6 +4787,31 @@ spec:
                       type: "object"
                     type: "array"
                 type: "object"
+              rotation:
+                description: "The last rotation of the secrets. Condition SecretsRotated\
+                  \ explains it."
+                properties:
+                  askedAt:
+                    description: "The time in the annotation operator.etcd.io/rotate-secrets."
+                    type: "string"
+                  formerCas:
+                    description: "Hashes of the public keys of the former CAs."
+                    items:
+                      type: "string"
+                    type: "array"
+                  revokedAt:
+                    description: "When the former logins were removed. A restore of\
+                      \ an older backup removes them again."
+                    type: "string"
+                  since:
+                    description: "When that step began. With Done, the former secrets\
+                      \ had stopped working by then."
+                    type: "string"
+                  step:
+                    description: "HandingOut, Overlapping, Revoking, Restarting or\
+                      \ Done."
+                    type: "string"
+                type: "object"
             type: "object"
         type: "object"
         x-kubernetes-validations:

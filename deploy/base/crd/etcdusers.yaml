@@ -128,6 +128,24 @@ spec:
                       type: "string"
                   type: "object"
                 type: "array"
+              login:
+                description: "Which login the user has. Each one has another username."
+                properties:
+                  issued:
+                    description: "Whether the Secret has had it."
+                    type: "boolean"
+                  keepsFormer:
+                    description: "Whether the login before it works until that rotation\
+                      \ revokes it."
+                    type: "boolean"
+                  number:
+                    description: "How many it had before."
+                    type: "integer"
+                  rotation:
+                    description: "The last rotation of the cluster's secrets that\
+                      \ the user has followed."
+                    type: "string"
+                type: "object"
               nextLook:
                 description: "When they are looked at again in any case."
                 type: "string"

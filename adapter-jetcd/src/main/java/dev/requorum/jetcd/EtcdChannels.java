@@ -22,6 +22,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -110,7 +111,7 @@ public final class EtcdChannels implements AutoCloseable {
     ManagedChannel grpc = before == null ? build(endpoint) : before;
     Login login =
         new Login(
-            () -> endpoint.cluster().flatMap(tokens::find),
+            () -> endpoint.cluster().map(tokens::all).orElse(List.of()),
             () -> endpoint.cluster().flatMap(tokens::rootPassword),
             accepted.getUnchecked(url));
     var channel =

@@ -2,7 +2,9 @@ package dev.requorum.jetcd;
 
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.access.Password;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Knows the tokens with which clusters are talked to if their authentication is on. Safe for many
@@ -23,5 +25,33 @@ public interface Tokens {
 
   static Tokens none() {
     return cluster -> Optional.empty();
+  }
+
+  /**
+   * Those of former keys, for members that have not restarted since the key was replaced. There are
+   * none by default.
+   */
+  default List<String> former(ClusterRef cluster) {
+    return List.of();
+  }
+
+  /** The token, and then the former ones. */
+  default List<String> all(ClusterRef cluster) {
+    return Stream.concat(find(cluster).stream(), former(cluster).stream()).toList();
+  }
+
+  /** The same for each cluster: the first token, and the others as former ones. */
+  static Tokens of(List<String> all) {
+    return new Tokens() {
+      @Override
+      public Optional<String> find(ClusterRef cluster) {
+        return all.stream().findFirst();
+      }
+
+      @Override
+      public List<String> former(ClusterRef cluster) {
+        return all.stream().skip(1).toList();
+      }
+    };
   }
 }

@@ -21,7 +21,8 @@ public record PodPrograms(PrintStream out, PrintStream err) {
       case TaskCommands.READ_DISK,
           TaskCommands.PREPARE_DRAIN,
           TaskCommands.FINISH_DRAIN,
-          TaskCommands.END_SESSIONS ->
+          TaskCommands.END_SESSIONS,
+          TaskCommands.REMOVE_LOGINS ->
           OptionalInt.of(new DiskCommands(PodFiles.POD.message(), out, err).run(words));
       case TaskCommands.COPY_DIRECTORY,
           TaskCommands.COPY_AND_COMMIT,

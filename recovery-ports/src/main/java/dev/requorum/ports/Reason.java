@@ -237,5 +237,19 @@ public enum Reason implements Worded {
   /** The cluster does not allow the namespace or a prefix of the user. */
   USER_NOT_ALLOWED,
   /** The cluster that a user names does not exist, or has no authentication. */
-  NO_CLUSTER_FOR_USER
+  NO_CLUSTER_FOR_USER,
+  /** No way around etcd's users and roles is known. */
+  ACCESS_ENFORCED,
+  /** A member runs a version of etcd in which users can get around their roles. */
+  VERSION_VULNERABLE,
+  /** A member has yet to restart with the options that keep foreign certificates out. */
+  RESTART_AWAITED,
+  /** The secrets of the cluster are being replaced. */
+  ROTATING_SECRETS,
+  /**
+   * The secrets cannot be replaced, because members accept a former CA that is not the operator's.
+   */
+  NEW_CA_NEEDED,
+  /** The former secrets of the cluster have stopped working. */
+  SECRETS_ROTATED
 }

@@ -151,7 +151,10 @@ public final class Fabric8LogPods implements LogPods {
     }
   }
 
-  /** Of all that a pod is made from, except for the token, which is another one each time. */
+  /**
+   * Of all that a pod is made from. The token is another one each time, but its header names the
+   * key.
+   */
   private String hash() {
     var certificates =
         settings
@@ -167,7 +170,7 @@ public final class Fabric8LogPods implements LogPods {
             new TreeMap<>(settings.metadata().labels()),
             new TreeMap<>(settings.metadata().annotations()),
             certificates,
-            settings.token().get().isPresent());
+            settings.token().get().map(token -> token.replaceFirst("(?s)[.].*", "")));
     return Hashing.sha256().hashString(parts.toString(), UTF_8).toString();
   }
 

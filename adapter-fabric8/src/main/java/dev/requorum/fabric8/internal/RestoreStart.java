@@ -5,6 +5,7 @@ import dev.requorum.fabric8.TaskPodMetadata;
 import dev.requorum.fabric8.objects.ApiServer;
 import dev.requorum.fabric8.objects.ClusterReader;
 import dev.requorum.fabric8.objects.StatefulSets;
+import dev.requorum.fabric8.task.NewDirectoryStep;
 import dev.requorum.fabric8.task.RestorePod;
 import dev.requorum.fabric8.task.SessionEnd;
 import dev.requorum.ports.ClusterRef;
@@ -12,6 +13,7 @@ import dev.requorum.ports.Outcome;
 import dev.requorum.ports.PortRefusal;
 import dev.requorum.ports.kubernetes.RestoreOrder;
 import dev.requorum.ports.kubernetes.StatefulSetView;
+import dev.requorum.ports.task.TaskCommands;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
@@ -102,6 +104,17 @@ public record RestoreStart(
                         ? backups.fetchingUpTo(
                             cluster, name, order.upToRevision().getAsLong(), pod.getSpec())
                         : backups.fetching(cluster, name, pod.getSpec())));
+    Optional<String> revokedAt = StatefulSets.annotation(set, StatefulSets.REVOKED_AT);
+    if (order.backup().isPresent() && revokedAt.isPresent()) {
+      pod.setSpec(
+          NewDirectoryStep.addTo(
+              pod.getSpec(),
+              operatorImage,
+              TaskCommands.REMOVE_LOGINS,
+              order.directory(),
+              order.backup().get(),
+              revokedAt.get()));
+    }
     order
         .longestSession()
         .ifPresent(

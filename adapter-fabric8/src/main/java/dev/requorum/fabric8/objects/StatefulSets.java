@@ -40,6 +40,12 @@ public final class StatefulSets {
    */
   public static final String SAME_BUT_SERVING = "operator.etcd.io/same-but-serving";
 
+  /**
+   * The annotation with the time at which a rotation of the secrets removed the former logins. A
+   * restore of an older backup removes them again.
+   */
+  public static final String REVOKED_AT = "operator.etcd.io/logins-revoked-at";
+
   private StatefulSets() {}
 
   public static StatefulSetView view(StatefulSet set) {

@@ -74,7 +74,11 @@ final class Connection implements AutoCloseable {
   /** All later requests are those of this user. */
   void logIn(String user, String password) {
     var request = AuthenticateRequest.newBuilder().setName(user).setPassword(password).build();
-    send("token", ask(AuthGrpc.getAuthenticateMethod(), request).getToken());
+    useToken(ask(AuthGrpc.getAuthenticateMethod(), request).getToken());
+  }
+
+  void useToken(String token) {
+    send("token", token);
   }
 
   private void send(String header, String value) {

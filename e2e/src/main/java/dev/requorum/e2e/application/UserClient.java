@@ -11,6 +11,7 @@ import io.etcd.jetcd.api.LeaseKeepAliveRequest;
 import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.RangeRequest;
 import io.grpc.MethodDescriptor;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.net.URI;
 import java.time.Duration;
@@ -18,8 +19,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A client that knows only the files of an EtcdUser's Secret. It logs in for each request, at the
- * first member that runs. A request that is refused throws {@link io.grpc.StatusRuntimeException}.
+ * A client that knows only the files of an EtcdUser's Secret, and perhaps a {@code token}. It logs
+ * in for each request, at the first member that runs. A request that is refused throws {@link
+ * io.grpc.StatusRuntimeException}.
  */
 public record UserClient(TestCluster cluster, Map<String, String> files) {
 
@@ -28,17 +30,21 @@ public record UserClient(TestCluster cluster, Map<String, String> files) {
     this(user.cluster(), user.files());
   }
 
+  /** Returns the id of a new lease. */
+  public long grant(Duration ttl) {
+    return ask(
+            LeaseGrpc.getLeaseGrantMethod(),
+            LeaseGrantRequest.newBuilder().setTTL(ttl.toSeconds()).build())
+        .getID();
+  }
+
   public void put(String key, String value) {
     put(key, value, 0);
   }
 
   /** Writes a key with a new lease, and returns that. */
   public long putLeased(String key, Duration ttl) {
-    long lease =
-        ask(
-                LeaseGrpc.getLeaseGrantMethod(),
-                LeaseGrantRequest.newBuilder().setTTL(ttl.toSeconds()).build())
-            .getID();
+    long lease = grant(ttl);
     put(key, "leased", lease);
     return lease;
   }
@@ -87,7 +93,11 @@ public record UserClient(TestCluster cluster, Map<String, String> files) {
   }
 
   private <Q, A> A ask(MethodDescriptor<Q, A> method, Q request) {
-    Endpoint member = Endpoint.of(cluster).get(0);
+    Endpoint member =
+        Endpoint.of(cluster).stream()
+            .findFirst()
+            .orElseThrow(
+                () -> Status.UNAVAILABLE.withDescription("no member runs").asRuntimeException());
     var own =
         member
             .tls()
@@ -103,6 +113,7 @@ public record UserClient(TestCluster cluster, Map<String, String> files) {
       if (files.containsKey("password")) {
         connection.logIn(files.get("username"), files.get("password"));
       }
+      Optional.ofNullable(files.get("token")).ifPresent(connection::useToken);
       return connection.ask(method, request);
     }
   }

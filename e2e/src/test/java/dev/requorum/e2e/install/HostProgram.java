@@ -13,29 +13,29 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** A program of a recipe, which runs until it is ended. */
-final class HostProgram implements Closeable {
+/** A program beside the test, which runs until it is ended. */
+public final class HostProgram implements Closeable {
   private static final int SHOWN_CHARACTERS = 4000;
 
   private final Process process;
   private final Path log;
 
-  HostProgram(ProcessBuilder shell, Path log) throws IOException {
+  public HostProgram(ProcessBuilder shell, Path log) throws IOException {
     this.log = log;
     process = shell.redirectErrorStream(true).redirectOutput(log.toFile()).start();
   }
 
-  void typeLine(String line) throws IOException {
+  public void typeLine(String line) throws IOException {
     process.getOutputStream().write((line + "\n").getBytes(UTF_8));
     process.getOutputStream().flush();
   }
 
-  String output() {
+  public String output() {
     return contentOf(log.toFile(), UTF_8);
   }
 
   /** Fails with the end of its output, and at once if it has ended. */
-  void await(String what, BooleanSupplier condition) {
+  public void await(String what, BooleanSupplier condition) {
     Await.until(
         what,
         TestCluster.LIMIT,

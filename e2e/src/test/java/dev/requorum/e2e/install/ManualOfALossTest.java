@@ -23,7 +23,7 @@ class ManualOfALossTest extends ManualScenario {
   @Order(1)
   @DisplayName("replaces the StatefulSet and a pod")
   void replaceStatefulSet() throws Exception {
-    start(apart("demo"), "recovery: {downGracePeriod: 10m}");
+    start(apart("demo"), "auth: {}, recovery: {downGracePeriod: 10m}");
     type("get-started.md", "etcdctl put");
     String former = member(1).podUid();
 

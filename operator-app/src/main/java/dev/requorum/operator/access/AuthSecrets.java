@@ -17,6 +17,7 @@ import dev.requorum.operator.objects.EtcdTokens;
 import dev.requorum.operator.objects.NotWrittenException;
 import dev.requorum.operator.objects.Ownership;
 import dev.requorum.operator.objects.SecretText;
+import dev.requorum.operator.objects.ShortHash;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.Reason;
@@ -28,8 +29,12 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Keeps the Secret {@code <name>-auth} of each cluster with {@code spec.auth}, and signs the
@@ -49,10 +54,21 @@ public final class AuthSecrets implements Tokens {
   private static final String CLAIMS =
       "{\"username\":\"root\",\"revision\":9007199254740991,\"exp\":%d}";
 
-  private static final String HEADER = "{\"alg\":\"HS256\",\"typ\":\"JWT\"}";
+  private static final String HEADER = "{\"alg\":\"HS256\",\"typ\":\"JWT\",\"kid\":\"%s\"}";
 
+  /**
+   * @param former the keys that members may still have, the oldest last
+   */
   private record Keys(
-      String uid, Password signing, Password administrator, Optional<Password> root) {}
+      String uid,
+      Password signing,
+      List<Password> former,
+      Password administrator,
+      Optional<Password> root) {
+    Stream<Password> all() {
+      return Stream.concat(Stream.of(signing), former.stream());
+    }
+  }
 
   private final ApiServer server;
   private final InstantSource clock;
@@ -67,28 +83,43 @@ public final class AuthSecrets implements Tokens {
   /** Empty before the first {@link #ensure} of the cluster. */
   @Override
   public Optional<String> find(ClusterRef cluster) {
-    return Optional.ofNullable(known.getIfPresent(cluster))
-        .map(
-            keys -> {
-              String signed =
-                  encode(HEADER.getBytes(UTF_8))
-                      + "."
-                      + encode(
-                          CLAIMS
-                              .formatted(clock.instant().plus(VALIDITY).getEpochSecond())
-                              .getBytes(UTF_8));
-              return signed
-                  + "."
-                  + encode(
-                      Hashing.hmacSha256(keys.signing().text().getBytes(UTF_8))
-                          .hashString(signed, UTF_8)
-                          .asBytes());
-            });
+    return known(cluster).map(keys -> token(keys.signing()));
+  }
+
+  @Override
+  public List<String> former(ClusterRef cluster) {
+    return known(cluster).stream()
+        .flatMap(keys -> keys.former().stream())
+        .map(this::token)
+        .toList();
+  }
+
+  /** Identifies the key, and then the former ones. */
+  List<String> ids(ClusterRef cluster) {
+    return known(cluster).stream().flatMap(Keys::all).map(AuthSecrets::id).toList();
+  }
+
+  private static String id(Password key) {
+    return ShortHash.of(key.text());
+  }
+
+  private Optional<Keys> known(ClusterRef cluster) {
+    return Optional.ofNullable(known.getIfPresent(cluster));
+  }
+
+  private String token(Password key) {
+    String claims = CLAIMS.formatted(clock.instant().plus(VALIDITY).getEpochSecond());
+    String signed =
+        encode(HEADER.formatted(id(key)).getBytes(UTF_8)) + "." + encode(claims.getBytes(UTF_8));
+    return signed
+        + "."
+        + encode(
+            Hashing.hmacSha256(key.text().getBytes(UTF_8)).hashString(signed, UTF_8).asBytes());
   }
 
   @Override
   public Optional<Password> rootPassword(ClusterRef cluster) {
-    return Optional.ofNullable(known.getIfPresent(cluster)).flatMap(Keys::root);
+    return known(cluster).flatMap(Keys::root);
   }
 
   private static String encode(byte[] part) {
@@ -96,12 +127,12 @@ public final class AuthSecrets implements Tokens {
   }
 
   Optional<Password> administrator(ClusterRef cluster) {
-    return Optional.ofNullable(known.getIfPresent(cluster)).map(Keys::administrator);
+    return known(cluster).map(Keys::administrator);
   }
 
   /**
-   * Reads the Secret, and writes what is missing. Members that run have read the key, so a deleted
-   * one is written again as it was, if this process knows it.
+   * Reads the Secret, and writes what is missing or due. Deleting the Secret asks for a new key and
+   * a new password.
    */
   Ensured ensure(EtcdCluster cluster) {
     known
@@ -120,17 +151,12 @@ public final class AuthSecrets implements Tokens {
                       Ownership.isOrphan(cluster, found)
                           ? api.adopt(found)
                           : Ownership.requireOwned(cluster, found));
-      Optional<Keys> before = Optional.ofNullable(known.getIfPresent(cluster.ref()));
       Optional<String> named = Optional.ofNullable(cluster.getSpec().auth.rootPasswordSecret);
       Keys keys =
-          new Keys(
-              cluster.uid(),
-              value(live, EtcdTokens.KEY, before.map(Keys::signing)),
-              value(live, EtcdTokens.PASSWORD, Optional.empty()),
-              named
-                  .flatMap(name -> api.find(Secret.class, name))
-                  .flatMap(secret -> SecretText.of(secret, EtcdTokens.PASSWORD))
-                  .map(Password::new));
+          next(
+              cluster,
+              live,
+              value(named.flatMap(name -> api.find(Secret.class, name)), EtcdTokens.PASSWORD));
       write(api, live, keys);
       known.put(cluster.ref(), keys);
       return named.isPresent() && keys.root().isEmpty()
@@ -150,31 +176,97 @@ public final class AuthSecrets implements Tokens {
     }
   }
 
-  private static Password value(Optional<Secret> live, String key, Optional<Password> before) {
-    return live.flatMap(secret -> SecretText.of(secret, key))
-        .map(Password::new)
-        .or(() -> before)
-        .orElseGet(() -> new Password(SecretText.random()));
+  /**
+   * The key and the password that the Secret has, unless a rotation asks for others. Each other key
+   * that members may have read becomes a former one.
+   */
+  private Keys next(EtcdCluster cluster, Optional<Secret> live, Optional<Password> root) {
+    Optional<String> asked = askedAt(cluster);
+    Optional<Secret> current =
+        live.filter(secret -> asked.isEmpty() || asked.equals(madeFor(secret)));
+    Password signing = value(current, EtcdTokens.KEY).orElseGet(AuthSecrets::random);
+    Stream<Password> stored =
+        Stream.concat(
+            value(live, EtcdTokens.KEY).stream(),
+            value(live, EtcdTokens.FORMER_KEYS).stream()
+                .flatMap(keys -> keys.text().lines())
+                .map(Password::new));
+    Stream<Password> remembered =
+        known(cluster.ref()).filter(keys -> !keys.signing().equals(signing)).stream()
+            .flatMap(Keys::all);
+    return new Keys(
+        cluster.uid(),
+        signing,
+        Stream.concat(stored, remembered).filter(key -> !key.equals(signing)).distinct().toList(),
+        value(current, EtcdTokens.PASSWORD).orElseGet(AuthSecrets::random),
+        root);
   }
 
+  /**
+   * Call it when all members have restarted since the last {@link #ensure}.
+   *
+   * @throws PortFailure if the API server could not be asked
+   */
+  void forgetFormerKeys(EtcdCluster cluster) {
+    Keys keys = known(cluster.ref()).orElseThrow();
+    Keys rest = new Keys(keys.uid(), keys.signing(), List.of(), keys.administrator(), keys.root());
+    ClusterApi api = new ClusterApi(server, cluster);
+    Optional<Secret> live = api.find(Secret.class, EtcdTokens.secret(cluster));
+    if (value(live, EtcdTokens.KEY).equals(Optional.of(keys.signing()))) {
+      try {
+        write(api, live, rest);
+      } catch (NotWrittenException e) {
+        throw new PortFailure(
+            "write Secret " + EtcdTokens.secret(cluster),
+            e.result.refusal().map(Ensured.Refusal::why).orElse("it was changed meanwhile"));
+      }
+      known.put(cluster.ref(), rest);
+    }
+  }
+
+  private static Optional<String> askedAt(EtcdCluster cluster) {
+    return cluster.rotation().map(rotation -> rotation.askedAt().toString());
+  }
+
+  private static Optional<String> madeFor(Secret secret) {
+    return Optional.ofNullable(
+        secret.getMetadata().getAnnotations().get(EtcdCluster.ROTATE_SECRETS));
+  }
+
+  private static Password random() {
+    return new Password(SecretText.random());
+  }
+
+  private static Optional<Password> value(Optional<Secret> live, String key) {
+    return live.flatMap(secret -> SecretText.of(secret, key)).map(Password::new);
+  }
+
+  /** The same request stores the keys, and the rotation that they were made for. */
   private static void write(ClusterApi api, Optional<Secret> live, Keys keys) {
-    Map<String, String> data =
-        SecretText.encode(
-            Map.of(
-                EtcdTokens.KEY,
-                keys.signing().text(),
-                EtcdTokens.USERNAME,
-                Authentication.ADMINISTRATOR,
-                EtcdTokens.PASSWORD,
-                keys.administrator().text()));
+    Map<String, String> texts = new TreeMap<>();
+    texts.put(EtcdTokens.KEY, keys.signing().text());
+    texts.put(EtcdTokens.USERNAME, Authentication.ADMINISTRATOR);
+    texts.put(EtcdTokens.PASSWORD, keys.administrator().text());
+    if (!keys.former().isEmpty()) {
+      texts.put(
+          EtcdTokens.FORMER_KEYS,
+          keys.former().stream().map(Password::text).collect(Collectors.joining("\n")));
+    }
+    Map<String, String> data = SecretText.encode(texts);
+    var metadata =
+        live.map(Secret::getMetadata)
+            .orElseGet(() -> Ownership.metadata(api.cluster(), EtcdTokens.secret(api.cluster())))
+            .edit();
+    askedAt(api.cluster())
+        .ifPresent(at -> metadata.addToAnnotations(EtcdCluster.ROTATE_SECRETS, at));
     if (live.isEmpty()) {
-      api.create(
-          new SecretBuilder()
-              .withMetadata(Ownership.metadata(api.cluster(), EtcdTokens.secret(api.cluster())))
-              .withData(data)
-              .build());
+      api.create(new SecretBuilder().withMetadata(metadata.build()).withData(data).build());
     } else if (!data.equals(live.get().getData())) {
-      api.patch(live.get(), new JsonPatch().set("/data", data));
+      api.patch(
+          live.get(),
+          new JsonPatch()
+              .set("/data", data)
+              .set("/metadata/annotations", metadata.build().getAnnotations()));
     }
   }
 }

@@ -1,12 +1,11 @@
 package dev.requorum.operator.access;
 
-import static dev.requorum.operator.status.Finding.Type.AUTHENTICATION_ON;
-
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import com.google.common.collect.Comparators;
 import dev.requorum.core.access.AccessEngine;
 import dev.requorum.core.access.Authentication;
+import dev.requorum.core.access.SecretRotation;
 import dev.requorum.core.engine.Turn;
 import dev.requorum.fabric8.objects.ApiServer;
 import dev.requorum.fabric8.objects.EtcdContainer;
@@ -18,11 +17,10 @@ import dev.requorum.operator.objects.ClientServices;
 import dev.requorum.operator.objects.ClusterApi;
 import dev.requorum.operator.objects.ClusterObjects;
 import dev.requorum.operator.objects.Ensured;
+import dev.requorum.operator.objects.EtcdTls;
 import dev.requorum.operator.objects.EtcdTokens;
-import dev.requorum.operator.status.Finding;
 import dev.requorum.operator.status.StatusReport;
 import dev.requorum.ports.ClusterRef;
-import dev.requorum.ports.Reason;
 import dev.requorum.ports.access.Accounts;
 import dev.requorum.ports.etcd.MemberAnswer;
 import dev.requorum.ports.etcd.MemberEndpoint;
@@ -38,6 +36,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -63,7 +62,11 @@ public final class ClusterAccess {
 
   /** To check the administrators costs a login, so that is done only when one of these changes. */
   private record Administered(
-      Optional<Authentication> wanted, Optional<String> directory, Instant hour) {}
+      Optional<Authentication> wanted,
+      boolean guarded,
+      Optional<String> directory,
+      Optional<SecretRotation> rotation,
+      Instant hour) {}
 
   private final ApiServer api;
   private final InstantSource clock;
@@ -92,7 +95,7 @@ public final class ClusterAccess {
   }
 
   static boolean asksForAuthentication(EtcdCluster cluster) {
-    return cluster.hasAuth() && !Boolean.FALSE.equals(cluster.getSpec().auth.enabled);
+    return cluster.hasAuth() && cluster.getSpec().asksForAuthentication();
   }
 
   /** For the controller of EtcdUsers, which finds clusters in the watch. */
@@ -120,6 +123,22 @@ public final class ClusterAccess {
     return keys.ensure(cluster);
   }
 
+  /** Identifies the key of tokens, and then the former ones. Makes no request. */
+  public List<String> tokenKeys(EtcdCluster cluster) {
+    return keys.ids(cluster.ref());
+  }
+
+  /**
+   * Removes the former keys of tokens when no member has one.
+   *
+   * @throws PortFailure if the API server could not be asked
+   */
+  public void forgetFormerKeys(EtcdCluster cluster, BooleanSupplier restarted) {
+    if (tokenKeys(cluster).size() > 1 && restarted.getAsBoolean()) {
+      keys.forgetFormerKeys(cluster);
+    }
+  }
+
   /**
    * Whether {@link #reconcile} should be called, though no object of the cluster has changed. Makes
    * no request.
@@ -138,45 +157,82 @@ public final class ClusterAccess {
    * @param followed whether the manifest is. If not, only the users are kept
    * @throws PortFailure if a request failed
    */
-  public void reconcile(EtcdCluster cluster, Turn turn, boolean followed, StatusReport report) {
+  public RotationRound.Users reconcile(
+      EtcdCluster cluster, Turn turn, boolean followed, StatusReport report) {
+    if (!cluster.hasAuth()) {
+      return RotationRound.Users.none();
+    }
     Optional<MemberEndpoint> leader =
         turn.assessment()
             .leader()
             .flatMap(turn.assessment()::voter)
             .flatMap(voter -> turn.observation().etcd().answer(voter.name()))
             .map(MemberAnswer::endpoint);
-    if (!cluster.hasAuth() || leader.isEmpty() || ClusterObjects.isRebuilding(turn.record())) {
-      return;
+    if (leader.isEmpty() || ClusterObjects.isRebuilding(turn.record())) {
+      return RotationRound.Users.unknown();
     }
     Optional<List<EtcdUser>> all = users.of(cluster.ref());
     Optional<UserCertificates> tls = certificates.ofUsers(cluster);
     AccessEngine engine = new AccessEngine(accounts.apply(leader.get()));
-    Optional<Authentication> wanted = followed ? wanted(cluster, turn, tls) : Optional.empty();
     Administered administered =
         new Administered(
-            wanted,
+            followed ? wanted(cluster, turn, tls) : Optional.empty(),
+            areGuarded(cluster, tls),
             turn.record().lastKnown().dataDirectory(),
+            cluster.rotation(),
             clock.instant().truncatedTo(ChronoUnit.HOURS));
-    Known before = byUid.getIfPresent(cluster.uid());
-    boolean settled =
-        engine.wasOn() == asksForAuthentication(cluster)
-            && before != null
-            && before.administered().equals(administered);
-    boolean on =
-        wanted
-            .filter(any -> !settled)
-            .map(one -> engine.follow(one, () -> knowOperator(cluster)))
-            .orElse(engine.wasOn());
-    report.set(finding(cluster, on));
+    boolean on = administer(cluster, engine, administered);
+    new AccessFindings(cluster, turn, report).set(on, administered.guarded());
+    SecretRotation.Logins logins =
+        on || asksForAuthentication(cluster)
+            ? SecretRotation.Logins.BEHIND
+            : SecretRotation.Logins.NEW;
     if (on && all.isPresent() && asksForAuthentication(cluster)) {
       URI url = ClientServices.url(cluster, turn, report);
-      if (!new UserRound(api, engine, Offer.of(cluster, turn, url, tls), clock).run(all.get())) {
+      UserRound round = new UserRound(api, engine, Offer.of(cluster, turn, url, tls), clock);
+      logins = cluster.rotation().map(last -> round.logins(all.get(), last)).orElse(logins);
+      if (!round.run(all.get())) {
         report.busy();
       }
     }
     byUid.put(
         cluster.uid(),
         new Known(versions(all), next(on ? all.orElse(List.of()) : List.of()), administered));
+    return new RotationRound.Users(
+        logins, administered.wanted().map(engine::madeByHand).orElse(List.of()));
+  }
+
+  /** Keeps the administrators, and returns whether authentication is on. */
+  private boolean administer(EtcdCluster cluster, AccessEngine engine, Administered now) {
+    Known before = byUid.getIfPresent(cluster.uid());
+    boolean settled =
+        engine.wasOn() == asksForAuthentication(cluster)
+            && before != null
+            && before.administered().equals(now);
+    Authentication wanted = now.wanted().orElse(null);
+    if (settled || wanted == null) {
+      return engine.wasOn();
+    }
+    if (engine.wasOn() && wanted.on() && now.guarded()) {
+      wanted
+          .shared()
+          .filter(user -> !wanted.operators().contains(user))
+          .ifPresent(engine::addShared);
+    }
+    return engine.follow(wanted, () -> knowOperator(cluster));
+  }
+
+  /** Whether all members have the options that keep foreign certificates out. */
+  private boolean areGuarded(EtcdCluster cluster, Optional<UserCertificates> tls) {
+    boolean gateway = cluster.getSpec().closesGateway();
+    boolean peers = tls.filter(UserCertificates::areOfIssuer).isPresent();
+    return !(gateway || peers)
+        || new ClusterApi(api, cluster)
+            .members()
+            .allMatch(
+                etcd ->
+                    !(gateway && EtcdTls.hasGateway(etcd))
+                        && !(peers && EtcdTls.peerName(etcd).isEmpty()));
   }
 
   /**
@@ -228,20 +284,5 @@ public final class ClusterAccess {
             all.stream()
                 .map(user -> user.getMetadata().getResourceVersion())
                 .collect(Collectors.toSet()));
-  }
-
-  private static Finding finding(EtcdCluster cluster, boolean on) {
-    if (on) {
-      return AUTHENTICATION_ON.is(true, Reason.AUTHENTICATION_ON, "Clients have to log in.");
-    }
-    return asksForAuthentication(cluster)
-        ? AUTHENTICATION_ON.is(
-            false,
-            Reason.AUTHENTICATION_AWAITED,
-            "Authentication is turned on when all members have restarted with the options for it.")
-        : AUTHENTICATION_ON.is(
-            false,
-            Reason.AUTHENTICATION_OFF,
-            "Every client that reaches a member may use all keys.");
   }
 }

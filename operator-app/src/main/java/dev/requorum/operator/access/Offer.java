@@ -53,11 +53,30 @@ record Offer(
   }
 
   static String nameOf(EtcdUser user) {
+    return nameOf(user, new UserStatus(user).login().number());
+  }
+
+  /** The name that the user has beside its own, until a rotation of the secrets revokes it. */
+  Optional<String> formerNameOf(EtcdUser user) {
+    return new UserStatus(user)
+        .login()
+        .former(cluster.rotation())
+        .map(number -> nameOf(user, number));
+  }
+
+  /** Whether a reader of the Secrets in the cluster's namespace gets the login of this user. */
+  boolean exposes(EtcdUser user) {
+    return user.namespace().equals(cluster.namespace())
+        || issuer().filter(UserCertificates::areOfIssuer).isPresent();
+  }
+
+  private static String nameOf(EtcdUser user, int login) {
     return User.nameOf(
         user.namespace(),
         user.getMetadata().getName(),
         user.getMetadata().getUid(),
-        user.logsInByCertificate());
+        user.logsInByCertificate(),
+        login);
   }
 
   static Set<Permission> permissionsOf(EtcdUser user) {
@@ -105,6 +124,7 @@ record Offer(
             rebuild,
             certificates.map(UserCertificates::version),
             issuer().isPresent());
-    return ShortHash.of(parts.toString());
+    return ShortHash.of(
+        parts + cluster.rotation().map(last -> last.askedAt() + " " + last.overlaps()).orElse(""));
   }
 }

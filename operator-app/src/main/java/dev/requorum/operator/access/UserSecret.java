@@ -1,5 +1,6 @@
 package dev.requorum.operator.access;
 
+import dev.requorum.core.access.UserLogin;
 import dev.requorum.fabric8.objects.ApiFailure;
 import dev.requorum.fabric8.objects.ApiServer;
 import dev.requorum.fabric8.objects.JsonPatch;
@@ -30,6 +31,7 @@ import java.util.stream.Collectors;
  */
 final class UserSecret {
 
+  private static final String USERNAME = "username";
   private static final String PASSWORD = "password";
   private static final String CERTIFICATE = "tls.crt";
   private static final String KEY = "tls.key";
@@ -60,22 +62,38 @@ final class UserSecret {
     this.live = api.find(Secret.class, user.namespace(), user.secretName());
   }
 
-  /** Whether the user could log in with what is stored now. */
-  boolean hasLogin() {
-    return user.logsInByCertificate() ? stored(KEY).isPresent() : password().isPresent();
+  UserLogin.Found found() {
+    if (live.filter(found -> !isOwn(found)).isPresent()) {
+      return UserLogin.Found.UNKNOWN;
+    }
+    return stored(user.logsInByCertificate() ? KEY : PASSWORD).isPresent()
+        ? UserLogin.Found.LOGIN
+        : UserLogin.Found.NO_LOGIN;
   }
 
-  Optional<Password> password() {
-    return stored(PASSWORD).filter(any -> !user.logsInByCertificate()).map(Password::new);
+  /** Whether it has the login before this one. Applications may be using that. */
+  boolean hasFormer(UserLogin login) {
+    return login.replacesAnother()
+        && found() == UserLogin.Found.LOGIN
+        && !stored(USERNAME).equals(Optional.of(Offer.nameOf(user)));
+  }
+
+  /** The password of this login: the stored one, unless the Secret is to get another. */
+  Optional<Password> password(UserLogin login) {
+    return user.logsInByCertificate()
+        ? Optional.empty()
+        : Optional.of(
+            new Password(
+                stored(PASSWORD).filter(any -> !hasFormer(login)).orElseGet(SecretText::random)));
   }
 
   /**
-   * Writes what differs. A password stays, and so does a certificate until it is due.
+   * Writes what differs. A certificate stays until it is due.
    *
    * @throws PortFailure if a request failed, and was not refused
    */
-  Written write(Offer offer) {
-    if (live.filter(found -> !isOwn(found)).isPresent()) {
+  Written write(Offer offer, Optional<Password> password) {
+    if (found() == UserLogin.Found.UNKNOWN) {
       return refused(
           Reason.NAME_TAKEN,
           "Secret %s was not made for this user. Create the EtcdUser with another spec.secret.name"
@@ -88,7 +106,7 @@ final class UserSecret {
           offer.issuer().map(issuer -> issuer.issue(Offer.nameOf(user), has));
       Optional<TlsIdentity> pair = issued.flatMap(UserCertificates.Issued::pair);
       if (issued.isEmpty() || pair.isPresent()) {
-        Map<String, String> files = files(offer, pair);
+        Map<String, String> files = files(offer, password, pair);
         if (files.keySet().stream().map(user::secretKey).distinct().count() < files.size()) {
           return refused(
               Reason.INVALID_SPEC, "spec.secret.keys must not give two keys the same name");
@@ -123,15 +141,14 @@ final class UserSecret {
   }
 
   /** By the usual names of the keys. */
-  private Map<String, String> files(Offer offer, Optional<TlsIdentity> pair) {
+  private Map<String, String> files(
+      Offer offer, Optional<Password> password, Optional<TlsIdentity> pair) {
     Map<String, String> files = new TreeMap<>();
     files.put("endpoint", offer.url().toString());
     files.put("address", offer.url().getAuthority());
-    files.put("username", Offer.nameOf(user));
+    files.put(USERNAME, Offer.nameOf(user));
     files.put("rebuild", offer.rebuild());
-    if (!user.logsInByCertificate()) {
-      files.put(PASSWORD, stored(PASSWORD).orElseGet(SecretText::random));
-    }
+    password.ifPresent(its -> files.put(PASSWORD, its.text()));
     offer.certificates().ifPresent(tls -> files.put("ca.crt", tls.trusted()));
     pair.ifPresent(own -> files.putAll(Map.of(CERTIFICATE, own.certificate(), KEY, own.key())));
     return files;

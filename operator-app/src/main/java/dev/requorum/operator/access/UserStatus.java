@@ -1,5 +1,6 @@
 package dev.requorum.operator.access;
 
+import dev.requorum.core.access.UserLogin;
 import dev.requorum.fabric8.objects.ApiServer;
 import dev.requorum.fabric8.objects.JsonPatch;
 import dev.requorum.fabric8.objects.Owners;
@@ -12,6 +13,7 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -24,8 +26,48 @@ record UserStatus(EtcdUser user) {
 
   /** Whether user and Secret have to be looked at. */
   boolean isDue(String version, Instant now) {
-    return stored().filter(status -> version.equals(status.writtenFor)).isEmpty()
-        || nextLook().filter(now::isBefore).isEmpty();
+    return !isWrittenFor(version) || nextLook().filter(now::isBefore).isEmpty();
+  }
+
+  boolean isWrittenFor(String version) {
+    return stored().filter(status -> version.equals(status.writtenFor)).isPresent();
+  }
+
+  /** An earlier release did not count the logins. */
+  UserLogin login() {
+    return stored()
+        .map(status -> status.login)
+        .map(
+            login ->
+                new UserLogin(
+                    Objects.requireNonNullElse(login.number, 0),
+                    Boolean.TRUE.equals(login.issued),
+                    Times.instant(login.rotation),
+                    Boolean.TRUE.equals(login.keepsFormer)))
+        .orElse(isReady() ? UserLogin.first().asIssued() : UserLogin.first());
+  }
+
+  /** Stores a new login, and asks for a look. False if the installed definition drops it. */
+  boolean renew(ApiServer api, UserLogin login) {
+    EtcdUser.Status next = new EtcdUser.Status();
+    stored()
+        .ifPresent(
+            before -> {
+              next.observedGeneration = before.observedGeneration;
+              next.conditions = before.conditions;
+              next.username = before.username;
+            });
+    next.login = toStatus(login);
+    return write(api, next).filter(written -> written.getStatus().login == null).isEmpty();
+  }
+
+  private static EtcdUser.Login toStatus(UserLogin login) {
+    EtcdUser.Login status = new EtcdUser.Login();
+    status.number = login.number();
+    status.issued = login.issued();
+    status.rotation = login.rotation().map(Instant::toString).orElse(null);
+    status.keepsFormer = login.keepsFormer() ? true : null;
+    return status;
   }
 
   Optional<Instant> nextLook() {
@@ -47,8 +89,15 @@ record UserStatus(EtcdUser user) {
 
   /** Says how a look ended. */
   void looked(
-      ApiServer api, Reason reason, String message, String version, Instant now, Instant nextLook) {
+      ApiServer api,
+      Reason reason,
+      String message,
+      UserLogin login,
+      String version,
+      Instant now,
+      Instant nextLook) {
     EtcdUser.Status next = next(reason, message, now);
+    next.login = toStatus(login);
     next.username = reason == Reason.USER_NOT_ALLOWED ? null : Offer.nameOf(user);
     next.writtenFor = version;
     next.nextLook = nextLook.truncatedTo(ChronoUnit.SECONDS).toString();
@@ -59,6 +108,7 @@ record UserStatus(EtcdUser user) {
     String truth = reason == Reason.USER_READY ? "True" : "False";
     EtcdUser.Status next = new EtcdUser.Status();
     next.observedGeneration = user.getMetadata().getGeneration();
+    next.login = toStatus(login());
     next.conditions =
         List.of(
             new ConditionBuilder()
@@ -76,17 +126,21 @@ record UserStatus(EtcdUser user) {
     return next;
   }
 
-  /** Does nothing if the EtcdUser was changed meanwhile. That starts another round. */
-  private void write(ApiServer api, EtcdUser.Status next) {
-    if (!Serialization.asJson(next).equals(Serialization.asJson(user.getStatus()))) {
-      String patch = new JsonPatch().set("/status", next).lockedTo(user);
-      api.unlessOvertaken(
-          "write the status of " + Owners.describe(user),
-          () ->
-              ApiServer.resource(api.client(), user)
-                  .subresource("status")
-                  .patch(JsonPatch.CONTEXT, patch));
+  /**
+   * Returns the EtcdUser as it is stored; empty if nothing was written. Does nothing if it was
+   * changed meanwhile. That starts another round.
+   */
+  private Optional<EtcdUser> write(ApiServer api, EtcdUser.Status next) {
+    if (Serialization.asJson(next).equals(Serialization.asJson(user.getStatus()))) {
+      return Optional.empty();
     }
+    String patch = new JsonPatch().set("/status", next).lockedTo(user);
+    return api.unlessOvertaken(
+        "write the status of " + Owners.describe(user),
+        () ->
+            ApiServer.resource(api.client(), user)
+                .subresource("status")
+                .patch(JsonPatch.CONTEXT, patch));
   }
 
   private Optional<EtcdUser.Status> stored() {

@@ -3,6 +3,7 @@ package dev.requorum.operator.api;
 import static io.fabric8.crd.generator.annotation.AdditionalPrinterColumn.Type.DATE;
 import static io.fabric8.crd.generator.annotation.AdditionalPrinterColumn.Type.INTEGER;
 
+import dev.requorum.core.access.SecretRotation;
 import dev.requorum.fabric8.status.BackupStatusMapper;
 import dev.requorum.fabric8.status.LogStatus;
 import dev.requorum.fabric8.status.RecoveryStatusMapper;
@@ -60,6 +61,9 @@ public class EtcdCluster extends CustomResource<EtcdClusterSpec, EtcdClusterStat
 
   /** The annotation by which a human replaces the CA. Its value is a time: older CAs go. */
   public static final String ROTATE_CA = "operator.etcd.io/rotate-ca";
+
+  /** The annotation by which a human replaces all secrets. Its value is the time of the request. */
+  public static final String ROTATE_SECRETS = "operator.etcd.io/rotate-secrets";
 
   /** The annotation by which a human approves a recovery. Its value is the hash of the plan. */
   public static final String APPROVE_RECOVERY = RecoveryWish.APPROVED_BY;
@@ -137,5 +141,12 @@ public class EtcdCluster extends CustomResource<EtcdClusterSpec, EtcdClusterStat
         .map(status -> status.backup)
         .map(backup -> backup.log)
         .map(LogStatus::toRecord);
+  }
+
+  /** The last rotation of its secrets; empty if none has begun. */
+  public Optional<SecretRotation> rotation() {
+    return Optional.ofNullable(getStatus())
+        .map(status -> status.rotation)
+        .flatMap(RotationStatus::read);
   }
 }

@@ -250,4 +250,16 @@ public class EtcdClusterSpec implements SparseJson {
   public boolean needsTokens() {
     return auth != null && !demandsCertificates();
   }
+
+  public boolean asksForAuthentication() {
+    return auth != null && !Boolean.FALSE.equals(auth.enabled);
+  }
+
+  /**
+   * Whether members serve no HTTP gateway. It would refuse each certificate with a common name, and
+   * give all others the rights of the member's own certificate.
+   */
+  public boolean closesGateway() {
+    return asksForAuthentication() && demandsCertificates();
+  }
 }

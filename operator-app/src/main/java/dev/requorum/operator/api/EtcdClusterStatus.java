@@ -88,4 +88,8 @@ public class EtcdClusterStatus implements SparseJson {
     @JsonPropertyDescription("What is known of its disk, while the member does not answer.")
     public String disk;
   }
+
+  @JsonPropertyDescription(
+      "The last rotation of the secrets. Condition SecretsRotated explains it.")
+  public RotationStatus rotation;
 }

@@ -57,6 +57,24 @@ public class EtcdUser extends CustomResource<EtcdUserSpec, EtcdUser.Status>
 
     @JsonPropertyDescription("When they are looked at again in any case.")
     public String nextLook;
+
+    @JsonPropertyDescription("Which login the user has. Each one has another username.")
+    public Login login;
+  }
+
+  public static class Login implements SparseJson {
+    @JsonPropertyDescription("How many it had before.")
+    public Integer number;
+
+    @JsonPropertyDescription("Whether the Secret has had it.")
+    public Boolean issued;
+
+    @JsonPropertyDescription(
+        "The last rotation of the cluster's secrets that the user has followed.")
+    public String rotation;
+
+    @JsonPropertyDescription("Whether the login before it works until that rotation revokes it.")
+    public Boolean keepsFormer;
   }
 
   @Override

@@ -34,7 +34,7 @@ public class EtcdUserSpec implements SparseJson {
   public List<Access> access;
 
   @JsonPropertyDescription(
-      "How the user logs in: with a Password, or with a Certificate if the cluster demands one from clients.")
+      "How the user logs in: with a Password, or with a Certificate if the cluster demands one from clients. With a password, etcd's Go client can open no new watch after its token has ended, so give such programs a Certificate.")
   @Pattern("^(Password|Certificate)$")
   @Default("Password")
   public String login;

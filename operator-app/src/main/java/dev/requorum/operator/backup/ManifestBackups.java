@@ -97,7 +97,8 @@ record ManifestBackups(EtcdCluster cluster, BackupAsked asked) {
         scratch(cluster),
         Optional.of(PodDefaults.affinity(Ownership.selector(cluster))),
         Optional.of(tls),
-        () -> tokens.find(cluster.ref()),
+        () ->
+            Optional.of(String.join("\n", tokens.all(cluster.ref()))).filter(all -> !all.isEmpty()),
         new BackupFiles(
             asked.compression(),
             asked.encryption().flatMap(EncryptionSpec::secret),

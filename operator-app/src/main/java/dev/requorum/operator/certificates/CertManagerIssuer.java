@@ -5,6 +5,7 @@ import dev.requorum.fabric8.objects.ApiFailure;
 import dev.requorum.jetcd.TlsIdentity;
 import dev.requorum.operator.objects.Ensured;
 import dev.requorum.operator.objects.Ensured.Refusal;
+import dev.requorum.operator.objects.ShortHash;
 import dev.requorum.operator.spec.TlsAsked.Issuer;
 import dev.requorum.ports.Reason;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -41,6 +42,7 @@ final class CertManagerIssuer {
   private final ClusterSecrets secrets;
   private final CertManagerObjects objects;
   private final List<Instant> due = new ArrayList<>();
+  private boolean ownCa;
 
   CertManagerIssuer(TlsRound round) {
     this.round = round;
@@ -60,10 +62,16 @@ final class CertManagerIssuer {
       if (live.isEmpty()) {
         return keep(notIssued(missing(named)));
       }
-      Issuer issuer = live.get().get("spec", "selfSigned") == null ? named : ownIssuer(named);
+      ownCa = live.get().get("spec", "selfSigned") != null;
+      boolean formerCa = ownCa && isFormerCa();
+      Issuer issuer = ownCa ? ownIssuer(named, formerCa) : named;
+      Optional<String> serial = rotation().filter(any -> ownCa && !formerCa);
+      if (formerCa) {
+        due.add(round.now().plus(SOON));
+      }
       for (CertificateUse use : USES) {
         secrets.issued(use).ifPresent(found -> issued.put(use, found));
-        GenericKubernetesResource certificate = objects.write(use, issuer);
+        GenericKubernetesResource certificate = objects.write(use, issuer, serial, true);
         if (!issued.containsKey(use) || !CertManagerObjects.isSettled(certificate)) {
           pending.add(certificate);
           due.add(round.now().plus(SOON));
@@ -84,10 +92,26 @@ final class CertManagerIssuer {
   }
 
   /** Members cannot trust certificates that sign themselves, so such an issuer signs only a CA. */
-  private Issuer ownIssuer(Issuer selfSigned) {
-    secrets.issued(CertificateUse.CA); // checks and sets its owner
-    objects.write(CertificateUse.CA, selfSigned);
+  private Issuer ownIssuer(Issuer selfSigned, boolean isFormer) {
+    // a CA keeps its key, so that what it signed stays valid, unless that is to end
+    objects.write(CertificateUse.CA, selfSigned, rotation(), isFormer);
     return objects.ownIssuer();
+  }
+
+  /** Also checks and sets the owner of its Secret. */
+  private boolean isFormerCa() {
+    return secrets
+        .issued(CertificateUse.CA)
+        .filter(ca -> round.isFormer(X509.parse(ca.certificate())))
+        .isPresent();
+  }
+
+  /**
+   * cert-manager issues a certificate again only if it is to say something else. So the CA names
+   * the last rotation of the secrets, and the other certificates do when that CA is there.
+   */
+  private Optional<String> rotation() {
+    return round.cluster().rotation().map(last -> ShortHash.of(last.askedAt().toString()));
   }
 
   /**
@@ -160,7 +184,8 @@ final class CertManagerIssuer {
         state,
         secrets.identity(CertificateUse.OPERATOR).or(() -> secrets.identity(CertificateUse.CLIENT)),
         due,
-        secrets);
+        secrets,
+        ownCa);
   }
 
   private String missing(Issuer issuer) {

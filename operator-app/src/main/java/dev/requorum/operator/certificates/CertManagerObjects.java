@@ -40,19 +40,31 @@ record CertManagerObjects(TlsRound round) {
     return own;
   }
 
-  /** Creates a Certificate, or replaces what it asks for. */
-  GenericKubernetesResource write(CertificateUse use, Issuer issuer) {
+  /**
+   * Creates a Certificate, or replaces what it asks for.
+   *
+   * @param serial for its subject
+   * @param newKey whether it gets a new key each time that it is issued
+   */
+  GenericKubernetesResource write(
+      CertificateUse use, Issuer issuer, Optional<String> serial, boolean newKey) {
     CertificateProfile profile = CertificateProfile.of(use, round);
     return write(
         use.secret(round.cluster()),
-        spec(profile, use.issuedSecret(round.cluster()), use == CertificateUse.CA, issuer));
+        spec(
+            profile,
+            use.issuedSecret(round.cluster()),
+            use == CertificateUse.CA,
+            issuer,
+            serial,
+            newKey));
   }
 
   /**
    * The same for the certificate of a user. cert-manager writes it to the Secret of the same name.
    */
   GenericKubernetesResource write(String name, CertificateProfile profile, Issuer issuer) {
-    return write(name, spec(profile, name, false, issuer));
+    return write(name, spec(profile, name, false, issuer, Optional.empty(), true));
   }
 
   void delete(String certificate) {
@@ -69,7 +81,12 @@ record CertManagerObjects(TlsRound round) {
 
   /** The {@link CertificateProfile} as the {@code spec} of a Certificate. */
   private Map<String, Object> spec(
-      CertificateProfile profile, String secret, boolean isCa, Issuer issuer) {
+      CertificateProfile profile,
+      String secret,
+      boolean isCa,
+      Issuer issuer,
+      Optional<String> serial,
+      boolean newKey) {
     Map<String, Object> spec = new TreeMap<>();
     // with the escapes of RFC 2253: without them, an existing cluster would get another user name
     spec.put("commonName", IETFUtils.valueToString(new DERUTF8String(profile.commonName())));
@@ -77,13 +94,18 @@ record CertManagerObjects(TlsRound round) {
     spec.put("renewBefore", inGo(profile.validity().dividedBy(3)));
     spec.put("secretName", secret);
     spec.put("issuerRef", Map.of("group", GROUP, "kind", issuer.kind(), "name", issuer.name()));
-    // a CA keeps its key, so that what it signed stays valid. The operator reads only PKCS#8
-    String rotation = isCa ? "Never" : "Always";
+    // the operator reads only PKCS#8
+    String rotation = newKey ? "Always" : "Never";
     spec.put(
         "privateKey",
         Map.of("algorithm", "ECDSA", "size", 256, "encoding", "PKCS8", "rotationPolicy", rotation));
+    Map<String, Object> subject = new TreeMap<>();
+    serial.ifPresent(number -> subject.put("serialNumber", number));
     if (!profile.organizations().isEmpty()) {
-      spec.put("subject", Map.of("organizations", profile.organizations()));
+      subject.put("organizations", profile.organizations());
+    }
+    if (!subject.isEmpty()) {
+      spec.put("subject", subject);
     }
     if (isCa) {
       spec.put("isCA", true);

@@ -32,7 +32,10 @@ record CertificateProfile(
     List<String> ipAddresses,
     Duration validity) {
 
-  /** The user that the operator is to an etcd whose authentication is on. */
+  /**
+   * The user that the operator is to an etcd whose authentication is on. With {@code spec.auth},
+   * peers have this name too: see {@link PeerName}.
+   */
   static final String OPERATOR = "requorum";
 
   static CertificateProfile of(CertificateUse use, TlsRound round) {
@@ -59,7 +62,9 @@ record CertificateProfile(
       names.addAll(asked.dnsNames());
     }
     return new CertificateProfile(
-        use == CertificateUse.OPERATOR ? OPERATOR : asked.commonName(),
+        use == CertificateUse.OPERATOR || (use == CertificateUse.PEER && round.cluster().hasAuth())
+            ? OPERATOR
+            : asked.commonName(),
         asked.organizations(),
         List.copyOf(names),
         use == CertificateUse.SERVER ? asked.ipAddresses() : List.of(),
@@ -70,8 +75,7 @@ record CertificateProfile(
    * For one application. At its peer port, etcd refuses a certificate with addresses unless the
    * client has one of them. No client has this one, so a user cannot speak as a member.
    *
-   * <p>It always has a common name. etcd's HTTP gateway takes only certificates without one, and
-   * then may treat their requests as its own.
+   * <p>It always has a common name, which is its user.
    *
    * @param ca names the CA that is to sign it, so that cert-manager issues it again for another one
    */

@@ -2,6 +2,7 @@ package dev.requorum.operator.certificates;
 
 import static dev.requorum.operator.status.Finding.Type.CERTIFICATES_VALID;
 
+import dev.requorum.core.access.Authorities;
 import dev.requorum.operator.objects.Ensured;
 import dev.requorum.operator.status.Finding;
 import dev.requorum.ports.Reason;
@@ -18,18 +19,37 @@ import java.util.Optional;
  *     another operator made their certificates
  * @param condition {@code CertificatesValid}; empty if there are no certificates
  * @param end when the first certificate ends, if that is known
+ * @param cas empty if they are not known
+ * @param peerName see {@link PeerName}
  */
 public record CertificateState(
-    Ensured result, Optional<String> trust, Optional<Finding> condition, Optional<Instant> end) {
+    Ensured result,
+    Optional<String> trust,
+    Optional<Finding> condition,
+    Optional<Instant> end,
+    Optional<Authorities> cas,
+    Optional<String> peerName) {
 
   static CertificateState only(Ensured result) {
-    return new CertificateState(result, Optional.empty(), Optional.empty(), Optional.empty());
+    return new CertificateState(
+        result,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
   }
 
   static CertificateState unread(Ensured result) {
     String why = "The Secrets with the certificates cannot be read.";
     Finding unknown = CERTIFICATES_VALID.is(Finding.Truth.UNKNOWN, Reason.EVIDENCE_INCOMPLETE, why);
-    return new CertificateState(result, Optional.empty(), Optional.of(unknown), Optional.empty());
+    return new CertificateState(
+        result,
+        Optional.empty(),
+        Optional.of(unknown),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
   }
 
   static CertificateState deleted() {
@@ -39,8 +59,12 @@ public record CertificateState(
         .saying(CERTIFICATES_VALID.is(false, Reason.CERTIFICATE_NOT_ISSUED, why));
   }
 
+  CertificateState admitting(Optional<Authorities> known, Optional<String> name) {
+    return new CertificateState(result, trust, condition, end, known, name);
+  }
+
   CertificateState saying(Finding instead) {
-    return new CertificateState(result, trust, Optional.of(instead), end);
+    return new CertificateState(result, trust, Optional.of(instead), end, cas, peerName);
   }
 
   /** A certificate is ending when half of the time for its renewal has passed. */

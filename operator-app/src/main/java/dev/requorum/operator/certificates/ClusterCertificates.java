@@ -46,6 +46,9 @@ public final class ClusterCertificates implements TlsIdentities {
   /** How often to read the one Secret that tells whether the cluster still has its CA. */
   private static final Duration CHECK_CA = Duration.ofSeconds(45);
 
+  /** How often to ask whether all members have their {@link PeerName} by now. */
+  private static final Duration ASK_PEERS = Duration.ofSeconds(10);
+
   /**
    * The certificate of the operator, the next look, and the earliest end of a certificate.
    *
@@ -58,6 +61,10 @@ public final class ClusterCertificates implements TlsIdentities {
       Optional<Instant> end,
       Optional<Secret> witness,
       Instant checked) {
+
+    Known dueBy(Instant latest) {
+      return new Known(identity, Comparators.min(next, latest), end, witness, checked);
+    }
 
     Known checkedAt(Instant now) {
       return new Known(identity, next, end, witness, now);
@@ -215,10 +222,14 @@ public final class ClusterCertificates implements TlsIdentities {
         own ->
             clusters.put(
                 cluster, new Known(own, next, result.state().end(), witness, round.now())));
-    return members
-        .repair(round, result.secrets())
-        .map(result.state()::saying)
-        .orElse(result.state());
+    Optional<String> peerName = new PeerName(round, result.secrets()).admitted();
+    if (PeerName.isWanted(round) && peerName.isEmpty()) {
+      known(cluster)
+          .ifPresent(known -> clusters.put(cluster, known.dueBy(round.now().plus(ASK_PEERS))));
+    }
+    CertificateState state =
+        result.state().admitting(result.secrets().authorities(result.ownCa()), peerName);
+    return members.repair(round, result.secrets()).map(state::saying).orElse(state);
   }
 
   private static Ensured answer(ClusterRef cluster, KubernetesClientException e) {

@@ -3,6 +3,8 @@ package dev.requorum.operator.certificates;
 import static java.util.Comparator.comparing;
 
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Sets;
+import dev.requorum.core.access.Authorities;
 import dev.requorum.fabric8.objects.JsonPatch;
 import dev.requorum.jetcd.TlsIdentity;
 import dev.requorum.operator.api.EtcdCluster;
@@ -115,6 +117,15 @@ final class ClusterSecrets {
 
   Set<X509Certificate> trusted(List<CertificateUse> by) {
     return X509.parse(by.stream().flatMap(use -> trusted(use).stream()));
+  }
+
+  /** Empty unless the members have their Secrets. */
+  Optional<Authorities> authorities(boolean replaceable) {
+    Set<X509Certificate> own =
+        trusted(List.of(CertificateUse.CA, CertificateUse.PEER, CertificateUse.CLIENT));
+    Set<X509Certificate> accepted = Sets.union(own, trusted(List.of(CertificateUse.SERVER)));
+    return Optional.of(new Authorities(X509.keys(own), X509.keys(accepted), replaceable))
+        .filter(any -> CertificateUse.MOUNTED.stream().allMatch(this::has));
   }
 
   /**
@@ -232,7 +243,9 @@ final class ClusterSecrets {
             e ->
                 CertificateState.validity(
                     e.getKey().secret(cluster), e.getValue(), round.now(), progress)),
-        first.map(e -> e.getValue().getNotAfter().toInstant()));
+        first.map(e -> e.getValue().getNotAfter().toInstant()),
+        Optional.empty(),
+        Optional.empty());
   }
 
   /** Identifies what members trust at their two ports. They restart when it changes. */

@@ -80,7 +80,7 @@ final class OwnIssuer {
     }
     if (signer.isEmpty() && next.isEmpty()) {
       CertificateState asTheyAre = secrets.report(new Ensured.Done(), Optional.empty(), "");
-      return new TlsRound.Result(asTheyAre, operator(operator, trusted), List.of(), secrets);
+      return new TlsRound.Result(asTheyAre, operator(operator, trusted), List.of(), secrets, true);
     }
     CaReplacement<X509Certificate> state = advance(trusted, next, step);
     for (CertificateUse use : CertificateUse.MOUNTED) {
@@ -91,7 +91,7 @@ final class OwnIssuer {
       }
     }
     CertificateState handedOut = secrets.handedOut(state.trusted(), progress(state));
-    return new TlsRound.Result(handedOut, operator(operator, state.trusted()), due, secrets);
+    return new TlsRound.Result(handedOut, operator(operator, state.trusted()), due, secrets, true);
   }
 
   private KeyedCertificate newCa() {
@@ -116,7 +116,10 @@ final class OwnIssuer {
         trusted.size(),
         next.isPresent(),
         ca.map(KeyedCertificate::created),
-        Stream.of(round.asked().newCaSince(), caDeletedAt())
+        Stream.of(
+                round.asked().newCaSince(),
+                caDeletedAt(),
+                Optional.of(round.now()).filter(any -> round.isFormer(trusted)))
             .flatMap(Optional::stream)
             .filter(at -> !at.isAfter(round.now()))
             .max(Instant::compareTo),

@@ -15,6 +15,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -34,12 +35,14 @@ record TlsRound(
    * @param operator the operator's own certificate
    * @param due times at which the issuer has something to do
    * @param secrets as they are now
+   * @param ownCa whether the CA is the cluster's alone
    */
   record Result(
       CertificateState state,
       Optional<TlsIdentity> operator,
       List<Instant> due,
-      ClusterSecrets secrets) {}
+      ClusterSecrets secrets,
+      boolean ownCa) {}
 
   /** For a cluster that has no Secrets, and gets none while it is paused or refused. */
   Result withoutCertificates(ClusterSecrets secrets) {
@@ -47,7 +50,7 @@ record TlsRound(
         namedTrust().isPresent()
             ? CertificateState.deleted()
             : CertificateState.only(new Ensured.Done());
-    return new Result(state, Optional.empty(), List.of(), secrets);
+    return new Result(state, Optional.empty(), List.of(), secrets, true);
   }
 
   KubernetesClient client() {
@@ -84,6 +87,11 @@ record TlsRound(
         now,
         cas -> namedTrust().equals(Optional.of(secrets.trustId(cas))),
         pem -> X509.parse(pem).stream().anyMatch(isNew));
+  }
+
+  /** Whether a rotation of the secrets has to replace one of these CAs. */
+  boolean isFormer(Collection<X509Certificate> cas) {
+    return cluster().rotation().filter(rotation -> rotation.isFormer(X509.keys(cas))).isPresent();
   }
 
   /** Whether the cluster has a StatefulSet of its own. */

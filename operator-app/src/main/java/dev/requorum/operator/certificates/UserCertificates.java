@@ -77,6 +77,11 @@ public final class UserCertificates {
         .build();
   }
 
+  /** Whether cert-manager issues them. It keeps their keys in the namespace of the cluster. */
+  public boolean areOfIssuer() {
+    return round.asked().issuer().isPresent();
+  }
+
   /** The user of {@code <name>-client-tls}, and of etcdctl in a member's pod. */
   public String shared() {
     return round.asked().commonName();

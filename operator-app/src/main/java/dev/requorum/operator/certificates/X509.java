@@ -1,6 +1,7 @@
 package dev.requorum.operator.certificates;
 
 import com.google.common.collect.ImmutableSet;
+import com.google.common.hash.Hashing;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -79,5 +80,12 @@ final class X509 {
     return Stream.of(JcaX500NameUtil.getSubject(certificate).getRDNs(BCStyle.CN))
         .map(name -> name.getFirst().getValue().toString())
         .findFirst();
+  }
+
+  /** Names CAs by their keys, because a CA can be renewed and keep its key. */
+  static Set<String> keys(Collection<X509Certificate> cas) {
+    return cas.stream()
+        .map(ca -> Hashing.sha256().hashBytes(ca.getPublicKey().getEncoded()).toString())
+        .collect(ImmutableSet.toImmutableSet());
   }
 }

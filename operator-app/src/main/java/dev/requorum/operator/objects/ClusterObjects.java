@@ -185,6 +185,15 @@ public final class ClusterObjects {
         : new ForeignMembers(api).find().map(found -> ForeignMembers.refusal(found, goal.get()));
   }
 
+  /** Whether the StatefulSet names these secrets, so that it lists each pod that has others. */
+  public boolean namesSecrets(ClusterRequest request) {
+    return api(request.cluster())
+        .statefulSet()
+        .filter(
+            live -> !new RestartMarks(request, EtcdContainer.of(live).serving()).differFrom(live))
+        .isPresent();
+  }
+
   /** Whether the cluster has a StatefulSet of its own. */
   public boolean hasMembers(EtcdCluster cluster) {
     return api(cluster)
@@ -243,7 +252,7 @@ public final class ClusterObjects {
     ClusterApi api = api(request.cluster());
     StatefulSet live = new StatefulSetRenewal(api).end(found);
     JsonPatch patch =
-        TemplateHash.isOutdated(live, request.cluster().getSpec()) && waits.getAsBoolean()
+        EtcdStatefulSet.isOutdated(request, live) && waits.getAsBoolean()
             ? EtcdStatefulSet.placing(request, live)
             : EtcdStatefulSet.changes(
                 request, live, clock.instant(), overlap, () -> api.pods(live));

@@ -164,7 +164,10 @@ public record EtcdPod(ClusterRequest request, boolean inOrder, Serving serving) 
         .build();
   }
 
-  /** The force flag comes last, after the options in the manifest. */
+  /**
+   * Of two options, etcd takes the later one. So no manifest opens the gateway or undoes the force
+   * flag.
+   */
   private List<String> args(boolean tokens, boolean forceFlag) {
     String host = host();
     String scheme = serving == Serving.TLS ? "https://" : "http://";
@@ -181,17 +184,23 @@ public record EtcdPod(ClusterRequest request, boolean inOrder, Serving serving) 
               : EtcdTls.clientArgsWithoutCertificates())
           .forEach(args::add);
       EtcdTls.peerArgs().forEach(args::add);
+      request.secrets().peerName().map(EtcdTls::peerNameArg).ifPresent(args::add);
     }
     if (hasMetricsPort()) {
       args.add("--listen-metrics-urls=http://0.0.0.0:" + METRICS_PORT);
     }
     if (tokens) {
       args.add(EtcdTokens.arg());
+    } else if (spec().closesGateway()) {
+      args.add(EtcdTokens.lifetimeArg());
     }
     if (spec().compaction != null) {
       args.addAll(spec().compaction.options());
     }
     args.addAll(requireNonNullElse(spec().etcdOptions, List.of()));
+    if (serving == Serving.TLS && spec().closesGateway()) {
+      args.add(EtcdTls.closedGatewayArg());
+    }
     if (forceFlag) {
       args.add(EtcdContainer.FORCE);
     }
@@ -235,7 +244,7 @@ public record EtcdPod(ClusterRequest request, boolean inOrder, Serving serving) 
   }
 
   /** On the way to TLS, a member cannot demand certificates yet. */
-  private boolean hasTokenKey() {
+  boolean hasTokenKey() {
     return spec().needsTokens() || (spec().auth != null && serving != Serving.TLS);
   }
 

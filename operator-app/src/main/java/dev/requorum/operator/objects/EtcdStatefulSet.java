@@ -20,7 +20,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -44,9 +43,7 @@ public final class EtcdStatefulSet {
     var spec = cluster.getSpec();
     var metadata = Ownership.metadata(cluster, cluster.name()).edit();
     metadata.addToAnnotations(TemplateHash.ANNOTATION, TemplateHash.of(spec));
-    if (serving != Serving.PLAIN_TEXT) {
-      request.trust().ifPresent(trust -> metadata.addToAnnotations(TRUST, trust));
-    }
+    metadata.addToAnnotations(new RestartMarks(request, serving).wanted());
     return new StatefulSetBuilder()
         .withMetadata(metadata.build())
         .withNewSpec()
@@ -70,7 +67,7 @@ public final class EtcdStatefulSet {
    *
    * @param overlap for how long clients can still use plain text when all members serve over TLS
    *     too
-   * @param pods its pods, which have to restart to trust other CAs
+   * @param pods its pods, which have to restart to read other secrets
    */
   static JsonPatch changes(
       ClusterRequest request,
@@ -80,7 +77,7 @@ public final class EtcdStatefulSet {
       Supplier<List<Pod>> pods) {
     var spec = request.cluster().getSpec();
     JsonPatch patch = settings(request.cluster(), live);
-    boolean changed = TemplateHash.isOutdated(live, spec);
+    boolean changed = isOutdated(request, live);
     MoveToTls move = new MoveToTls(live, spec.tls != null);
     EtcdContainer etcd = EtcdContainer.of(live);
     Serving next = changed ? etcd.serving() : move.next(now);
@@ -95,17 +92,23 @@ public final class EtcdStatefulSet {
       annotations.put(StatefulSets.SAME_BUT_SERVING, live.getStatus().getUpdateRevision());
     }
     move.limitPlainText(next, now, overlap, annotations);
-    Optional<String> trust = request.trust();
-    if (next != Serving.PLAIN_TEXT
-        && trust.isPresent()
-        && !trust.equals(StatefulSets.annotation(live, TRUST))) {
-      annotations.put(TRUST, trust.get());
+    RestartMarks marks = new RestartMarks(request, next);
+    annotations.putAll(marks.wanted());
+    if (marks.differFrom(live)) {
       annotations.put(StatefulSets.RESTART, StatefulSets.restarting(pods.get()));
     }
     if (!annotations.equals(live.getMetadata().getAnnotations())) {
       patch.set("/metadata/annotations", annotations);
     }
     return patch;
+  }
+
+  /** Whether the template is for another manifest, or admits other peers. */
+  static boolean isOutdated(ClusterRequest request, StatefulSet live) {
+    EtcdContainer etcd = EtcdContainer.of(live);
+    return TemplateHash.isOutdated(live, request.cluster().getSpec())
+        || (etcd.serving() != Serving.PLAIN_TEXT
+            && !EtcdTls.peerName(etcd).equals(request.secrets().peerName()));
   }
 
   /** The changes that do not concern pods. */

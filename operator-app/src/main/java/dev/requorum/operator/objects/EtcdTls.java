@@ -1,5 +1,6 @@
 package dev.requorum.operator.objects;
 
+import dev.requorum.fabric8.objects.EtcdContainer;
 import dev.requorum.operator.api.EtcdCluster;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.Volume;
@@ -7,6 +8,7 @@ import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** How a member serves over TLS. The Secrets and their mounts are those of etcd-operator. */
@@ -14,7 +16,27 @@ public final class EtcdTls {
 
   private static final String DIRECTORY = "/etc/etcd-certs/";
 
+  private static final String GATEWAY = "enable-grpc-gateway";
+  private static final String PEER_NAME = "peer-cert-allowed-cn";
+
   private EtcdTls() {}
+
+  static String closedGatewayArg() {
+    return "--" + GATEWAY + "=false";
+  }
+
+  public static boolean hasGateway(EtcdContainer etcd) {
+    return !etcd.option(GATEWAY).equals("false");
+  }
+
+  static String peerNameArg(String commonName) {
+    return "--" + PEER_NAME + "=" + commonName;
+  }
+
+  /** The only common name that this etcd admits at its port for peers; empty if it admits any. */
+  public static Optional<String> peerName(EtcdContainer etcd) {
+    return Optional.of(etcd.option(PEER_NAME)).filter(name -> !name.isEmpty());
+  }
 
   /** The port for clients demands a certificate. */
   public static Stream<String> clientArgs() {

@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
+import java.time.Duration;
 import java.util.List;
 
 /**
@@ -21,6 +22,9 @@ public final class EtcdTokens {
   /** In the Secret: the key with which tokens are signed. */
   public static final String KEY = "token.key";
 
+  /** In the Secret, until all members have restarted: the keys before it, one in each line. */
+  public static final String FORMER_KEYS = "former.keys";
+
   /** In the Secret: name and password of the user for people. */
   public static final String USERNAME = "username";
 
@@ -28,8 +32,18 @@ public final class EtcdTokens {
 
   private static final String VOLUME = "token-key";
   private static final String DIRECTORY = "/etc/etcd-auth";
-  private static final String METHOD =
-      "jwt,sign-method=HS256,ttl=24h,priv-key=" + DIRECTORY + "/" + KEY;
+  private static final String KEY_FILE = "priv-key=" + DIRECTORY + "/" + KEY;
+
+  /**
+   * etcd's Go client opens all watches with the token of its first one, so that must last. A signed
+   * token costs no memory, and ends with any change of a user or of the key.
+   */
+  private static final String METHOD = "jwt,sign-method=HS256,ttl=8760h," + KEY_FILE;
+
+  /**
+   * Members that demand certificates keep each token in memory, until it was unused for so long.
+   */
+  private static final Duration UNUSED_TOKEN = Duration.ofDays(1);
 
   private EtcdTokens() {}
 
@@ -47,11 +61,16 @@ public final class EtcdTokens {
   }
 
   static boolean areTakenBy(EtcdContainer etcd) {
-    return etcd.option("auth-token").equals(METHOD);
+    return etcd.option("auth-token").endsWith(KEY_FILE);
   }
 
   static String arg() {
     return "--auth-token=" + METHOD;
+  }
+
+  /** For members that take no signed tokens. */
+  static String lifetimeArg() {
+    return "--auth-token-ttl=" + UNUSED_TOKEN.toSeconds();
   }
 
   static Volume volume(EtcdCluster cluster) {

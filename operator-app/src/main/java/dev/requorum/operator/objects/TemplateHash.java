@@ -41,6 +41,7 @@ final class TemplateHash {
         spec.needsTokens()
             ? "clientCertificates " + !Boolean.FALSE.equals(spec.auth.clientCertificates)
             : null);
+    part.put("gateway", spec.closesGateway() ? "closed" : null);
     part.put("podTemplate", MAPPER.convertValue(spec.podTemplate, Map.class));
     return ShortHash.of(Serialization.asJson(sorted(part).orElse("")));
   }

@@ -14,6 +14,7 @@ import dev.requorum.operator.database.Databases;
 import dev.requorum.operator.objects.Ensured;
 import dev.requorum.operator.objects.Ensured.Refusal;
 import dev.requorum.operator.spec.ClusterRequest;
+import dev.requorum.operator.spec.MemberSecrets;
 import dev.requorum.operator.status.StatusReport;
 import dev.requorum.ports.ClusterGoal;
 import dev.requorum.ports.PortFailure;
@@ -157,9 +158,17 @@ record ClusterRound(
     if (!(keys instanceof Ensured.Done)) {
       return keys;
     }
-    ClusterRequest asked = request.orElseThrow().trusting(certificates.trust());
+    ClusterRequest asked = withSecrets();
     return wiring.objects.ensure(
         asked, record, () -> wiring.engine.holdsTemplate(asked.goal(), asked.policy(), record));
+  }
+
+  private ClusterRequest withSecrets() {
+    return request
+        .orElseThrow()
+        .with(
+            new MemberSecrets(
+                certificates.trust(), wiring.access.tokenKeys(cluster), certificates.peerName()));
   }
 
   /** Runs turns until one has to wait. Empty if another process changed the record. */
@@ -182,7 +191,7 @@ record ClusterRound(
 
   private Duration afterTurn(Turn turn, Ensured ensured, Runnable whenCalm) {
     StatusReport report = report(turn, ensured.urls());
-    new Subjects(wiring, cluster, turn, report).all(ensured.refusal());
+    new Subjects(wiring, cluster, turn, report).all(ensured.refusal(), withSecrets(), certificates);
     ensured.refusal().ifPresent(one -> report.refusing(one.reason(), one.why()));
     if (turn.decision().reason() == Reason.AS_DESIRED
         && ensured instanceof Ensured.Done done

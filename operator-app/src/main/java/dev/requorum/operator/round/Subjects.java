@@ -1,10 +1,16 @@
 package dev.requorum.operator.round;
 
+import dev.requorum.core.access.Authorities;
 import dev.requorum.core.engine.Turn;
+import dev.requorum.core.trust.TrustObservation;
+import dev.requorum.operator.access.RotationRound;
 import dev.requorum.operator.api.EtcdCluster;
+import dev.requorum.operator.certificates.CertificateState;
 import dev.requorum.operator.objects.Ensured.Refusal;
+import dev.requorum.operator.spec.ClusterRequest;
 import dev.requorum.operator.status.StatusReport;
 import dev.requorum.ports.PortFailure;
+import dev.requorum.ports.kubernetes.WorkloadView;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
@@ -19,7 +25,7 @@ record Subjects(Wiring wiring, EtcdCluster cluster, Turn turn, StatusReport repo
    *
    * @param earlier why the manifest or the objects were refused
    */
-  void all(Optional<Refusal> earlier) {
+  void all(Optional<Refusal> earlier, ClusterRequest asked, CertificateState certificates) {
     volumes();
     boolean followed = budgetsAndClaims(earlier);
     restores();
@@ -29,7 +35,10 @@ record Subjects(Wiring wiring, EtcdCluster cluster, Turn turn, StatusReport repo
     if (writes) {
       networkPolicy();
     }
-    access(writes);
+    RotationRound.Users users = access(writes);
+    if (earlier.isEmpty()) {
+      secrets(asked, certificates, users);
+    }
     disks(!backingUp);
     fullVolumes(writes);
     events();
@@ -109,10 +118,27 @@ record Subjects(Wiring wiring, EtcdCluster cluster, Turn turn, StatusReport repo
   }
 
   /** Keeps the users, and turns authentication on or off if the manifest is followed. */
-  private void access(boolean followed) {
+  private RotationRound.Users access(boolean followed) {
+    try {
+      return wiring.access.reconcile(cluster, turn, followed, report);
+    } catch (PortFailure e) {
+      report.failing(e);
+      return RotationRound.Users.unknown();
+    }
+  }
+
+  /** Takes the next step of a rotation of the secrets, and forgets keys that no member has. */
+  private void secrets(
+      ClusterRequest asked, CertificateState certificates, RotationRound.Users users) {
+    WorkloadView workload = turn.observation().workload();
+    BooleanSupplier restarted =
+        () -> TrustObservation.haveRestarted(workload) && wiring.objects.namesSecrets(asked);
+    var round = new RotationRound(cluster, report, wiring.ports.clock().instant(), wiring.overlap);
     attempt(
         () -> {
-          wiring.access.reconcile(cluster, turn, followed, report);
+          wiring.access.forgetFormerKeys(cluster, restarted);
+          (cluster.getSpec().tls == null ? Optional.of(Authorities.none()) : certificates.cas())
+              .ifPresent(cas -> round.run(cas, users, restarted));
           return true;
         });
   }

@@ -43,6 +43,7 @@ import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.record.RecoveryRecord;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,6 +71,7 @@ public final class Wiring implements AutoCloseable {
   final RecoveryEngine engine;
   final StatusWriter status;
   final RebuildsFirst rebuildsFirst;
+  final Duration overlap;
   private final EtcdChannels channels;
 
   /**
@@ -85,6 +87,7 @@ public final class Wiring implements AutoCloseable {
       List<TurnListener> listeners,
       UnaryOperator<Ports> decorate) {
     this.client = client;
+    overlap = config.caOverlap();
     InstantSource clock = InstantSource.system();
     MemberDomains domains = new MemberDomains(client, config.domain());
     specs = new SpecReader(config.policy(), config.imageRegistry(), domains);

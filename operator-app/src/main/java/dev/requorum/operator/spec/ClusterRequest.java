@@ -4,22 +4,19 @@ import dev.requorum.core.RecoveryPolicy;
 import dev.requorum.core.release.EtcdRelease;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.ports.ClusterGoal;
-import java.util.Optional;
 
 /**
  * What a manifest asks for. If it is refused, use only the goal and the policy: they are enough for
  * a recovery.
- *
- * @param trust identifies the CAs that the members trust; empty if that is not ours to change
  */
 public record ClusterRequest(
     EtcdCluster cluster,
     ClusterGoal goal,
     RecoveryPolicy policy,
     String imageRegistry,
-    Optional<String> trust) {
+    MemberSecrets secrets) {
 
-  public ClusterRequest trusting(Optional<String> others) {
+  public ClusterRequest with(MemberSecrets others) {
     return new ClusterRequest(cluster, goal, policy, imageRegistry, others);
   }
 

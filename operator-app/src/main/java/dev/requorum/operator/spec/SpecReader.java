@@ -57,6 +57,7 @@ public record SpecReader(
             recovery.wish(),
             domains.apply(cluster));
     String registry = requireNonNullElse(spec.imageRegistry, imageRegistry);
-    return new ClusterRequest(cluster, goal, recovery.policy(defaults), registry, Optional.empty());
+    return new ClusterRequest(
+        cluster, goal, recovery.policy(defaults), registry, MemberSecrets.none());
   }
 }

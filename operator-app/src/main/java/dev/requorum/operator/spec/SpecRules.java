@@ -53,6 +53,14 @@ record SpecRules(Objections objections) {
         "spec.etcdOptions must not set %s: the operator sets it itself".formatted(owned));
     options.forEach(option -> RemovedOptions.refusal(option, version).ifPresent(objections::add));
     TlsAsked.by(cluster).flatMap(TlsAsked::refusal).ifPresent(objections::add);
+    cluster
+        .annotation(EtcdCluster.ROTATE_SECRETS)
+        .ifPresent(
+            text ->
+                objections.time(
+                    "metadata.annotations[%s]".formatted(EtcdCluster.ROTATE_SECRETS),
+                    text,
+                    "2026-12-21T03:00:00Z"));
     objections.require(
         spec.tls == null || options.stream().noneMatch(o -> o.matches("--?listen-metrics-urls.*")),
         "spec.etcdOptions must not set --listen-metrics-urls together with spec.tls: the operator"

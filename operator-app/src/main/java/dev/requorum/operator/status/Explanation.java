@@ -88,6 +88,8 @@ final class Explanation {
     }
     warning("Space", "SpaceLeft", Reason.DATABASE_HAS_ROOM);
     warning("Speed", "DisksFast", Reason.DISKS_FAST);
+    warning("Access", "AccessEnforced", Reason.ACCESS_ENFORCED);
+    warning("Secrets", "SecretsRotated", Reason.SECRETS_ROTATED);
     cluster.condition("Bootstrapped").ifPresent(this::firstData);
     record
         .ongoing()

@@ -24,6 +24,8 @@ public record Finding(Type type, Truth truth, Reason reason, String message) {
     BOOTSTRAPPED,
     DISKS_FAST,
     AUTHENTICATION_ON,
+    ACCESS_ENFORCED,
+    SECRETS_ROTATED,
     READY;
 
     String word() {

@@ -45,11 +45,16 @@ record NextStatus(EtcdCluster cluster, StatusReport report, Instant now) {
     next.currentVersion = report.turn.flatMap(NextStatus::version).orElse(before.currentVersion);
     next.clientURL = report.clientUrl(cluster).map(URI::toString).orElse(null);
     next.backup = hasBackups ? report.backup.orElse(before.backup) : withoutSchedule();
+    next.rotation = report.rotation.orElse(before.rotation);
     next.conditions =
         Stream.of(Finding.Type.values())
             .filter(type -> hasBackups || type != Finding.Type.BACKED_UP)
             .filter(type -> hasBootstrap || type != Finding.Type.BOOTSTRAPPED)
             .filter(type -> cluster.hasAuth() || type != Finding.Type.AUTHENTICATION_ON)
+            .filter(
+                type ->
+                    type != Finding.Type.ACCESS_ENFORCED
+                        || (cluster.hasAuth() && cluster.getSpec().asksForAuthentication()))
             .map(type -> finding(type).map(this::condition).or(() -> stored(type)))
             .flatMap(Optional::stream)
             .toList();

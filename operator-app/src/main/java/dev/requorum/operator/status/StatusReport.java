@@ -8,6 +8,7 @@ import dev.requorum.core.bootstrap.BootstrapStep;
 import dev.requorum.core.engine.Turn;
 import dev.requorum.fabric8.status.BackupStatus;
 import dev.requorum.operator.api.EtcdCluster;
+import dev.requorum.operator.api.RotationStatus;
 import dev.requorum.operator.status.Finding.Truth;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.PortRefusal;
@@ -33,6 +34,7 @@ public final class StatusReport {
 
   final Optional<Turn> turn;
   Optional<BackupStatus> backup = Optional.empty();
+  Optional<RotationStatus> rotation = Optional.empty();
 
   /** The first cause for which this round may not have applied all of the manifest. */
   Optional<Finding> unmet = Optional.empty();
@@ -164,6 +166,13 @@ public final class StatusReport {
 
   public void backup(BackupStatus status) {
     backup = Optional.of(status);
+  }
+
+  /** Stores the step of a rotation. No watch tells when the next one is due. */
+  public StatusReport rotation(RotationStatus status) {
+    rotation = Optional.of(status);
+    troubled = true;
+    return this;
   }
 
   public void warn(String key, Reason reason, String message) {

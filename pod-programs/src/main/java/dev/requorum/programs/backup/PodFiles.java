@@ -2,11 +2,13 @@ package dev.requorum.programs.backup;
 
 import dev.requorum.jetcd.EtcdChannels;
 import dev.requorum.jetcd.TlsIdentity;
+import dev.requorum.jetcd.Tokens;
 import dev.requorum.ports.task.TaskPaths;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -48,9 +50,8 @@ public record PodFiles(
   EtcdChannels channels() throws IOException {
     Optional<TlsIdentity> identity = identity();
     Path file = certificates.resolve(TaskPaths.TOKEN_FILE);
-    Optional<String> token =
-        Files.exists(file) ? Optional.of(Files.readString(file)) : Optional.empty();
-    return new EtcdChannels(any -> identity, any -> token);
+    return new EtcdChannels(
+        any -> identity, Tokens.of(Files.exists(file) ? Files.readAllLines(file) : List.of()));
   }
 
   private Optional<TlsIdentity> identity() throws IOException {

@@ -9,32 +9,43 @@ import java.io.PrintStream;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /**
- * The commands that read and drain a member's data directory, and end the sessions in a new one.
- * None writes to the original.
+ * The commands that read and drain a member's data directory, and end the sessions and former
+ * logins in a new one. None writes to the original.
  *
  * @param message the file for the container's termination message
  */
 public record DiskCommands(Path message, PrintStream out, PrintStream err) {
   /** What a command takes, and a pattern for its last word. */
-  private record Usage(String words, String last) {}
+  private record Usage(String words, String last) {
+    int count() {
+      return words.split(" ", -1).length;
+    }
+  }
 
   private static final Map<String, Usage> USAGE =
       Map.of(
-          TaskCommands.READ_DISK, new Usage("DIRECTORY thorough|quick", "thorough|quick"),
-          TaskCommands.PREPARE_DRAIN, new Usage("DIRECTORY COPY", ".+"),
-          TaskCommands.FINISH_DRAIN, new Usage("COPY DATABASE", ".+"),
-          TaskCommands.END_SESSIONS, new Usage("DIRECTORY SECONDS", "[0-9]{1,18}"));
+          TaskCommands.READ_DISK,
+          new Usage("DIRECTORY thorough|quick", "thorough|quick"),
+          TaskCommands.PREPARE_DRAIN,
+          new Usage("DIRECTORY COPY", ".+"),
+          TaskCommands.FINISH_DRAIN,
+          new Usage("COPY DATABASE", ".+"),
+          TaskCommands.END_SESSIONS,
+          new Usage("DIRECTORY SECONDS", "[0-9]{1,18}"),
+          TaskCommands.REMOVE_LOGINS,
+          new Usage("DIRECTORY BACKUP TIME", "[-0-9]{10}T[:0-9]{8}Z"));
 
   /** Runs the command that the first word names, and returns its exit code. */
   public int run(List<String> words) {
     String name = words.get(0);
     Usage usage = Optional.ofNullable(USAGE.get(name)).orElseThrow();
-    if (words.size() != 3 || !words.get(2).matches(usage.last())) {
+    if (words.size() != usage.count() + 1 || !words.get(usage.count()).matches(usage.last())) {
       err.printf("usage: %s %s%n", name, usage.words());
       return 2;
     }
@@ -44,6 +55,10 @@ public record DiskCommands(Path message, PrintStream out, PrintStream err) {
         case TaskCommands.READ_DISK ->
             report(DataDirectory.read(directory, words.get(2).equals("thorough")));
         case TaskCommands.END_SESSIONS -> endSessions(directory, Long.parseLong(words.get(2)));
+        case TaskCommands.REMOVE_LOGINS ->
+            out.printf(
+                "removed %d users%n",
+                FormerLogins.remove(directory, words.get(2), Instant.parse(words.get(3))));
         case TaskCommands.PREPARE_DRAIN -> Drain.prepare(directory, Path.of(words.get(2)));
         default -> Drain.finish(directory, Path.of(words.get(2)), Drain.PATIENCE);
       }

@@ -1,8 +1,6 @@
 package dev.requorum.programs.disk;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.google.common.primitives.Bytes;
 import dev.requorum.programs.bolt.BoltFile;
 import dev.requorum.programs.bolt.DamagedFile;
 import dev.requorum.programs.bolt.NotUnderstood;
@@ -24,11 +22,6 @@ final class Leases {
   // fields of etcd's InternalRaftRequest
   private static final int GRANT = 8;
   private static final int REVOKE = 9;
-  private static final int HEADER = 100;
-
-  /** If authentication is on, this user exists and may revoke any lease. */
-  private static final byte[] AS_ROOT =
-      Message.field(HEADER, Message.encode(List.of(0L), "root".getBytes(UTF_8)));
 
   /** A lease is granted, or revoked if there is no TTL. */
   private record Change(long id, OptionalLong ttl) {}
@@ -69,7 +62,7 @@ final class Leases {
   }
 
   private static byte[] revocation(long id) {
-    return Bytes.concat(Message.field(REVOKE, Message.encode(List.of(id), new byte[0])), AS_ROOT);
+    return RaftRequests.asRoot(REVOKE, Message.encode(List.of(id), new byte[0]));
   }
 
   /** The TTLs by the ids of the leases. */

@@ -73,6 +73,13 @@ public final class TaskCommands {
   public static final String END_SESSIONS = "end-sessions";
 
   /**
+   * Takes a data directory on which no etcd has run, the name of the backup that it was made from,
+   * and a time. If the backup is not newer, it removes the users whose passwords the operator
+   * makes.
+   */
+  public static final String REMOVE_LOGINS = "remove-logins";
+
+  /**
    * The exit code of an earlier release's {@value #CHECK_DATA} if the data is a copy of another
    * cluster's.
    */

@@ -22,7 +22,9 @@ public final class TaskPaths {
    */
   public static final String TLS_PROXY = "http://127.0.0.1:2378";
 
-  /** Beside the certificates, if the members take a token. */
+  /**
+   * Beside the certificates, if the members take a token. Further lines have tokens of former keys.
+   */
   public static final String TOKEN_FILE = "token";
 
   /**

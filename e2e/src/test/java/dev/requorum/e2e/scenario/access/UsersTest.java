@@ -61,17 +61,17 @@ class UsersTest extends Scenario {
   @Tag(PREREQUISITE)
   @Tag("A03")
   @DisplayName(
-      "turns authentication on without a restart. Clients with the shared certificate go on")
+      "turns authentication on, and closes its gateway. Clients with the shared certificate go on")
   void turnsOn() {
-    String before = cluster.identity();
+
     assertThat(portal.apply().awaitReason("NoClusterForUser")).contains("spec.auth");
 
     cluster.change("auth: {}");
 
-    cluster.awaitCondition("AuthenticationOn", "True");
+    cluster.awaitCondition("AccessEnforced", "True");
+    cluster.awaitHealthy();
     assertThat(member(0).etcdctl("auth", "status")).contains("Authentication Status: true");
     applications.awaitWrites();
-    assertThat(cluster.identity()).isEqualTo(before);
   }
 
   @Test
@@ -111,7 +111,7 @@ class UsersTest extends Scenario {
 
     EtcdHttpClient.of(portal).assertRefusedAtPeerPort(member(0));
     assertThatThrownBy(() -> EtcdHttpClient.of(portal).put(member(0), "shop/order", "2"))
-        .hasMessageContaining("CommonName");
+        .hasMessageContaining("404");
   }
 
   @Test
@@ -152,8 +152,14 @@ class UsersTest extends Scenario {
     user.secret().delete();
     Yaml.patch(user.resource(), "metadata: {annotations: {look: again}}");
 
-    cluster.await("it has a new password", () -> new UserClient(user).mayRead("careless/key"));
+    cluster.await("it has a new login", () -> new UserClient(user).mayRead("careless/key"));
     assertThat(before.mayRead("careless/key")).isFalse();
+    assertThat(
+            new UserClient(
+                    cluster,
+                    Credentials.only(before.files(), "endpoint", "ca.crt", "tls.crt", "tls.key"))
+                .mayRead("careless/key"))
+        .isFalse();
   }
 
   @Test
