@@ -35,7 +35,16 @@ public record SecretRotation(
     REVOKING,
     /** Members restart. etcd checks a connection and a watch only when they begin. */
     RESTARTING,
-    DONE
+    DONE;
+
+    private Step following() {
+      return switch (this) {
+        case HANDING_OUT -> OVERLAPPING;
+        case OVERLAPPING -> REVOKING;
+        case REVOKING -> RESTARTING;
+        case RESTARTING, DONE -> DONE;
+      };
+    }
   }
 
   /** How the users in etcd compare with what the stored step asks for. */
@@ -102,7 +111,7 @@ public record SecretRotation(
     Instant now = inSeconds(seen.at());
     return new SecretRotation(
         askedAt,
-        Step.values()[step.ordinal() + 1],
+        step.following(),
         now,
         formerCas,
         step == Step.REVOKING ? Optional.of(now) : revokedAt);

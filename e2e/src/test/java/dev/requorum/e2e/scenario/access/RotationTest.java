@@ -2,6 +2,7 @@ package dev.requorum.e2e.scenario.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.requorum.core.access.SecretRotation;
 import dev.requorum.e2e.application.Application;
 import dev.requorum.e2e.application.UserClient;
 import dev.requorum.e2e.fixture.BackupOnDemand;
@@ -60,7 +61,7 @@ class RotationTest extends Scenario {
       log.begin(Duration.ofSeconds(1));
       Instant asked = Instant.now();
       credentials.rotate();
-      for (int step = 1; step <= 4; step++) {
+      for (SecretRotation.Step step : SecretRotation.Step.values()) {
         awaitStep(step);
         operator().kill();
         operator().start();
@@ -79,15 +80,15 @@ class RotationTest extends Scenario {
     assertThat(cluster.attempts()).isZero();
   }
 
-  private void awaitStep(int number) {
+  private void awaitStep(SecretRotation.Step step) {
     cluster.await(
-        "the rotation has reached step " + number,
+        "the rotation has reached " + step,
         () ->
             cluster
                 .resource()
                 .require()
                 .rotation()
-                .filter(its -> its.step().ordinal() + 1 >= number)
+                .filter(its -> its.step().compareTo(step) >= 0)
                 .isPresent());
   }
 
