@@ -5224,7 +5224,9 @@ spec:
               login:
                 default: Password
                 description: 'How the user logs in: with a Password, or with a Certificate
-                  if the cluster demands one from clients.'
+                  if the cluster demands one from clients. With a password, etcd''s
+                  Go client can open no new watch after its token has ended, so give
+                  such programs a Certificate.'
                 pattern: ^(Password|Certificate)$
                 type: string
               secret:
