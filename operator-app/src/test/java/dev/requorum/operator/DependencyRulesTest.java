@@ -40,7 +40,7 @@ class DependencyRulesTest {
     "core, core|ports",
     "jetcd, jetcd|ports",
     "fabric8, fabric8|ports",
-    "programs, programs|core.(backup|bootstrap|quorum|volumes)|jetcd|ports"
+    "programs, programs|core.(access|backup|bootstrap|quorum|volumes)|jetcd|ports"
   })
   @DisplayName("Adapters see neither the core nor each other, and no module sees the operator")
   void modules(String module, String known) {

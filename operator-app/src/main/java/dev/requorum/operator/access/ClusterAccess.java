@@ -5,6 +5,7 @@ import com.google.common.cache.CacheBuilder;
 import com.google.common.collect.Comparators;
 import dev.requorum.core.access.AccessEngine;
 import dev.requorum.core.access.Authentication;
+import dev.requorum.core.access.Authorities;
 import dev.requorum.core.access.SecretRotation;
 import dev.requorum.core.engine.Turn;
 import dev.requorum.fabric8.objects.ApiServer;
@@ -21,6 +22,7 @@ import dev.requorum.operator.objects.EtcdTls;
 import dev.requorum.operator.objects.EtcdTokens;
 import dev.requorum.operator.status.StatusReport;
 import dev.requorum.ports.ClusterRef;
+import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.access.Accounts;
 import dev.requorum.ports.etcd.MemberAnswer;
 import dev.requorum.ports.etcd.MemberEndpoint;
@@ -67,6 +69,14 @@ public final class ClusterAccess {
       Optional<String> directory,
       Optional<SecretRotation> rotation,
       Instant hour) {}
+
+  /**
+   * What a rotation has to know.
+   *
+   * @param restarted whether all members have started with the Secrets as they are now
+   * @param overlap how long clients have to read their Secrets again
+   */
+  public record Secrets(Authorities cas, BooleanSupplier restarted, Duration overlap) {}
 
   private final ApiServer api;
   private final InstantSource clock;
@@ -129,17 +139,6 @@ public final class ClusterAccess {
   }
 
   /**
-   * Removes the former keys of tokens when no member has one.
-   *
-   * @throws PortFailure if the API server could not be asked
-   */
-  public void forgetFormerKeys(EtcdCluster cluster, BooleanSupplier restarted) {
-    if (tokenKeys(cluster).size() > 1 && restarted.getAsBoolean()) {
-      keys.forgetFormerKeys(cluster);
-    }
-  }
-
-  /**
    * Whether {@link #reconcile} should be called, though no object of the cluster has changed. Makes
    * no request.
    */
@@ -151,13 +150,37 @@ public final class ClusterAccess {
   }
 
   /**
-   * Turns authentication on or off, keeps the users, and reports it. Does nothing without a leader,
-   * or in a rebuild, before the new directory is on record.
+   * Turns authentication on or off, keeps the users, and reports it. Leaves them alone without a
+   * leader, or in a rebuild, before the new directory is on record.
    *
    * @param followed whether the manifest is. If not, only the users are kept
+   * @param secrets with them it also takes the next step of a rotation, and removes former keys of
+   *     tokens that no member has
    * @throws PortFailure if a request failed
    */
-  public RotationRound.Users reconcile(
+  public void reconcile(
+      EtcdCluster cluster,
+      Turn turn,
+      boolean followed,
+      Optional<Secrets> secrets,
+      StatusReport report) {
+    RotationRound.Users kept = RotationRound.Users.unknown();
+    try {
+      kept = keepUsers(cluster, turn, followed, report);
+    } catch (PortFailure e) { // a rotation begins and is reported even then
+      report.failing(e);
+    }
+    if (secrets.isPresent()) {
+      BooleanSupplier restarted = secrets.get().restarted();
+      if (tokenKeys(cluster).size() > 1 && restarted.getAsBoolean()) {
+        keys.forgetFormerKeys(cluster);
+      }
+      new RotationRound(cluster, report, clock.instant(), secrets.get().overlap())
+          .run(secrets.get().cas(), kept, restarted);
+    }
+  }
+
+  private RotationRound.Users keepUsers(
       EtcdCluster cluster, Turn turn, boolean followed, StatusReport report) {
     if (!cluster.hasAuth()) {
       return RotationRound.Users.none();

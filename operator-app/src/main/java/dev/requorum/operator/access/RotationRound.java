@@ -18,16 +18,15 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /** Lets a {@link SecretRotation} decide in one round, and stores and reports its step. */
-public record RotationRound(
-    EtcdCluster cluster, StatusReport report, Instant now, Duration overlap) {
+record RotationRound(EtcdCluster cluster, StatusReport report, Instant now, Duration overlap) {
 
   /**
    * What a look at the users has shown.
    *
    * @param byHand the users that people have made
    */
-  public record Users(SecretRotation.Logins logins, List<String> byHand) {
-    public static Users unknown() {
+  record Users(SecretRotation.Logins logins, List<String> byHand) {
+    static Users unknown() {
       return new Users(SecretRotation.Logins.BEHIND, List.of());
     }
 
@@ -41,7 +40,7 @@ public record RotationRound(
    *
    * @param restarted see {@link SecretRotation.Seen}. It costs a request
    */
-  public void run(Authorities cas, Users users, BooleanSupplier restarted) {
+  void run(Authorities cas, Users users, BooleanSupplier restarted) {
     Optional<SecretRotation> stored = cluster.rotation();
     Instant created = Instant.parse(cluster.getMetadata().getCreationTimestamp());
     Optional<Instant> asked =

@@ -3,7 +3,7 @@ package dev.requorum.operator.round;
 import dev.requorum.core.access.Authorities;
 import dev.requorum.core.engine.Turn;
 import dev.requorum.core.trust.TrustObservation;
-import dev.requorum.operator.access.RotationRound;
+import dev.requorum.operator.access.ClusterAccess;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.certificates.CertificateState;
 import dev.requorum.operator.objects.Ensured.Refusal;
@@ -35,10 +35,7 @@ record Subjects(Wiring wiring, EtcdCluster cluster, Turn turn, StatusReport repo
     if (writes) {
       networkPolicy();
     }
-    RotationRound.Users users = access(writes);
-    if (earlier.isEmpty()) {
-      secrets(asked, certificates, users);
-    }
+    access(writes, earlier.isEmpty() ? secrets(asked, certificates) : Optional.empty());
     disks(!backingUp);
     fullVolumes(writes);
     events();
@@ -49,7 +46,7 @@ record Subjects(Wiring wiring, EtcdCluster cluster, Turn turn, StatusReport repo
     restores();
     boolean backingUp = backups();
     databases(clientService(!backingUp, false));
-    access(false);
+    access(false, Optional.empty());
     disks(!backingUp);
     events();
   }
@@ -118,29 +115,22 @@ record Subjects(Wiring wiring, EtcdCluster cluster, Turn turn, StatusReport repo
   }
 
   /** Keeps the users, and turns authentication on or off if the manifest is followed. */
-  private RotationRound.Users access(boolean followed) {
-    try {
-      return wiring.access.reconcile(cluster, turn, followed, report);
-    } catch (PortFailure e) {
-      report.failing(e);
-      return RotationRound.Users.unknown();
-    }
+  private void access(boolean followed, Optional<ClusterAccess.Secrets> secrets) {
+    attempt(
+        () -> {
+          wiring.access.reconcile(cluster, turn, followed, secrets, report);
+          return true;
+        });
   }
 
-  /** Takes the next step of a rotation of the secrets, and forgets keys that no member has. */
-  private void secrets(
-      ClusterRequest asked, CertificateState certificates, RotationRound.Users users) {
+  /** Empty if the CAs of the cluster are not known. */
+  private Optional<ClusterAccess.Secrets> secrets(
+      ClusterRequest asked, CertificateState certificates) {
     WorkloadView workload = turn.observation().workload();
     BooleanSupplier restarted =
         () -> TrustObservation.haveRestarted(workload) && wiring.objects.namesSecrets(asked);
-    var round = new RotationRound(cluster, report, wiring.ports.clock().instant(), wiring.overlap);
-    attempt(
-        () -> {
-          wiring.access.forgetFormerKeys(cluster, restarted);
-          (cluster.getSpec().tls == null ? Optional.of(Authorities.none()) : certificates.cas())
-              .ifPresent(cas -> round.run(cas, users, restarted));
-          return true;
-        });
+    return (cluster.getSpec().tls == null ? Optional.of(Authorities.none()) : certificates.cas())
+        .map(cas -> new ClusterAccess.Secrets(cas, restarted, wiring.overlap));
   }
 
   /** Says how much space is left, and defragments if that may begin. */

@@ -72,7 +72,10 @@ class EtcdPodTest {
   @DisplayName(
       "takes the operator's tokens only if it asks clients for no certificate. Peers always need one")
   void tokens() {
-    assertThat(etcd("tls: {}, auth: {}")).isEqualTo(etcd("tls: {}"));
+    assertThat(etcd("tls: {}, auth: {enabled: false}")).isEqualTo(etcd("tls: {}"));
+    assertThat(etcd("tls: {}, auth: {}, etcdOptions: [--enable-grpc-gateway]").getArgs())
+        .doesNotContain(EtcdTokens.arg())
+        .endsWith("--enable-grpc-gateway=false");
     assertThat(etcd("auth: {}").getArgs()).contains(EtcdTokens.arg());
     assertThat(etcd("tls: {}, auth: {clientCertificates: false}").getArgs())
         .contains(EtcdTokens.arg(), "--peer-client-cert-auth")
