@@ -10,6 +10,7 @@ import dev.requorum.ports.record.KnownMember;
 import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.Survivor;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -30,7 +31,13 @@ record LivenessChecks(World world) {
   void play() {
     endAllFaults();
     world.report.tell("nothing more goes wrong");
-    for (int turn = 0; turn < TURNS && !(isOver() && unfinishedUpkeep().isEmpty()); turn++) {
+    // A step that makes no progress counts as blocked only after its limit, however short the
+    // turns.
+    Instant pastStepLimit = world.now().plus(Setup.POLICY.stepLimit());
+    for (int turn = 0;
+        (turn < TURNS || (turn < 4 * TURNS && !world.now().isAfter(pastStepLimit)))
+            && !(isOver() && unfinishedUpkeep().isEmpty());
+        turn++) {
       doWhatIsAsked();
       world.operator(turn / 100).step();
       if (world.report.failed()) {
