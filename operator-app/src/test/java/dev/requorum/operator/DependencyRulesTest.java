@@ -50,7 +50,8 @@ class DependencyRulesTest {
   @ParameterizedTest
   @CsvSource({
     "core, access clients restore backup database trust upkeep engine recovery rebuild plan incident growth disk bootstrap quorum volumes release account",
-    "operator, round lease telemetry config access backup volumes database certificates objects status spec api"
+    "operator, round lease telemetry config access backup volumes database certificates objects status spec api",
+    "programs, save fetch topup ship log compare packing bucket volumes disk bolt pod"
   })
   @DisplayName("Each package knows only those after it")
   void downwards(String module, String packages) {
@@ -79,10 +80,12 @@ class DependencyRulesTest {
   }
 
   @Test
-  @DisplayName("The root package is the bottom of the core, and the top of the operator")
+  @DisplayName(
+      "The root package is the bottom of the core, and the top of the operator and of the programs")
   void roots() {
     forbid("dev.requorum.core(.internal)?[.][A-Z].*", "dev.requorum.core(.internal)?+[.][a-z].*");
     forbid("dev.requorum.operator.[a-z].*", "dev.requorum.operator.[A-Z].*");
+    forbid("dev.requorum.programs.[a-z].*", "dev.requorum.programs.[A-Z].*");
   }
 
   @Test

@@ -1,9 +1,8 @@
 package dev.requorum.programs;
 
 import dev.requorum.ports.task.TaskCommands;
-import dev.requorum.programs.backup.BackupCommands;
-import dev.requorum.programs.backup.PodFiles;
 import dev.requorum.programs.disk.DiskCommands;
+import dev.requorum.programs.pod.PodFiles;
 import dev.requorum.programs.volumes.VolumeCommands;
 import java.io.PrintStream;
 import java.util.List;

@@ -125,7 +125,7 @@ class TaskResultTest {
             "an exception of Java",
             """
             Exception in thread "main" java.lang.IllegalStateException: closed
-            \tat dev.requorum.programs.backup.Bucket.call(Bucket.java:206)
+            \tat dev.requorum.programs.bucket.Bucket.call(Bucket.java:206)
             """,
             "container fetch crashed: java.lang.IllegalStateException: closed"),
         argumentSet(

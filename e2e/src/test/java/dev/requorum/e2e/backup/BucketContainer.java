@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.backup.ListingPodCommand;
 import dev.requorum.ports.task.Destination;
-import dev.requorum.programs.backup.Json;
+import dev.requorum.programs.pod.Json;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.Serialization;

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.requorum.e2e.stage.Scenario;
 import dev.requorum.e2e.world.S3Server;
 import dev.requorum.e2e.world.ServerCertificate;
-import dev.requorum.programs.backup.TlsProxy;
+import dev.requorum.programs.bucket.TlsProxy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,8 +2,8 @@ package dev.requorum.programs.disk;
 
 import dev.requorum.ports.disk.DiskContent;
 import dev.requorum.ports.task.TaskCommands;
-import dev.requorum.programs.backup.Json;
 import dev.requorum.programs.bolt.NotUnderstood;
+import dev.requorum.programs.pod.Json;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.FileSystemException;

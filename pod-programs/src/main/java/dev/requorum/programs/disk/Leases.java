@@ -1,6 +1,5 @@
 package dev.requorum.programs.disk;
 
-
 import dev.requorum.programs.bolt.BoltFile;
 import dev.requorum.programs.bolt.DamagedFile;
 import dev.requorum.programs.bolt.NotUnderstood;

@@ -9,7 +9,7 @@ import com.google.common.io.MoreFiles;
 import dev.requorum.ports.disk.DiskContent;
 import dev.requorum.ports.disk.LogPosition;
 import dev.requorum.ports.etcd.MemberId;
-import dev.requorum.programs.backup.Json;
+import dev.requorum.programs.pod.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

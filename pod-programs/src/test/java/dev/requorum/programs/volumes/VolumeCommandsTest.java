@@ -16,7 +16,7 @@ import dev.requorum.fabric8.controlplane.Binaries;
 import dev.requorum.fabric8.controlplane.Daemon;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.disk.FoundData;
-import dev.requorum.programs.backup.Json;
+import dev.requorum.programs.pod.Json;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

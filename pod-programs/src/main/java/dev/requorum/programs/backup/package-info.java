@@ -1,2 +1,0 @@
-/** The commands that make, fetch and list backups. */
-package dev.requorum.programs.backup;

@@ -1,0 +1,2 @@
+/** Compresses and encrypts files, and opens them again. */
+package dev.requorum.programs.packing;

@@ -1,0 +1,52 @@
+package dev.requorum.programs.ship;
+
+import com.google.common.util.concurrent.Uninterruptibles;
+import dev.requorum.jetcd.EtcdChannels;
+import dev.requorum.ports.task.LogReport;
+import dev.requorum.ports.task.ShipOrder;
+import dev.requorum.ports.task.TaskCommands;
+import dev.requorum.ports.task.TaskPaths;
+import dev.requorum.programs.pod.BackupFailure;
+import dev.requorum.programs.pod.PodFiles;
+import dev.requorum.programs.pod.ReportServer;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Instant;
+import java.util.concurrent.CountDownLatch;
+
+/**
+ * {@code ship-log}: runs a {@link LogShipper}, and tells everybody who asks how far it is. That has
+ * no keys and no values.
+ */
+public record ShipLogCommand(ShipOrder order) {
+  /**
+   * @throws BackupFailure when the log has ended
+   */
+  public void run(PodFiles place) throws IOException {
+
+    CountDownLatch ended = new CountDownLatch(1);
+    Thread main = Thread.currentThread();
+    Runtime.getRuntime()
+        .addShutdownHook(
+            new Thread(
+                () -> {
+                  main.interrupt();
+                  Uninterruptibles.awaitUninterruptibly(ended);
+                }));
+    try (EtcdChannels channels = place.channels()) {
+      LogShipper shipper = new LogShipper(order, channels, LogShipper.Patience.USUAL);
+      var server =
+          new ReportServer(
+              new InetSocketAddress(TaskPaths.LOG_PORT),
+              () -> new LogReport(Instant.now(), shipper.progress()));
+      try (server) {
+        throw new BackupFailure(TaskCommands.LOG_ENDED, shipper.run());
+      }
+    } catch (InterruptedException e) {
+      throw new BackupFailure("its pod was stopped", e);
+    } finally {
+
+      ended.countDown();
+    }
+  }
+}

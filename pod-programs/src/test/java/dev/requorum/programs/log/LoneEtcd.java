@@ -1,0 +1,140 @@
+package dev.requorum.programs.log;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.requorum.fabric8.controlplane.Await;
+import dev.requorum.fabric8.controlplane.Binaries;
+import dev.requorum.jetcd.EtcdChannels;
+import dev.requorum.jetcd.MemberContent;
+import dev.requorum.jetcd.MemberRevisions;
+import dev.requorum.ports.ClusterRef;
+import dev.requorum.ports.PortFailure;
+import dev.requorum.ports.etcd.DataHash;
+import dev.requorum.ports.etcd.MemberEndpoint;
+import io.grpc.ManagedChannel;
+import io.grpc.ManagedChannelBuilder;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** One etcd as a plain process on loopback. */
+public final class LoneEtcd implements AutoCloseable {
+  public static final ClusterRef CLUSTER = new ClusterRef("default", "demo");
+  public final MemberEndpoint endpoint;
+  public final ManagedChannel channel;
+  public final EtcdChannels channels = new EtcdChannels();
+  private final ProcessBuilder launch;
+  private Process process;
+
+  /** Starts with the data in this directory, if it has any. */
+  public LoneEtcd(String version, Path directory) throws IOException {
+    this(version, directory, 12_000_000);
+  }
+
+  /** The largest request, in bytes, is about the size of a watch's fragments, too. */
+  public LoneEtcd(String version, Path directory, int largestRequest) throws IOException {
+    URI url = freeUrl();
+    endpoint = new MemberEndpoint("demo-0", url, Optional.empty());
+    channel = ManagedChannelBuilder.forAddress(url.getHost(), url.getPort()).usePlaintext().build();
+    launch =
+        new ProcessBuilder(
+                Binaries.path("etcd-" + version).toString(),
+                "--data-dir=" + directory,
+                "--listen-client-urls=" + url,
+                "--advertise-client-urls=" + url,
+                "--listen-peer-urls=" + freeUrl(),
+                "--max-request-bytes=" + largestRequest,
+                "--unsafe-no-fsync")
+            .redirectError(directory.resolveSibling(directory.getFileName() + ".log").toFile());
+    start();
+  }
+
+  /** Restores a snapshot as etcdutl does it, and starts with that. */
+  public static LoneEtcd restoring(String version, Path snapshot)
+      throws IOException, InterruptedException {
+    Path directory = snapshot.resolveSibling(snapshot.getFileName() + ".etcd");
+    etcdutl(version, "snapshot", "status", snapshot.toString());
+    etcdutl(version, "snapshot", "restore", snapshot.toString(), "--data-dir=" + directory);
+    return new LoneEtcd(version, directory);
+  }
+
+  private static void etcdutl(String version, String... words)
+      throws IOException, InterruptedException {
+    ProcessBuilder command = new ProcessBuilder(Binaries.path("etcdutl-" + version).toString());
+    command.command().addAll(List.of(words));
+    Process run = command.redirectErrorStream(true).start();
+    String said = new String(run.getInputStream().readAllBytes(), UTF_8);
+    assertThat(run.waitFor()).as(said).isZero();
+  }
+
+  private static URI freeUrl() throws IOException {
+    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      return URI.create("http://127.0.0.1:" + socket.getLocalPort());
+    }
+  }
+
+  public void start() throws IOException {
+    process = launch.start();
+    Await.until("etcd serves", Duration.ofMinutes(1), this::serves, process::toString);
+    channel.resetConnectBackoff();
+  }
+
+  private boolean serves() {
+    try {
+      return confirmed().revision() > 0;
+    } catch (PortFailure notYet) {
+      return false;
+    }
+  }
+
+  public MemberRevisions.Confirmed confirmed() {
+    return new MemberRevisions(channels, endpoint).confirmed();
+  }
+
+  public int watchers() {
+    String name = "etcd_debugging_mvcc_watcher_total ";
+    try (InputStream metrics = endpoint.clientUrl().resolve("/metrics").toURL().openStream()) {
+      return new String(metrics.readAllBytes(), UTF_8)
+          .lines()
+          .filter(line -> line.startsWith(name))
+          .mapToInt(line -> Integer.parseInt(line.substring(name.length())))
+          .findAny()
+          .orElseThrow();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  Duration cpuTime() {
+    return process.info().totalCpuDuration().orElseThrow();
+  }
+
+  public DataHash hash(long revision) {
+    return new MemberContent(channels).hash(endpoint, revision);
+  }
+
+  public Path snapshot(Path file) throws IOException {
+    new MemberContent(channels).saveSnapshot(endpoint, file);
+    return file;
+  }
+
+  public void stop() {
+    process.destroy();
+    assertThat(process.onExit()).succeedsWithin(Duration.ofMinutes(1));
+  }
+
+  @Override
+  public void close() {
+    channel.shutdownNow();
+    channels.close();
+    process.destroyForcibly().onExit().join();
+  }
+}
