@@ -20,6 +20,8 @@ BENCH := dev.requorum.e2e.bench.Bench
 BACKUP_BENCH := dev.requorum.e2e.bench.BackupBench
 LOG_BENCH := dev.requorum.e2e.bench.LogBench
 CLUSTER_BENCH := dev.requorum.e2e.bench.ClusterBench
+REBUILD_BENCH := dev.requorum.e2e.bench.RebuildBench
+BESIDE_RELEASE ?= 20269f0
 # What the binaries are for; the demo needs one version of etcd.
 WORLD := local
 FLEET ?= 1000
@@ -30,9 +32,10 @@ FLEET_SOURCES := $(shell find operator-app/src/test/java/dev/requorum/operator/f
 RUN := -DLOG_LEVEL=OFF -cp "$$(cat $(CLASSPATH_FILE))"
 in_the_world = REQUORUM_BIN="$$(cat $(BIN_FILE))" $(WORLD_JAVA) $(RUN)
 on_a_cluster = scripts/on-cluster $(PLAIN_JAVA) $(RUN)
+rebuilds = scripts/bench rebuild scripts/on-cluster scripts/beside-release $(BESIDE_RELEASE) $(PLAIN_JAVA) $(RUN) $(REBUILD_BENCH)
 fleet = REQUORUM_BIN="$$(cat $(BIN_FILE))" scripts/bench fleet scripts/fleet $(FLEET) $(FLEET_NODES) $(FLEET_SECONDS)
 
-.PHONY: help demo picture test bench bench-fleet bench-log binaries package ready image format lint clean tools world-tools cluster cluster-down cluster-tools e2e
+.PHONY: help demo picture check test bench bench-rebuild bench-fleet bench-log binaries package ready image format lint clean tools world-tools cluster cluster-down cluster-tools e2e
 .PHONY: release install-library assurance scenarios ipv6 recipes sim sim-mutants disks histories chaos crashpoints upgrades smallest mutation coverage api
 
 help:
@@ -50,6 +53,8 @@ help:
 	@echo 'make bench          measures recoveries, growth, backups, logs, and what 1,000 calm clusters cost. RUNS=3 sets how often, BACKUP_MIB=20'
 	@echo '                    how large a backup is, FLEET=100 how many clusters, 0 for none, and FLEET_NODES=5000 on how many nodes.'
 	@echo '                    CLUSTER=1 measures on a real Kubernetes. The table has the figures of both'
+	@echo 'make bench-rebuild  measures only rebuilds on our own cluster, beside BESIDE_RELEASE=20269f0, and prints where the time goes.'
+	@echo '                    GRACE_SECONDS=60 is the longer of two grace periods, REBUILD_MIB=1024 the size of the large cluster'
 	@echo 'make bench-fleet    measures only the 1,000 clusters: calm, and with hourly backups, for FLEET_SECONDS=60 each'
 	@echo 'make bench-log      measures only the continuous log: its cost, its losses, and the replay of LOG_REVISIONS=1000000'
 	@echo 'make smallest       starts each benchmark and hunt of the local world in its smallest form, as make test does'
@@ -104,6 +109,7 @@ demo: tools package
 	@if [ -t 1 ]; then DEMO_COLOUR=1; export DEMO_COLOUR; fi; $(on_a_cluster) $(DEMO)
 
 bench: tools package
+	@[ "$(RUNS)" = 0 ] || $(rebuilds)
 	@scripts/bench cluster $(on_a_cluster) $(CLUSTER_BENCH)
 	@scripts/bench
 else
@@ -118,6 +124,10 @@ bench: ready
 	@[ $(FLEET) = 0 ] || $(fleet)
 	@scripts/bench
 endif
+
+bench-rebuild: tools package
+	@$(rebuilds)
+	@scripts/bench
 
 bench-fleet: ready
 	@$(fleet)

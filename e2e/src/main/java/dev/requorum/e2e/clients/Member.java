@@ -20,12 +20,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
  * One member, which is asked once through etcd's own HTTP gateway. The client libraries of etcd
- * repeat requests, so that one of them may have two effects. Only for the local world.
+ * repeat requests, so that one of them may have two effects.
+ *
+ * @param address of its pod; empty text while it has none
  */
-public record Member(TestMember member) {
+public record Member(TestMember member, Supplier<String> address) {
+
+  /** In the local world. */
+  public Member(TestMember member) {
+    this(member, () -> member.local().address());
+  }
 
   /** After that a client no longer waits. */
   static final Duration PATIENCE = Duration.ofSeconds(1);
@@ -118,9 +126,12 @@ public record Member(TestMember member) {
   private Optional<JsonNode> post(String path, Map<String, ?> question, Duration limit)
       throws ConnectException {
     try {
+      String host = address.get();
+      if (host.isEmpty()) {
+        throw new ConnectException(member + " has no address");
+      }
       HttpRequest request =
-          HttpRequest.newBuilder(
-                  URI.create("http://" + member.local().address() + ":2379/v3/" + path))
+          HttpRequest.newBuilder(URI.create("http://" + host + ":2379/v3/" + path))
               .timeout(limit)
               .POST(HttpRequest.BodyPublishers.ofByteArray(JSON.writeValueAsBytes(question)))
               .build();
