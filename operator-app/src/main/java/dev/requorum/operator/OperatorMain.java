@@ -23,9 +23,12 @@ import org.slf4j.bridge.SLF4JBridgeHandler;
  */
 public final class OperatorMain {
 
-  private static final Logger LOG = LoggerFactory.getLogger(OperatorMain.class);
-
   private OperatorMain() {}
+
+  /** Not a constant: the commands of pods would each wait for logback to read its settings. */
+  private static Logger log() {
+    return LoggerFactory.getLogger(OperatorMain.class);
+  }
 
   /** Runs until it is stopped. Exits with 1 if it cannot start, and with 2 if it is misused. */
   public static void main(String[] arguments) throws InterruptedException {
@@ -72,17 +75,17 @@ public final class OperatorMain {
       var operator =
           new RequorumOperator(config, ApiClient.create(), listener, decorate, OperatorMain::halt);
       Runtime.getRuntime().addShutdownHook(new Thread(operator::close, "shutdown"));
-      LOG.info("started; /healthz, /readyz and /metrics on port {}", operator.httpPort());
+      log().info("started; /healthz, /readyz and /metrics on port {}", operator.httpPort());
       Thread.currentThread().join(); // for ever
     } catch (StartFailure e) {
-      LOG.error("cannot start: {}", e.getMessage());
+      log().error("cannot start: {}", e.getMessage());
       System.exit(1);
     }
   }
 
   /** Ends the process at once: a round under way must not act beside another leader. */
   private static void halt() {
-    LOG.error("the Lease is lost or no longer renewed: exiting at once");
+    log().error("the Lease is lost or no longer renewed: exiting at once");
     Runtime.getRuntime().halt(1);
   }
 }

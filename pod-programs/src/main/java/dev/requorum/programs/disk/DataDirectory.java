@@ -58,6 +58,20 @@ public final class DataDirectory {
         space(Files.exists(directory) ? directory : directory.resolve("..").normalize()));
   }
 
+  /**
+   * The WAL of a directory in which a quick reading finds no damage.
+   *
+   * @throws IOException if it finds some
+   */
+  static Wal wholeWal(Path directory) throws IOException {
+    DataDirectory data = new DataDirectory(directory, false);
+    data.compare();
+    if (!data.damage().isEmpty()) {
+      throw new IOException(data.damage());
+    }
+    return data.wal.orElseThrow(() -> new IOException("there is no WAL"));
+  }
+
   /** The last term of its member, and the index up to which its WAL is marked as committed. */
   public record HardState(long term, long commit) {}
 
@@ -165,9 +179,13 @@ public final class DataDirectory {
                         log.changesMembershipAfter(applied),
                         log.votersAt(log.last().index()))),
         whole,
-        Stream.of(walDamage.map("WAL: "::concat), databaseDamage.map("database: "::concat))
-            .flatMap(Optional::stream)
-            .collect(Collectors.joining("; ")),
+        damage(),
         space);
+  }
+
+  private String damage() {
+    return Stream.of(walDamage.map("WAL: "::concat), databaseDamage.map("database: "::concat))
+        .flatMap(Optional::stream)
+        .collect(Collectors.joining("; "));
   }
 }

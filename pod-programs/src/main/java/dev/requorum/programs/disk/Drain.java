@@ -15,9 +15,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Makes etcd apply the entries that only its log has. That is done on a copy, and only while no
@@ -27,6 +27,9 @@ import java.util.List;
 public final class Drain {
   private static final long ADD_VOTER = 0;
   private static final Duration POLL = Duration.ofMillis(50);
+
+  /** The file with the index that etcd has to reach. It saves another pass over the WAL. */
+  private static final String LAST_INDEX = "last-index";
 
   /** The first two pages, which name the last transaction, lie within so many bytes. */
   private static final int FIRST_PAGES = 2 << 16;
@@ -41,20 +44,21 @@ public final class Drain {
    * that, its log ends with a new voter that does not exist.
    */
   static void prepare(Path original, Path copy) throws IOException {
-    MemberId member = whole(original).owner().orElseThrow().member();
-    copy(original.resolve("member"), copy.resolve("member"));
+    Wal wal = DataDirectory.wholeWal(original);
+    MemberId member = wal.owner().orElseThrow().member();
+    copy(wal, original.resolve("member"), copy.resolve("member"));
+    Files.writeString(copy.resolve(LAST_INDEX), Long.toString(wal.last().index() + 1));
     long absent = (member.bits() >>> 1 ^ 0x5eed) | 1;
     String description = "{\"id\":%d,\"peerURLs\":[\"http://127.0.0.1:1\"]}".formatted(absent);
-    wal(copy)
-        .commitAll(
-            Wal.CHANGE_OF_MEMBERSHIP,
-            List.of(Message.encode(List.of(1L, ADD_VOTER, absent), description.getBytes(UTF_8))));
+    wal.commitAll(
+        Wal.CHANGE_OF_MEMBERSHIP,
+        List.of(Message.encode(List.of(1L, ADD_VOTER, absent), description.getBytes(UTF_8))));
   }
 
   /** Waits until the etcd that runs on the copy has applied its log, and copies the database. */
   static void finish(Path copy, Path result, Duration patience) throws IOException {
     Path database = copy.resolve("member/snap/db");
-    long last = wal(copy).last().index();
+    long last = Long.parseLong(Files.readString(copy.resolve(LAST_INDEX)));
     Duration limit = patience.multipliedBy(1 + (Files.size(database) >> 30));
     Stopwatch unchanged = Stopwatch.createStarted();
     long applied = 0;
@@ -98,47 +102,40 @@ public final class Drain {
 
   /** Checks that {@code --force-new-cluster} can take the whole log of this directory. */
   public static void mustBeCommittable(Path original) throws IOException {
-    if (whole(original).log().orElseThrow().changesMembership()) {
+    if (DataDirectory.wholeWal(original).changesMembershipAfter(applied(original))) {
       throw new IOException("the end of the log changes the membership");
     }
   }
 
   /** Marks the whole log as committed, so that {@code --force-new-cluster} drops nothing of it. */
   public static void commit(Path copy) throws IOException {
-    wal(copy).commitAll(Wal.CHANGE_OF_MEMBERSHIP, List.of());
-  }
-
-  private static DiskContent whole(Path directory) throws IOException {
-    DiskContent content = DataDirectory.read(directory, false);
-    if (content.state() != DiskContent.State.WHOLE) {
-      throw new IOException(content.damage().isEmpty() ? "there is no log" : content.damage());
-    }
-    return content;
-  }
-
-  private static Wal wal(Path directory) throws IOException {
-    return Wal.read(directory.resolve("member"))
-        .orElseThrow(() -> new IOException("there is no log"));
+    Wal.read(copy.resolve("member"))
+        .orElseThrow(() -> new IOException("there is no WAL"))
+        .commitAll(Wal.CHANGE_OF_MEMBERSHIP, List.of());
   }
 
   /**
    * With the second copy of the database, it takes at most half of the free space: a node whose
    * disk fills up evicts its pods.
    */
-  private static void copy(Path from, Path to) throws IOException {
-    List<Path> files = new ArrayList<>(Wal.files(from));
-    MoreFiles.listFiles(from.resolve("snap")).stream()
-        .filter(file -> file.getFileName().toString().matches("db|.*\\.snap(\\.db)?"))
-        .forEach(files::add);
+  private static void copy(Wal wal, Path from, Path to) throws IOException {
+    List<Path> walFiles = wal.neededFiles(from);
+    List<Path> files =
+        MoreFiles.listFiles(from.resolve("snap")).stream()
+            .filter(file -> file.getFileName().toString().matches("db|.*\\.snap(\\.db)?"))
+            .toList();
     long bytes =
         Files.size(from.resolve("snap/db"))
-            + files.stream().mapToLong(file -> file.toFile().length()).sum();
+            + Stream.concat(walFiles.stream(), files.stream())
+                .mapToLong(file -> file.toFile().length())
+                .sum();
     DiskContent.Space space = DataDirectory.space(Files.createDirectories(to));
     if (space.hasLessThan(2 * bytes)) {
       throw new IOException(
           "draining takes %d MiB, and the node has %d MiB free"
               .formatted(bytes >> 20, space.free() >> 20));
     }
+    wal.continueIn(to, walFiles);
     for (Path file : files) {
       Path target = to.resolve(from.relativize(file));
       MoreFiles.createParentDirectories(target);

@@ -1,6 +1,7 @@
 package dev.requorum.programs.disk;
 
 import com.google.common.collect.Streams;
+import com.google.common.io.MoreFiles;
 import dev.requorum.ports.disk.DiskContent;
 import dev.requorum.ports.disk.LogPosition;
 import dev.requorum.ports.etcd.ClusterId;
@@ -78,8 +79,7 @@ final class Wal {
       return Optional.empty();
     }
     Wal wal = new Wal();
-    wal.reachesBackTo =
-        Long.parseLong(NAME.matcher(files.get(0).getFileName().toString()).replaceFirst("$1"), 16);
+    wal.reachesBackTo = firstIndex(files.get(0));
     try {
       wal.end = Optional.of(WalRecords.read(files, wal::accept));
       wal.damage = wal.contradiction();
@@ -88,6 +88,21 @@ final class Wal {
     }
     wal.snapshotFiles = SnapshotFile.readAll(member.resolve("snap"));
     return Optional.of(wal);
+  }
+
+  private static long firstIndex(Path file) {
+    return Long.parseLong(NAME.matcher(file.getFileName().toString()).replaceFirst("$1"), 16);
+  }
+
+  /** Leaves out the files before the last snapshot. etcd keeps some, but does not need them. */
+  List<Path> neededFiles(Path member) throws IOException {
+    List<Path> files = files(member);
+    long start = Math.min(start(true), start(false));
+    int first = files.size() - 1;
+    while (first > 0 && firstIndex(files.get(first)) > start) {
+      first--;
+    }
+    return files.subList(first, files.size());
   }
 
   private Optional<String> contradiction() {
@@ -223,6 +238,25 @@ final class Wal {
   /** The index up to which its entries are marked as committed. */
   long commit() {
     return commit;
+  }
+
+  /** Copies a whole WAL into another member's directory. Later entries are added to that copy. */
+  void continueIn(Path member, List<Path> files) throws IOException {
+    WalRecords.End at = end.orElseThrow();
+    Path directory = Files.createDirectories(member.resolve("wal"));
+    for (Path file : files) {
+      Path copy = directory.resolve(file.getFileName());
+      if (file.equals(at.file())) {
+        // etcd allocates 64 MB in advance
+        MoreFiles.asByteSource(file).slice(0, at.offset()).copyTo(MoreFiles.asByteSink(copy));
+      } else {
+        Files.copy(file, copy);
+      }
+    }
+    end =
+        Optional.of(
+            new WalRecords.End(
+                directory.resolve(at.file().getFileName()), at.offset(), at.checksum()));
   }
 
   /** Adds entries of this type to a whole WAL, and marks all entries as committed. */

@@ -79,9 +79,10 @@ final class WalRecords {
         throw new NotUnderstood(
             "%s has a record of %d bytes".formatted(file.getFileName(), length));
       }
-      byte[] bytes = cutOff ? new byte[0] : in.readNBytes((int) padded);
-      if (bytes.length < padded || !accept(ByteBuffer.wrap(bytes, 0, (int) length))) {
-        if (isLast && (bytes.length < padded || hasEmptySector(bytes))) {
+      byte[] bytes = new byte[cutOff ? 0 : (int) padded];
+      boolean incomplete = in.readNBytes(bytes, 0, bytes.length) < padded;
+      if (incomplete || !accept(ByteBuffer.wrap(bytes, 0, (int) length))) {
+        if (isLast && (incomplete || hasEmptySector(bytes))) {
           return;
         }
         throw new DamagedFile("%s is wrong from byte %d on".formatted(file.getFileName(), offset));

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.requorum.ports.disk.DiskContent;
 import dev.requorum.ports.task.TaskCommands;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -12,12 +13,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("D05")
@@ -63,6 +66,28 @@ class DrainTest {
         .isEqualTo(Samples.REVISION + Samples.UNCONFIRMED_WRITES);
     assertThat(Samples.database(original)).hasBinaryContent(database);
     assertThat(Samples.wal(original)).hasBinaryContent(wal);
+  }
+
+  @ParameterizedTest(name = "etcd {0}")
+  @MethodSource("dev.requorum.programs.disk.Samples#installed")
+  @DisplayName("copies only the WAL files from the last snapshot on, and still applies each write")
+  void skipsOldFiles(String version) throws IOException {
+    Path original = LivedIn.busy(version, directory, new Random(1)).directory();
+    Samples.beginNextWalFile(original);
+    DiskContent before = DataDirectory.read(original, false);
+    Path copy = directory.resolve(LivedIn.NAME);
+    Path drained = directory.resolve("db");
+
+    Drain.prepare(original, copy);
+
+    assertThat(Wal.files(original.resolve("member"))).hasSize(4);
+    assertThat(Wal.files(copy.resolve("member"))).hasSize(2);
+    EtcdProcess etcd = new EtcdProcess(version, copy);
+    try (etcd) {
+      Drain.finish(copy, drained, Drain.PATIENCE);
+    }
+    assertThat(StoredDatabase.readFile(drained, true).orElseThrow().content().revision())
+        .isEqualTo(before.highestRevision().orElseThrow());
   }
 
   @Test

@@ -58,7 +58,7 @@ record LivedIn(Kind kind, Path directory, List<Path> earlier) {
     return List.of(young, restored, busy, new LivedIn(Kind.PURGED, purged, busy.earlier));
   }
 
-  private static LivedIn busy(String version, Path parent, Random random) throws IOException {
+  static LivedIn busy(String version, Path parent, Random random) throws IOException {
     LivedIn busy = empty(Kind.BUSY, parent);
     for (int life = 0; life < 3; life++) {
       try (EtcdProcess etcd = busy.start(version, "--snapshot-count=12")) {
