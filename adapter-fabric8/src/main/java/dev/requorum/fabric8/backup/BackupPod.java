@@ -2,6 +2,7 @@ package dev.requorum.fabric8.backup;
 
 import dev.requorum.fabric8.objects.EtcdContainer;
 import dev.requorum.fabric8.spec.BackupPlaces;
+import dev.requorum.fabric8.task.Task;
 import dev.requorum.fabric8.task.TaskJson;
 import dev.requorum.fabric8.task.TaskPod;
 import dev.requorum.ports.ClusterRef;
@@ -15,14 +16,14 @@ import dev.requorum.ports.task.TaskCommands;
 import dev.requorum.ports.task.TaskPaths;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
-import io.fabric8.kubernetes.api.model.ObjectMeta;
-import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Builds the pod that makes a backup. It saves a snapshot, compares it with the members, restores
@@ -74,25 +75,14 @@ record BackupPod(ClusterRef cluster, String image, BackupPodSettings settings, B
   /** Kubernetes takes annotations of 256 KB. */
   private static final int MOST_REQUESTS = 5000;
 
-  static String name(ClusterRef cluster) {
-    return cluster.name() + "-backup";
-  }
-
-  ObjectMeta metadata() {
-    var metadata =
-        new ObjectMetaBuilder()
-            .withNamespace(cluster.namespace())
-            .withName(name(cluster))
-            .withLabels(TaskPod.labels("backup", cluster.name()))
-            .withOwnerReferences(settings.owner())
-            .addToAnnotations(PLACE, order.place().access());
-
-    settings.files().keySecret().ifPresent(name -> metadata.addToAnnotations(KEY_SECRET, name));
+  Map<String, String> annotations() {
+    Map<String, String> annotations = new TreeMap<>(Map.of(PLACE, order.place().access()));
+    settings.files().keySecret().ifPresent(name -> annotations.put(KEY_SECRET, name));
     if (!order.requests().isEmpty()) {
-      metadata.addToAnnotations(
+      annotations.put(
           REQUESTS, String.join(",", order.requests().stream().limit(MOST_REQUESTS).toList()));
     }
-    return metadata.build();
+    return annotations;
   }
 
   /**
@@ -100,7 +90,7 @@ record BackupPod(ClusterRef cluster, String image, BackupPodSettings settings, B
    *     StatefulSet yet
    */
   PodSpec spec(Pod member) {
-    TaskPod pod = new TaskPod(member.getSpec());
+    TaskPod pod = Task.BACKUP.draft(member.getSpec());
     VolumeMount scratch = pod.scratch(TaskPaths.SCRATCH);
     var from = new SaveOrder(cluster, order.voters(), order.sources());
     ContainerBuilder save =
@@ -117,13 +107,12 @@ record BackupPod(ClusterRef cluster, String image, BackupPodSettings settings, B
       save.addToEnv(FULL_COMPILER);
     }
     if (isOverTls() || settings.token().get().isPresent()) {
-      var identity = ClientSecret.mount(pod, name(cluster), order.at());
+      var identity = ClientSecret.mount(pod, Task.BACKUP.podName(cluster.name()), order.at());
       save.addToVolumeMounts(identity);
       store.addToVolumeMounts(identity);
     }
     return pod.spec()
         .withActiveDeadlineSeconds(order.limit().toSeconds())
-        .withNodeSelector(member.getSpec().getNodeSelector())
         .withAffinity(settings.affinity().orElse(null))
         .withInitContainers(save.build(), restore.build(), etcd.build())
         .withContainers(store.addToVolumeMounts(scratch).build())

@@ -2,6 +2,7 @@ package dev.requorum.fabric8.backup;
 
 import dev.requorum.fabric8.objects.ApiServer;
 import dev.requorum.fabric8.objects.ClusterReader;
+import dev.requorum.fabric8.task.Task;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Outcome;
 import dev.requorum.ports.PortFailure;
@@ -45,7 +46,7 @@ public final class Fabric8BackupPods implements BackupPods {
   }
 
   private OwnedPod owned(ClusterRef cluster) {
-    return new OwnedPod(api, cluster.namespace(), BackupPod.name(cluster));
+    return new OwnedPod(api, cluster, Task.BACKUP);
   }
 
   @Override
@@ -66,7 +67,7 @@ public final class Fabric8BackupPods implements BackupPods {
     PodSpec spec =
         new ScratchSpace(api, cluster, asked.scratch(), asked.metadata())
             .provide(draft.spec(member), needed);
-    return owned(cluster).create(draft.metadata(), spec, asked);
+    return owned(cluster).create(draft.annotations(), spec, asked);
   }
 
   @Override

@@ -8,6 +8,7 @@ import dev.requorum.fabric8.objects.ApiServer;
 import dev.requorum.fabric8.objects.Causes;
 import dev.requorum.fabric8.objects.ClusterReader;
 import dev.requorum.fabric8.objects.Pods;
+import dev.requorum.fabric8.task.Task;
 import dev.requorum.fabric8.task.TaskJson;
 import dev.requorum.fabric8.task.TaskPod;
 import dev.requorum.fabric8.task.TaskResult;
@@ -26,8 +27,6 @@ import dev.requorum.ports.task.TaskCommands;
 import dev.requorum.ports.task.TaskPaths;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
-import io.fabric8.kubernetes.api.model.ObjectMeta;
-import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -85,11 +84,7 @@ public final class Fabric8LogPods implements LogPods {
 
   /** Those of its pod. */
   public static Map<String, String> labels(ClusterRef cluster) {
-    return TaskPod.labels("log", cluster.name());
-  }
-
-  private static String name(ClusterRef cluster) {
-    return cluster.name() + "-log";
+    return Task.LOG.labels(cluster);
   }
 
   @Override
@@ -98,7 +93,7 @@ public final class Fabric8LogPods implements LogPods {
   }
 
   private OwnedPod owned(ClusterRef cluster) {
-    return new OwnedPod(api, cluster.namespace(), name(cluster));
+    return new OwnedPod(api, cluster, Task.LOG);
   }
 
   private LogPod view(ClusterRef cluster, Pod pod) {
@@ -180,26 +175,19 @@ public final class Fabric8LogPods implements LogPods {
     Pod member =
         api.find(Pod.class, cluster.namespace(), first)
             .orElseThrow(() -> new PortFailure("store the log", first + " has no pod"));
-    ObjectMeta metadata =
-        new ObjectMetaBuilder()
-            .withNamespace(cluster.namespace())
-            .withName(name(cluster))
-            .withLabels(labels(cluster))
-            .withOwnerReferences(settings.owner())
-            .withAnnotations(
-                Map.of(
-                    TIMELINE,
-                    order.timeline(),
-                    MEMBERS,
-                    String.join(",", order.members().keySet()),
-                    MADE_FOR,
-                    hash()))
-            .build();
-    return owned(cluster).create(metadata, spec(cluster, order, member.getSpec()), settings);
+    Map<String, String> annotations =
+        Map.of(
+            TIMELINE,
+            order.timeline(),
+            MEMBERS,
+            String.join(",", order.members().keySet()),
+            MADE_FOR,
+            hash());
+    return owned(cluster).create(annotations, spec(cluster, order, member.getSpec()), settings);
   }
 
   private PodSpec spec(ClusterRef cluster, LogOrder order, PodSpec member) {
-    TaskPod pod = new TaskPod(member);
+    TaskPod pod = Task.LOG.draft(member);
     BucketAccess bucket = new BucketAccess(settings.destination());
     var key = BackupFiles.mounted(settings.files().keySecret().stream().toList());
     var ship =
@@ -218,11 +206,9 @@ public final class Fabric8LogPods implements LogPods {
     BackupFiles.mount(key, pod, container);
     container.removeFromEnv(BackupPod.FULL_COMPILER).addAllToEnv(LITTLE_MEMORY);
     if (!settings.clientFiles().isEmpty()) {
-      container.addToVolumeMounts(ClientSecret.mount(pod, name(cluster), order.at()));
+      container.addToVolumeMounts(ClientSecret.mount(pod, owned(cluster).name(), order.at()));
     }
     return pod.spec()
-        .withNodeSelector(member.getNodeSelector())
-        .withPriorityClassName(member.getPriorityClassName())
         .withAffinity(settings.affinity().orElse(null))
         .withContainers(container.build())
         .build();

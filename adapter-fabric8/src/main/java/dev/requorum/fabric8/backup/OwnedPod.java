@@ -2,24 +2,26 @@ package dev.requorum.fabric8.backup;
 
 import dev.requorum.fabric8.objects.ApiServer;
 import dev.requorum.fabric8.objects.Owners;
+import dev.requorum.fabric8.task.Task;
+import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Outcome;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.PortRefusal;
-import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodSpec;
+import java.util.Map;
 import java.util.Optional;
 
 /** The one pod of a cluster that makes its backup, stores its log, or checks a restore. */
-record OwnedPod(ApiServer api, String namespace, String name) {
+record OwnedPod(ApiServer api, ClusterRef cluster, Task kind) {
   /**
    * @param purpose for the message, such as "make a backup"
    * @throws PortFailure if the pod of that name has another owner
    */
   Optional<Pod> find(OwnerReference owner, String purpose) {
-    Optional<Pod> pod = api.find(Pod.class, namespace, name);
+    Optional<Pod> pod = api.find(Pod.class, cluster.namespace(), name());
     if (pod.isPresent() && !Owners.isControlledBy(owner.getUid(), pod.get())) {
       throw new PortFailure(purpose, Owners.nameTaken(pod.get(), owner.getKind()));
     }
@@ -30,9 +32,9 @@ record OwnedPod(ApiServer api, String namespace, String name) {
    * Creates it with the owner's labels and annotations, and then its {@link ClientSecret} if it
    * mounts one.
    */
-  Outcome create(ObjectMeta metadata, PodSpec spec, BackupPodSettings settings) {
-    settings.metadata().addTo(metadata, spec);
-    Pod pod = new PodBuilder().withMetadata(metadata).withSpec(spec).build();
+  Outcome create(Map<String, String> annotations, PodSpec spec, BackupPodSettings settings) {
+    Pod pod = kind.pod(cluster, settings.owner(), annotations, spec).build();
+    settings.metadata().addTo(pod.getMetadata(), pod.getSpec());
     try {
       ClientSecret.create(
           api,
@@ -44,13 +46,17 @@ record OwnedPod(ApiServer api, String namespace, String name) {
     }
   }
 
+  String name() {
+    return kind.podName(cluster.name());
+  }
+
   /** Removes it at once, if it has this uid. */
   void discard(String uid) {
     api.delete(
         new PodBuilder()
             .withNewMetadata()
-            .withNamespace(namespace)
-            .withName(name)
+            .withNamespace(cluster.namespace())
+            .withName(name())
             .withUid(uid)
             .endMetadata()
             .build(),

@@ -2,6 +2,7 @@ package dev.requorum.fabric8.backup;
 
 import dev.requorum.fabric8.objects.ApiServer;
 import dev.requorum.fabric8.objects.ClusterReader;
+import dev.requorum.fabric8.task.Task;
 import dev.requorum.fabric8.task.TaskPod;
 import dev.requorum.fabric8.task.TaskResult;
 import dev.requorum.ports.ClusterRef;
@@ -16,14 +17,13 @@ import dev.requorum.ports.task.Moment;
 import dev.requorum.ports.task.TaskPaths;
 import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.AffinityBuilder;
-import io.fabric8.kubernetes.api.model.ObjectMeta;
-import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -92,7 +92,7 @@ public record RestoreCheckPod(
     if (members == null) {
       return Outcome.refused("StatefulSet %s does not exist".formatted(cluster));
     }
-    TaskPod task = new TaskPod(members.getSpec().getTemplate().getSpec());
+    TaskPod task = Task.RESTORE_CHECK.draft(members.getSpec().getTemplate().getSpec());
     PodSpec opening =
         task.spec()
             .withContainers(
@@ -103,15 +103,7 @@ public record RestoreCheckPod(
             .withAffinity(beside(members))
             .build();
     PodSpec spec = new MomentFetch(api, image, cluster, settings, backups).of(moment, opening);
-    ObjectMeta metadata =
-        new ObjectMetaBuilder()
-            .withNamespace(cluster.namespace())
-            .withName(name())
-            .withLabels(TaskPod.labels("restore-check", cluster.name()))
-            .addToAnnotations(REQUEST, request.id())
-            .withOwnerReferences(settings.owner())
-            .build();
-    return owned().create(metadata, spec, settings);
+    return owned().create(Map.of(REQUEST, request.id()), spec, settings);
   }
 
   /** The restore needs a node that can mount both a member's claim and a claim with backups. */
@@ -136,10 +128,6 @@ public record RestoreCheckPod(
   }
 
   private OwnedPod owned() {
-    return new OwnedPod(api, cluster.namespace(), name());
-  }
-
-  private String name() {
-    return cluster.name() + "-restore-check";
+    return new OwnedPod(api, cluster, Task.RESTORE_CHECK);
   }
 }

@@ -2,8 +2,8 @@ package dev.requorum.fabric8.task;
 
 import dev.requorum.fabric8.objects.ClusterReader;
 import dev.requorum.fabric8.objects.EtcdContainer;
+import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.PortFailure;
-import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
@@ -11,7 +11,7 @@ import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
-import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -23,6 +23,7 @@ final class MemberVolumePod {
 
   final TaskPod task;
   final Container etcd;
+  private final Task kind;
   private final StatefulSet set;
   private final String member;
   private final VolumeMount data;
@@ -30,13 +31,13 @@ final class MemberVolumePod {
   /**
    * @throws PortFailure if etcd does not mount the volume with its data in the template
    */
-  MemberVolumePod(StatefulSet set, String member) {
+  MemberVolumePod(Task kind, StatefulSet set, String member) {
+    this.kind = kind;
     this.set = set;
     this.member = member;
     etcd = EtcdContainer.of(set).container();
     data = dataMount(etcd);
-    task = TaskPod.copyOf(set.getSpec().getTemplate().getSpec());
-    task.spec().withInitContainers(List.of()).withVolumes(List.of());
+    task = kind.draft(set.getSpec().getTemplate().getSpec());
     task.claim(data.getName(), ClusterReader.claimName(member), data.getMountPath());
   }
 
@@ -58,26 +59,10 @@ final class MemberVolumePod {
     return container.addToVolumeMounts(readOnly ? data.edit().withReadOnly(true).build() : data);
   }
 
-  /** An affinity to other pods could keep it from the member's node. */
-  PodBuilder pod(String name, Container main) {
+  PodBuilder pod(ClusterRef cluster, Map<String, String> annotations, Container main) {
     var of = set.getMetadata();
-    Affinity asked = set.getSpec().getTemplate().getSpec().getAffinity();
-    var toNodes = asked == null ? null : asked.getNodeAffinity();
-    return new PodBuilder()
-        .withNewMetadata()
-        .withName(name)
-        .withNamespace(of.getNamespace())
-        .withOwnerReferences(
-            new OwnerReference("apps/v1", null, null, "StatefulSet", of.getName(), of.getUid()))
-        .endMetadata()
-        .withSpec(
-            task.spec()
-                .withContainers(main)
-                .withAffinity(toNodes == null ? null : new Affinity(toNodes, null, null))
-                .withNodeName(null)
-                .withHostname(null)
-                .withSubdomain(null)
-                .build());
+    var owner = new OwnerReference("apps/v1", null, null, "StatefulSet", of.getName(), of.getUid());
+    return kind.pod(cluster, owner, annotations, task.spec().withContainers(main).build());
   }
 
   private static VolumeMount dataMount(Container etcd) {

@@ -21,11 +21,11 @@ public record ReadingPod(ClusterRef cluster, StatefulSet set, ReadOrder order) {
   private static final String STAMP = "operator.etcd.io/reading";
 
   public static Map<String, String> labels(ClusterRef cluster) {
-    return TaskPod.labels("disk", cluster.name());
+    return Task.READING.labels(cluster);
   }
 
   public static String name(String member, String stamp) {
-    return member + "-disk-" + stamp;
+    return Task.READING.podName(member) + "-" + stamp;
   }
 
   /** Empty if the pod is no such pod. */
@@ -62,19 +62,18 @@ public record ReadingPod(ClusterRef cluster, StatefulSet set, ReadOrder order) {
    *     template
    */
   public Pod build(String operatorImage) {
-    MemberVolumePod pod = new MemberVolumePod(set, order.member());
+    MemberVolumePod pod = new MemberVolumePod(Task.READING, set, order.member());
     List<String> command =
         List.of(
             TaskCommands.READ_DISK,
             pod.path(order.directory()),
             order.thorough() ? "thorough" : "quick");
-    pod.task.spec().withTopologySpreadConstraints(List.of());
     return pod.pod(
-            name(order.member(), order.stamp()),
+            cluster,
+            Map.of(MEMBER, order.member(), STAMP, order.stamp()),
             pod.withData(pod.task.operator(operatorImage, command), true).build())
         .editMetadata()
-        .addToLabels(labels(cluster))
-        .addToAnnotations(Map.of(MEMBER, order.member(), STAMP, order.stamp()))
+        .withName(name(order.member(), order.stamp()))
         .endMetadata()
         .editSpec()
         .withNodeName(order.node().orElse(null))

@@ -38,7 +38,7 @@ public record RestorePod(ClusterRef cluster, StatefulSet set, RestoreOrder order
   private static final Duration DRAIN_LIMIT = Duration.ofMinutes(10);
 
   public static String name(ClusterRef cluster) {
-    return cluster.name() + "-restore";
+    return Task.RESTORE.podName(cluster.name());
   }
 
   /** Whether a pod keeps the entries that only the member's log has. */
@@ -54,7 +54,8 @@ public record RestorePod(ClusterRef cluster, StatefulSet set, RestoreOrder order
 
   /** Where the pod finds the member's own database. */
   public String database() {
-    return new MemberVolumePod(set, order.survivor()).path(order.from()) + "/member/snap/db";
+    return new MemberVolumePod(Task.RESTORE, set, order.survivor()).path(order.from())
+        + "/member/snap/db";
   }
 
   /**
@@ -75,16 +76,21 @@ public record RestorePod(ClusterRef cluster, StatefulSet set, RestoreOrder order
    * @throws PortFailure if etcd does not mount the volume with its data in the template
    */
   public Pod build(String operatorImage) {
-    MemberVolumePod pod = new MemberVolumePod(set, order.survivor());
+    return build(Task.RESTORE, operatorImage);
+  }
+
+  /** The same as a pod of this kind. */
+  public Pod build(Task kind, String operatorImage) {
+    MemberVolumePod pod = new MemberVolumePod(kind, set, order.survivor());
     ContainerBuilder work =
         order.newCluster().isPresent()
             ? restoring(pod, operatorImage)
             : copying(pod, operatorImage);
-    return pod.pod(name(cluster), pod.withData(work, false).withName(CONTAINER).build())
+    return pod.pod(
+            cluster,
+            Map.of(INTO, order.directory()),
+            pod.withData(work, false).withName(CONTAINER).build())
         .editMetadata()
-        .addToLabels("app.kubernetes.io/name", "etcd-restore")
-        .addToLabels(LABEL, cluster.name())
-        .addToAnnotations(INTO, order.directory())
         .addToAnnotations(order.drains() ? Map.of(DRAINS, "true") : Map.of())
         .endMetadata()
         .build();

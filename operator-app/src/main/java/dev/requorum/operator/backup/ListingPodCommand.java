@@ -1,6 +1,7 @@
 package dev.requorum.operator.backup;
 
 import dev.requorum.fabric8.backup.BucketAccess;
+import dev.requorum.fabric8.task.Task;
 import dev.requorum.fabric8.task.TaskJson;
 import dev.requorum.fabric8.task.TaskPod;
 import dev.requorum.operator.api.EtcdCluster;
@@ -9,13 +10,13 @@ import dev.requorum.operator.objects.PodDefaults;
 import dev.requorum.operator.spec.TaskPodsAsked;
 import dev.requorum.ports.task.TaskCommands;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -65,24 +66,24 @@ public final class ListingPodCommand {
             .withSchedulerName(asked.schedulerName)
             .withServiceAccountName(asked.serviceAccountName)
             .withTolerations(asked.tolerations)
+            .withNodeSelector(asked.nodeSelector)
             .withImagePullSecrets(asked.imagePullSecrets);
     members.addNewContainer().withSecurityContext(PodDefaults.containerSecurity()).endContainer();
-    TaskPod pod = new TaskPod(members.build());
+    TaskPod pod = Task.LISTING.draft(members.build());
     BucketAccess bucket =
         new BucketAccess(ManifestBackups.of(cluster).orElseThrow().asked().destination());
     String from = TaskJson.write(bucket.destination());
     var list =
         bucket.container(
             pod, image, TaskCommands.LIST_BACKUPS, from, cluster.namespace(), cluster.name());
-    pod.spec().withActiveDeadlineSeconds(LIMIT_SECONDS).withNodeSelector(asked.nodeSelector);
+    pod.spec().withActiveDeadlineSeconds(LIMIT_SECONDS).withContainers(list.build());
     Pod listing =
-        new PodBuilder()
-            .withNewMetadata()
-            .withNamespace(cluster.namespace())
-            .withGenerateName(cluster.name() + "-backups-")
-            .withOwnerReferences(Ownership.dependence(cluster))
+        Task.LISTING
+            .pod(cluster.ref(), Ownership.dependence(cluster), Map.of(), pod.spec().build())
+            .editMetadata()
+            .withName(null)
+            .withGenerateName(Task.LISTING.podName(cluster.name()) + "-")
             .endMetadata()
-            .withSpec(pod.spec().withContainers(list.build()).build())
             .build();
     TaskPodsAsked.by(cluster).metadata().addTo(listing.getMetadata(), listing.getSpec());
     return listing;

@@ -8,6 +8,7 @@ import dev.requorum.fabric8.objects.ClaimAnnotations;
 import dev.requorum.fabric8.objects.Owners;
 import dev.requorum.fabric8.task.RestorePod;
 import dev.requorum.fabric8.task.SessionEnd;
+import dev.requorum.fabric8.task.Task;
 import dev.requorum.fabric8.task.TaskPod;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.api.EtcdClusterSpec;
@@ -44,7 +45,7 @@ record BootstrapPod(
   private static final String MADE_FOR = "operator.etcd.io/bootstrap-hash";
 
   static String name(EtcdCluster cluster) {
-    return cluster.name() + "-bootstrap";
+    return Task.BOOTSTRAP.podName(cluster.name());
   }
 
   /** Whether an operator made it that did not reserve the claim, nor note the manifest. */
@@ -76,8 +77,7 @@ record BootstrapPod(
     RestoreOrder order = order(claim);
     StatefulSet members =
         EtcdStatefulSet.create(request, new OrdinalWindow(0, 0), Serving.PLAIN_TEXT);
-    Pod pod = new RestorePod(cluster.ref(), members, order).build(image.name());
-    pod.getMetadata().setName(name(cluster));
+    Pod pod = new RestorePod(cluster.ref(), members, order).build(Task.BOOTSTRAP, image.name());
     pod.getMetadata().setOwnerReferences(List.of(Owners.controlledBy(cluster)));
     pod.getMetadata().getAnnotations().put(MADE_FOR, hash(cluster.getSpec()));
     ClaimRoom room =

@@ -7,8 +7,9 @@ import dev.requorum.core.bootstrap.DataCheck;
 import dev.requorum.core.bootstrap.FormerCluster;
 import dev.requorum.core.bootstrap.OldClaim;
 import dev.requorum.fabric8.objects.ClaimAnnotations;
+import dev.requorum.fabric8.objects.Owners;
+import dev.requorum.fabric8.task.Task;
 import dev.requorum.fabric8.task.TaskJson;
-import dev.requorum.fabric8.task.TaskPod;
 import dev.requorum.fabric8.task.TaskResult;
 import dev.requorum.operator.objects.Ensured.Refusal;
 import dev.requorum.operator.spec.ClusterRequest;
@@ -22,7 +23,6 @@ import dev.requorum.ports.task.DirectoryNames;
 import dev.requorum.ports.task.TaskCommands;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import java.io.IOException;
@@ -189,24 +189,27 @@ record FormerData(ClusterApi api, Map<Integer, PersistentVolumeClaim> claims) {
   private Pod pod(int ordinal, PodSpec members, String image) {
     ClusterRef cluster = api.cluster().ref();
     String member = cluster.memberName(ordinal);
-    Map<String, String> labels = TaskPod.labels(TaskCommands.CHECK_DATA, cluster.name());
+
     String data = directory().orElse(DirectoryNames.TOP);
     var command =
         List.of(
             TaskCommands.CHECK_DATA, EtcdPod.DATA_DIR, data, cluster.namespace(), cluster.name());
     PodSpec spec =
-        new TaskPod(members)
+        Task.DATA_CHECK
+            .draft(members)
             .onClaim(image, member, EtcdPod.DATA_DIR, command)
-            .withNodeSelector(members.getNodeSelector())
-            .withAffinity(PodDefaults.affinity(labels))
+            .editOrNewAffinity()
+            .withPodAntiAffinity(
+                PodDefaults.affinity(Task.DATA_CHECK.labels(cluster)).getPodAntiAffinity())
+            .endAffinity()
             .build();
     VolumeMount wholeVolume = spec.getContainers().get(0).getVolumeMounts().get(0);
     wholeVolume.setSubPath(null);
     wholeVolume.setReadOnly(true);
-    spec.getAffinity().setNodeAffinity(members.getAffinity().getNodeAffinity());
-    var metadata = Ownership.metadata(api.cluster(), member + "-" + TaskCommands.CHECK_DATA);
-    metadata.setLabels(labels);
-    TaskPodsAsked.by(api.cluster()).metadata().addTo(metadata, spec);
-    return new PodBuilder().withMetadata(metadata).withSpec(spec).build();
+    Pod pod =
+        Task.DATA_CHECK.pod(cluster, Owners.controlledBy(api.cluster()), Map.of(), spec).build();
+    pod.getMetadata().setName(Task.DATA_CHECK.podName(member));
+    TaskPodsAsked.by(api.cluster()).metadata().addTo(pod.getMetadata(), spec);
+    return pod;
   }
 }

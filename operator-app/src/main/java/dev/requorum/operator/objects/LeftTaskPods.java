@@ -2,8 +2,8 @@ package dev.requorum.operator.objects;
 
 import com.google.common.collect.Maps;
 import dev.requorum.fabric8.Fabric8Restoration;
+import dev.requorum.fabric8.task.Task;
 import dev.requorum.fabric8.task.TaskPod;
-import dev.requorum.ports.task.TaskCommands;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.LabelSelectorRequirement;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -18,7 +18,9 @@ import java.util.stream.Stream;
 record LeftTaskPods(ClusterApi api) {
 
   private static final List<String> TASKS =
-      List.of("backup", "log", "restore-check", "disk", TaskCommands.CHECK_DATA);
+      Stream.of(Task.BACKUP, Task.LOG, Task.RESTORE_CHECK, Task.READING, Task.DATA_CHECK)
+          .map(Task::component)
+          .toList();
 
   private static final String COMPONENT = "app.kubernetes.io/component";
 
@@ -41,7 +43,7 @@ record LeftTaskPods(ClusterApi api) {
 
   private boolean readsFormerData(Pod pod) {
     return Ownership.isOwned(api.cluster(), pod)
-        && TaskCommands.CHECK_DATA.equals(pod.getMetadata().getLabels().get(COMPONENT));
+        && Task.DATA_CHECK.component().equals(pod.getMetadata().getLabels().get(COMPONENT));
   }
 
   private boolean isLeft(Pod pod) {

@@ -7,7 +7,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.requorum.fabric8.backup.Fabric8LogPods;
 import dev.requorum.fabric8.task.RestorePod;
-import dev.requorum.fabric8.task.TaskPod;
+import dev.requorum.fabric8.task.Task;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.api.NetworkPolicySpec;
 import io.fabric8.kubernetes.api.model.IntOrString;
@@ -50,7 +50,7 @@ record MemberNetworkPolicy(EtcdCluster cluster) {
             selector(Map.of("kubernetes.io/metadata.name", operatorNamespace)),
             selector(OPERATOR));
     var members = pods(Ownership.selector(cluster));
-    var backup = pods(TaskPod.labels("backup", cluster.name()));
+    var backup = pods(Task.BACKUP.labels(cluster.ref()));
     var restore = pods(Map.of(RestorePod.LABEL, cluster.name()));
     var rules =
         Stream.of(

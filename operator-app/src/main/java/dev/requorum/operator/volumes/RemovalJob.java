@@ -5,7 +5,7 @@ import static dev.requorum.ports.task.DirectoryNames.TOP;
 import com.google.common.base.Preconditions;
 import dev.requorum.core.upkeep.CalmVolumes.FormerDirectory;
 import dev.requorum.fabric8.objects.ApiFailure;
-import dev.requorum.fabric8.task.TaskPod;
+import dev.requorum.fabric8.task.Task;
 import dev.requorum.fabric8.task.TaskResult;
 import dev.requorum.operator.objects.ClusterApi;
 import dev.requorum.operator.objects.EtcdPod;
@@ -76,7 +76,7 @@ record RemovalJob(ClusterApi api, String image) {
             EtcdPod.DATA_DIR,
             former.name().orElse(TOP),
             inUse.orElse(TOP));
-    var pod = new TaskPod(members.get()).onClaim(image, member, EtcdPod.DATA_DIR, command);
+    var pod = Task.REMOVAL.draft(members.get()).onClaim(image, member, EtcdPod.DATA_DIR, command);
     pod.withAffinity(besideMember ? beside(member) : null);
     try {
       api.server().client().resource(job(former, pod.build())).create();
@@ -91,7 +91,7 @@ record RemovalJob(ClusterApi api, String image) {
 
   private Job job(FormerDirectory former, PodSpec pod) {
     ObjectMeta ofPod = new ObjectMeta();
-    ofPod.setLabels(TaskPod.labels(TaskCommands.REMOVE_DIRECTORY, api.cluster().name()));
+    ofPod.setLabels(Task.REMOVAL.labels(api.cluster().ref()));
     TaskPodsAsked.by(api.cluster()).metadata().addTo(ofPod, pod);
     return new JobBuilder()
         .withNewMetadataLike(Ownership.metadata(api.cluster(), name()))
