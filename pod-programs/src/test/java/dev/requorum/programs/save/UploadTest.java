@@ -82,13 +82,15 @@ class UploadTest {
     URI url = URI.create("http://127.0.0.1:" + address.getPort());
 
     try (var progress = new BackupProgress(Work.SAVING, place)) {
-      assertThat(Json.read(Resources.toString(url.toURL(), UTF_8), BackupReport.class))
-          .isEqualTo(new BackupReport(Work.SAVING, 0, 0));
+      assertThat(reportAt(url)).isEqualTo(new BackupReport(Work.SAVING, 0, 0));
 
       progress.at(Work.STORING, 5, 7);
 
-      assertThat(Json.read(Resources.toString(url.toURL(), UTF_8), BackupReport.class))
-          .isEqualTo(new BackupReport(Work.STORING, 5, 7));
+      assertThat(reportAt(url)).isEqualTo(new BackupReport(Work.STORING, 5, 7));
     }
+  }
+
+  private static BackupReport reportAt(URI url) throws IOException {
+    return Json.read(Resources.toString(url.toURL(), UTF_8), BackupReport.class);
   }
 }

@@ -36,7 +36,7 @@ final class BackupChecks {
     turns = 0;
   }
 
-  /** Nobody can tell that the node of the current try does not report. */
+  /** The backup's node is silent, and the operator cannot read the nodes to find that out. */
   private boolean silenceIsHidden(Turn cluster) {
     return !cluster.observation().workload().nodes().isKnown()
         && world.tries.machine().filter(machine -> !machine.reports()).isPresent();
