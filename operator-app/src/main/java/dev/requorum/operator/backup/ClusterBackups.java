@@ -42,6 +42,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -138,13 +139,31 @@ public final class ClusterBackups {
   }
 
   /**
-   * Takes a turn of the backups, and reports it. Returns whether a backup is under way. The report
-   * gets the age of the newest backup even if a request fails.
+   * Takes a turn of the backups, and reports it. The report gets the age of the newest backup even
+   * if a request fails.
    *
    * @param look asked only if the cluster has backups. Without a look, no backup begins
    */
-  public boolean reconcile(
-      EtcdCluster cluster, Supplier<Optional<Turn>> look, StatusReport report) {
+  public void reconcile(EtcdCluster cluster, Supplier<Optional<Turn>> look, StatusReport report) {
+    reconcile(
+        cluster,
+        look,
+        report,
+        failure -> {
+          throw failure;
+        });
+  }
+
+  /**
+   * The same, and returns the turn; empty if backups are off.
+   *
+   * @param failed gets a failure in the turn or after it, so that the turn is still returned
+   */
+  public Optional<BackupTurn> reconcile(
+      EtcdCluster cluster,
+      Supplier<Optional<Turn>> look,
+      StatusReport report,
+      Consumer<PortFailure> failed) {
     BackupRecord stored = cluster.backupRecord();
     ManifestBackups asked = ManifestBackups.of(cluster).orElse(null);
     if (asked == null) {
@@ -155,7 +174,7 @@ public final class ClusterBackups {
       if (stored.nextAt().isPresent()) {
         engine(none).stop(cluster.ref());
       }
-      return false;
+      return Optional.empty();
     }
     new ListingTemplate(api, image).keep(cluster);
     stored.nextAt().ifPresent(planned -> report.set(finding(asked.condition(clock.instant()))));
@@ -171,17 +190,26 @@ public final class ClusterBackups {
                 LogProofs.next(stored, cluster.logRecord(), asked.asked().logEvery()));
     report.set(finding(turn.condition())).backup(status(turn, turn.record(), cluster.logRecord()));
     turn.decision().warnings().forEach(one -> report.warn(one.key(), one.reason(), one.message()));
-    requests.answer(open, turn.decision().answers());
+    try {
+      requests.answer(open, turn.decision().answers());
+      afterTurn(asked, turn, members, report);
+    } catch (PortFailure e) {
+      failed.accept(e);
+    }
+    return Optional.of(turn);
+  }
+
+  private void afterTurn(
+      ManifestBackups asked, BackupTurn turn, Optional<Turn> members, StatusReport report) {
     if (turn.failure().isPresent()) {
       throw turn.failure().get();
     }
     if (turn.decision().isUnderWay()) {
       report.busy();
     }
-    if (asked.asked().logEvery().isPresent() || cluster.logRecord().isPresent()) {
+    if (asked.asked().logEvery().isPresent() || asked.cluster().logRecord().isPresent()) {
       log(asked, turn, members, report);
     }
-    return turn.decision().isUnderWay();
   }
 
   private void log(

@@ -1,6 +1,8 @@
 package dev.requorum.operator.round;
 
 import dev.requorum.core.access.Authorities;
+import dev.requorum.core.backup.BackupPrecedence;
+import dev.requorum.core.backup.BackupTurn;
 import dev.requorum.core.engine.Turn;
 import dev.requorum.core.trust.TrustObservation;
 import dev.requorum.operator.access.ClusterAccess;
@@ -29,14 +31,14 @@ record Subjects(Wiring wiring, EtcdCluster cluster, Turn turn, StatusReport repo
     volumes();
     boolean followed = budgetsAndClaims(earlier);
     restores();
-    boolean backingUp = backups();
+    boolean upkeepAllowed = BackupPrecedence.allowsUpkeep(backups());
     boolean writes = earlier.filter(Refusal::leavesAlone).isEmpty();
-    databases(clientService(followed && !backingUp, writes));
+    databases(clientService(followed && upkeepAllowed, writes));
     if (writes) {
       networkPolicy();
     }
     access(writes, earlier.isEmpty() ? secrets(asked, certificates) : Optional.empty());
-    disks(!backingUp);
+    disks(upkeepAllowed);
     fullVolumes(writes);
     events();
   }
@@ -44,10 +46,10 @@ record Subjects(Wiring wiring, EtcdCluster cluster, Turn turn, StatusReport repo
   /** Changes no object of the manifest. */
   void whilePaused() {
     restores();
-    boolean backingUp = backups();
-    databases(clientService(!backingUp, false));
+    boolean upkeepAllowed = BackupPrecedence.allowsUpkeep(backups());
+    databases(clientService(upkeepAllowed, false));
     access(false, Optional.empty());
-    disks(!backingUp);
+    disks(upkeepAllowed);
     events();
   }
 
@@ -90,9 +92,14 @@ record Subjects(Wiring wiring, EtcdCluster cluster, Turn turn, StatusReport repo
         });
   }
 
-  /** Returns whether a backup is known to be under way. */
-  private boolean backups() {
-    return attempt(() -> wiring.backups.reconcile(cluster, () -> Optional.of(turn), report));
+  /** Empty if backups are off, or a request failed before their turn. */
+  private Optional<BackupTurn> backups() {
+    try {
+      return wiring.backups.reconcile(cluster, () -> Optional.of(turn), report, report::failing);
+    } catch (PortFailure e) {
+      report.failing(e);
+      return Optional.empty();
+    }
   }
 
   /**

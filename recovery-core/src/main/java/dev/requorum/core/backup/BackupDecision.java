@@ -46,7 +46,7 @@ public record BackupDecision(
 
   public record Discard(String uid) implements Act {}
 
-  /** Whether a try exists or begins. Then decide again within seconds, and defragment no member. */
+  /** Whether a try exists or begins. Then decide again within seconds. */
   public boolean isUnderWay() {
     return !(act instanceof Idle);
   }

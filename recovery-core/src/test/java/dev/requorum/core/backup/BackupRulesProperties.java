@@ -9,6 +9,7 @@ import dev.requorum.core.backup.BackupDecision.Idle;
 import dev.requorum.core.backup.BackupDecision.Start;
 import dev.requorum.core.model.Look;
 import dev.requorum.ports.Fact;
+import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.backup.BackupRecord;
 import dev.requorum.ports.backup.BackupTry;
 import dev.requorum.ports.backup.BackupTry.Failed;
@@ -22,6 +23,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Label;
 import net.jqwik.api.Property;
@@ -169,5 +171,32 @@ class BackupRulesProperties extends BackupFixture {
 
   private static List<String> files(Stream<BackupName> backups) {
     return backups.flatMap(one -> one.files().stream()).toList();
+  }
+
+  @Property
+  @Tag("B05")
+  @Label("No defragmentation begins while a backup is known to begin or to run")
+  void goesBeforeUpkeep(@ForAll("unfinished") BackupTry.Progress progress) {
+    assertThat(allowsUpkeep(due(), Optional.empty())).isFalse();
+
+    current = Optional.of(attempt(progress));
+
+    assertThat(allowsUpkeep(remembering(backup(5)), Optional.empty())).isFalse();
+  }
+
+  @Example
+  @Tag("B05")
+  @Label(
+      "Backups hold up no defragmentation if they are off, if none is due, or if the request for their pod fails")
+  void leavesRoomForUpkeep() {
+    assertThat(BackupPrecedence.allowsUpkeep(Optional.empty())).isTrue();
+    assertThat(allowsUpkeep(remembering(backup(5)), Optional.empty())).isTrue();
+    assertThat(allowsUpkeep(due(), Optional.of(new PortFailure("create a pod", "timeout"))))
+        .isTrue();
+  }
+
+  private boolean allowsUpkeep(BackupRecord stored, Optional<PortFailure> failure) {
+    var turn = new BackupTurn(decide(stored), BackupCondition.of(goal, stored, NOW), failure);
+    return BackupPrecedence.allowsUpkeep(Optional.of(turn));
   }
 }

@@ -2,6 +2,7 @@ package dev.requorum.core.sim;
 
 import dev.requorum.core.backup.BackupEngine;
 import dev.requorum.core.backup.BackupGoal;
+import dev.requorum.core.backup.BackupPrecedence;
 import dev.requorum.core.backup.BackupTurn;
 import dev.requorum.core.backup.LogDecision;
 import dev.requorum.core.backup.LogEngine;
@@ -102,19 +103,20 @@ final class Upkeep {
 
   /** Returns whether work is under way, for which the next turn comes soon. */
   boolean afterTurn(Turn turn) {
-    boolean backingUp = world.backsUp && backUp(turn);
+    Optional<BackupTurn> backups = world.backsUp ? backUp(turn) : Optional.empty();
     boolean logChanges = world.keepsLog && keepLog(turn);
     Optional<UpkeepStep> step =
         world.defragments
-            ? databases.advance(UpkeepGoal.DEFAULT, turn, !backingUp)
+            ? databases.advance(UpkeepGoal.DEFAULT, turn, BackupPrecedence.allowsUpkeep(backups))
             : Optional.empty();
     step.ifPresent(one -> world.report.detail("%s", one.words()));
+    boolean backingUp = backups.filter(one -> one.decision().isUnderWay()).isPresent();
     return backingUp || logChanges || step.isPresent();
   }
 
-  private boolean backUp(Turn cluster) {
+  private Optional<BackupTurn> backUp(Turn cluster) {
     if (!operator.reachesApiServer()) {
-      return false;
+      return Optional.empty();
     }
     BackupRecord stored = world.buckets.record;
     BackupEngine engine = new BackupEngine(operator.wrap(BackupPods.class, world.tries), clock);
@@ -126,7 +128,7 @@ final class Upkeep {
       world.buckets.record = turn.record();
       world.backupChecks.stored(stored, turn, cluster);
     }
-    return turn.decision().isUnderWay();
+    return Optional.of(turn);
   }
 
   private boolean keepLog(Turn cluster) {
