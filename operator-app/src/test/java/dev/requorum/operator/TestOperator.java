@@ -43,9 +43,12 @@ public final class TestOperator implements AutoCloseable {
   }
 
   void start(KubernetesClient client) {
+    start(client, listener(onDecision));
+  }
+
+  void start(KubernetesClient client, TurnListener listener) {
     running =
-        new RequorumOperator(
-            config(), client, listener(onDecision), ports -> ports, leadershipLost::countDown);
+        new RequorumOperator(config(), client, listener, ports -> ports, leadershipLost::countDown);
   }
 
   String get(String path) throws IOException {

@@ -1,6 +1,7 @@
 package dev.requorum.operator.round;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonIncludeProperties;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.objects.Ownership;
@@ -10,12 +11,15 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodCondition;
+import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.Status;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.readiness.Readiness;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.javaoperatorsdk.operator.api.config.ControllerConfigurationOverrider;
 import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
@@ -38,7 +42,8 @@ import java.util.stream.Stream;
 
 /**
  * The watches of all clusters and their objects. They tell that an object has changed, but not how:
- * of each one they know only name, labels, owners and version, so that thousands fit in memory.
+ * of each one they know only name, labels, owners and version, and of a pod its conditions, so that
+ * thousands fit in memory.
  */
 public final class ClusterWatches implements AutoCloseable {
 
@@ -59,6 +64,15 @@ public final class ClusterWatches implements AutoCloseable {
   @JsonIgnoreProperties({"spec", "status", "data", "binaryData"})
   private interface WithoutContent {}
 
+  @JsonIgnoreProperties("spec")
+  private interface WithoutSpec {}
+
+  @JsonIncludeProperties("conditions")
+  private interface OnlyConditions {}
+
+  @JsonIncludeProperties({"type", "status"})
+  private interface WithoutDetails {}
+
   private final KubernetesClient client;
   private final Map<Class<?>, InformerEventSource<?, EtcdCluster>> sources =
       new ConcurrentHashMap<>();
@@ -68,7 +82,11 @@ public final class ClusterWatches implements AutoCloseable {
   /** Watches with the address and the rights of the given client. */
   public ClusterWatches(KubernetesClient client) {
     JsonMapper.Builder mapper = JsonMapper.builder().addMixIn(ObjectMeta.class, Identity.class);
-    KINDS.forEach(kind -> mapper.addMixIn(kind, WithoutContent.class));
+    KINDS.forEach(
+        kind ->
+            mapper.addMixIn(kind, kind == Pod.class ? WithoutSpec.class : WithoutContent.class));
+    mapper.addMixIn(PodStatus.class, OnlyConditions.class);
+    mapper.addMixIn(PodCondition.class, WithoutDetails.class);
     KubernetesSerialization json = new KubernetesSerialization(mapper.build(), false);
     json.registerKubernetesResource(Status.class);
     KINDS.forEach(json::registerKubernetesResource);
@@ -121,6 +139,14 @@ public final class ClusterWatches implements AutoCloseable {
             .map(object -> object.getUid() + " " + object.getResourceVersion());
     return Stream.concat(Stream.of(manifest(cluster)), objects)
         .collect(Collectors.toUnmodifiableSet());
+  }
+
+  /** Counts the members whose pod is Ready, and is not being deleted. */
+  static long readyPods(Context<EtcdCluster> context) {
+    return context
+        .getSecondaryResourcesAsStream(Pod.class)
+        .filter(pod -> !pod.isMarkedForDeletion() && Readiness.isPodReady(pod))
+        .count();
   }
 
   private <R extends HasMetadata> InformerEventSource<R, EtcdCluster> source(

@@ -32,7 +32,8 @@ import java.util.stream.Stream;
  * stored each second, and those of a cluster that is no longer calm at once. If the operator dies,
  * the stored ones are all that is known.
  *
- * <p>A new cluster gets its first round when it is its turn ({@link StartQueue}).
+ * <p>A new cluster gets its first round when it is its turn ({@link StartQueue}). After the start
+ * of the operator, clusters that look troubled get theirs first ({@link FirstRounds}).
  */
 public final class EtcdClusterReconciler implements Reconciler<EtcdCluster> {
 
@@ -80,7 +81,10 @@ public final class EtcdClusterReconciler implements Reconciler<EtcdCluster> {
     Optional.ofNullable(calm.getIfPresent(seen.ref()))
         .flatMap(last -> glance(seen, versions, last))
         .or(() -> waitToStart(seen, context))
-        .or(() -> round(seen, versions))
+        .or(
+            () ->
+                wiring.firstRounds.runOrDefer(
+                    seen, ClusterWatches.readyPods(context), () -> round(seen, versions)))
         .ifPresent(control::rescheduleAfter);
     return control;
   }
@@ -154,6 +158,7 @@ public final class EtcdClusterReconciler implements Reconciler<EtcdCluster> {
         wiring.status.write(cluster, StatusReport.of(now.get()));
       }
       calm.put(ref, new Calm(versions, now.get(), last.policy(), stored));
+      wiring.firstRounds.remember(cluster);
     }
     return now.map(Turn::recheckAfter);
   }

@@ -71,6 +71,7 @@ public final class Wiring implements AutoCloseable {
   final RecoveryEngine engine;
   final StatusWriter status;
   final RebuildsFirst rebuildsFirst;
+  final FirstRounds firstRounds;
   final Duration overlap;
   private final EtcdChannels channels;
 
@@ -88,6 +89,7 @@ public final class Wiring implements AutoCloseable {
       UnaryOperator<Ports> decorate) {
     this.client = client;
     overlap = config.caOverlap();
+    firstRounds = new FirstRounds(config.threads());
     InstantSource clock = InstantSource.system();
     MemberDomains domains = new MemberDomains(client, config.domain());
     specs = new SpecReader(config.policy(), config.imageRegistry(), domains);

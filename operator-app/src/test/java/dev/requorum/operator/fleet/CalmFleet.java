@@ -62,7 +62,7 @@ public final class CalmFleet {
     this.window = window;
     healthy = new ArrayList<>(IntStream.range(0, fleet.size).boxed().toList());
     Collections.shuffle(healthy);
-    few = aQuarterUpTo(9);
+    few = aFifthUpTo(9);
   }
 
   private void run(List<String> options) throws IOException, InterruptedException {
@@ -75,15 +75,19 @@ public final class CalmFleet {
       measureBackups(operator);
       loseOneByOne(operator);
       // members that do not answer should not delay what is seen of other clusters
-      List<Double> many = lose(operator, aQuarterUpTo(50), fleet.members::silence);
+      List<Double> many = lose(operator, aFifthUpTo(50), fleet.members::silence);
       say("%d that lost power at once were seen after %s s", many.size(), many);
       List<Double> more = lose(operator, few, fleet.members::lose);
       say("others that were lost meanwhile were seen after %s s", more);
     }
-    // a new operator does not know which clusters are calm until it has looked at all
+    try (var operator = new OperatorProcess(options, environment, log)) {
+      List<Double> more = lose(operator, few, fleet.members::loseAndFailReadiness);
+      say("losses during a restart of the operator were seen after %s s", more);
+    }
+    // if all pods stay Ready, a new operator has to look at all clusters
     try (var operator = new OperatorProcess(options, environment, log)) {
       List<Double> more = lose(operator, few, fleet.members::lose);
-      say("losses during a restart of the operator were seen after %s s", more);
+      say("such losses that no kubelet reports were seen after %s s", more);
     }
     say("requests by FlowSchema and priority level: %s", ServedRequests.now().byPriority());
   }
@@ -216,9 +220,9 @@ public final class CalmFleet {
     return seconds;
   }
 
-  /** Clusters are lost in four ways, and a small fleet needs some for each. */
-  private int aQuarterUpTo(int most) {
-    return Ints.constrainToRange(fleet.size / 4, 1, most);
+  /** Clusters are lost in five ways, and a small fleet needs some for each. */
+  private int aFifthUpTo(int most) {
+    return Ints.constrainToRange(fleet.size / 5, 1, most);
   }
 
   /** For the table of {@code scripts/bench}, beside the figure of the Go operator. */

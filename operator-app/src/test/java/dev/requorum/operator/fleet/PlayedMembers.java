@@ -61,6 +61,12 @@ public final class PlayedMembers implements AutoCloseable {
     lose(cluster);
   }
 
+  /** Like {@link #lose}, and the kubelet reports that the member without a leader is not ready. */
+  public void loseAndFailReadiness(int cluster) {
+    lose(cluster);
+    node.failReadiness("c-%d-0".formatted(cluster));
+  }
+
   @Override
   public void close() {
     node.close();

@@ -47,6 +47,12 @@ final class PlayedNode implements AutoCloseable, ResourceEventHandler<HasMetadat
     patchStatus(world.admin().resource(pod), RUNNING.formatted(ip, Instant.now()) + READY);
   }
 
+  void failReadiness(String member) {
+    patchStatus(
+        world.admin().pods().inNamespace(namespace).withName(member),
+        "conditions: [{type: Ready, status: 'False'}]");
+  }
+
   private void bind(PersistentVolumeClaim claim) {
     claim.getSpec().setVolumeName("pv-" + claim.getMetadata().getUid());
     claim.getMetadata().setResourceVersion(null);
