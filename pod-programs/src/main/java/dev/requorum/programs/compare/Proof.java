@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * What the comparison of a snapshot with the voters found.
@@ -20,7 +21,8 @@ import java.util.Set;
 public record Proof(DataHash hash, DataComparison voters, String notCompared) {
 
   /**
-   * Compares a snapshot with the voters, at its own revision.
+   * Compares a snapshot with the voters, at its own revision. It hashes the snapshot while the
+   * voters hash their data.
    *
    * @param sources the members that it may have been saved from
    * @throws BackupFailure if a majority has other data, and its source may be corrupt
@@ -29,11 +31,18 @@ public record Proof(DataHash hash, DataComparison voters, String notCompared) {
   public static Proof of(Path snapshot, Set<String> sources, Voters voters) throws IOException {
     try (BoltFile file = BoltFile.open(snapshot)) {
       SnapshotData data = new SnapshotData(file);
-      DataComparison found = voters.compareAt(data.revision());
+      var comparison = CompletableFuture.supplyAsync(() -> voters.compareAt(data.revision()));
+      DataHash whole;
+      DataComparison found;
+      try {
+        whole = data.hash();
+      } finally {
+        found = comparison.join(); // otherwise the next try could make two voters hash at once
+      }
       Optional<DataHash> right = found.majority();
-      Optional<DataHash> own = right.isEmpty() ? right : data.hash(right.get().compacted());
+      Optional<DataHash> own = right.isEmpty() ? right : compactedLike(right.get(), whole, data);
       if (own.isEmpty()) {
-        return new Proof(data.hash(), found, whyNotCompared(found, data.revision()));
+        return new Proof(whole, found, whyNotCompared(found, data.revision()));
       }
       if (own.equals(right)) {
         return new Proof(own.get(), found, "");
@@ -46,6 +55,14 @@ public record Proof(DataHash hash, DataComparison voters, String notCompared) {
           "the snapshot differs from the data of %s at revision %d: see \"A member is corrupt\" in docs/quorum-lost.md"
               .formatted(names(found.agreeing()), data.revision()));
     }
+  }
+
+  /** Reads the snapshot again only if the voters have compacted since it was saved. */
+  private static Optional<DataHash> compactedLike(DataHash right, DataHash whole, SnapshotData data)
+      throws IOException {
+    return right.compacted() == whole.compacted()
+        ? Optional.of(whole)
+        : data.hash(right.compacted());
   }
 
   private static String whyNotCompared(DataComparison found, long revision) {
