@@ -125,7 +125,7 @@ class AccessProperties {
   @Example
   @Tag("A03")
   @Label(
-      "A version of etcd in which users can get around their roles is told the first one of its line without that")
+      "For a version of etcd in which users can get around their roles, the operator names the first fixed version of the same line")
   void bypasses() {
     Function<String, String> advice =
         version ->
@@ -145,7 +145,7 @@ class AccessProperties {
   @Property
   @Tag("A04")
   @Label(
-      "Wherever the operator dies while it changes a user, that has no right which it neither had nor should get. The next operator gives it exactly the rights and the password that are asked for")
+      "Wherever the operator dies while it changes a user, that user has no right which it neither had nor should get. The next operator gives it exactly the rights and the password that are asked for")
   void changed(
       @ForAll("users") User before,
       @ForAll("users") User after,
@@ -173,7 +173,7 @@ class AccessProperties {
   @Property
   @Tag("A04")
   @Label(
-      "A user without a resource is found and removed, even if its making or its removal was cut off")
+      "A user that the operator made and whose EtcdUser is gone is found and removed, even if its making or its removal was cut off")
   void removed(
       @ForAll("users") User user,
       @ForAll @IntRange(min = 1, max = 6) int made,
@@ -209,7 +209,7 @@ class AccessProperties {
   @Example
   @Tag("A04")
   @Label(
-      "A resource that is made again, gets a new login, or logs in another way, is another user. Its name fits into a certificate")
+      "An EtcdUser that is made again, gets a new login, or logs in another way, is another user. Its name fits into a certificate")
   void names() {
     assertThat(
             List.of(

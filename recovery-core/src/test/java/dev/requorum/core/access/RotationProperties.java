@@ -59,7 +59,7 @@ class RotationProperties {
   @Property
   @Tag("A03")
   @Label(
-      "A rotation is done only when no former CA is accepted, no former login is left, and all members have restarted after the logins were removed")
+      "A rotation of secrets is done only when no former CA is accepted, no former login is left, and all members have restarted after the logins were removed")
   void done(@ForAll("looks") List<Seen> looks) {
     SecretRotation rotation = BEGUN;
     for (Seen seen : looks) {
@@ -75,7 +75,7 @@ class RotationProperties {
   @Property
   @Tag("A03")
   @Label(
-      "Former logins work until clients had the whole overlap to read their Secrets, counted from when all had new ones")
+      "In a rotation of secrets, former logins work until clients had the whole overlap to read their Secrets, counted from when all had new ones")
   void overlap(@ForAll("looks") List<Seen> looks) {
     Optional<Instant> handedOut =
         looks.stream()
@@ -95,7 +95,7 @@ class RotationProperties {
   @Property
   @Tag("A03")
   @Label(
-      "Whatever was seen before, a rotation ends when its steps are followed. The same request begins no second one")
+      "Whatever was seen before, a rotation of secrets ends when its steps are followed. The same request begins no second one")
   void ends(@ForAll("looks") List<Seen> looks) {
     SecretRotation rotation = after(looks);
     for (int step = 0; step < 4; step++) {
@@ -110,7 +110,8 @@ class RotationProperties {
 
   @Property
   @Tag("A03")
-  @Label("A second request replaces the CAs of both, and older backups go on losing their logins")
+  @Label(
+      "A second request to rotate secrets replaces the CAs of both requests, and older backups go on losing their logins")
   void again(@ForAll("looks") List<Seen> looks) {
     SecretRotation first = after(looks);
     Instant later = ASKED.plus(Duration.ofDays(1));
@@ -128,14 +129,16 @@ class RotationProperties {
 
   @Example
   @Tag("A03")
-  @Label("A request that is older than the cluster came with its manifest, and begins nothing")
+  @Label(
+      "A request to rotate secrets that is older than the cluster came with its manifest, and begins nothing")
   void copiedRequest() {
     assertThat(SecretRotation.isAsked(Optional.empty(), ASKED, ASKED.plusSeconds(1))).isFalse();
   }
 
   @Example
   @Tag("A03")
-  @Label("A human is asked for another CA only if the operator cannot get rid of the former one")
+  @Label(
+      "A rotation of secrets asks a human for another CA only if the operator cannot get rid of the former one")
   void anotherCa() {
     assertThat(BEGUN.needsAnotherCa(FORMER)).isFalse();
     assertThat(BEGUN.needsAnotherCa(new Authorities(FORMER.own(), FORMER.own(), false))).isTrue();
@@ -165,7 +168,7 @@ class RotationProperties {
   @Property
   @Tag("A04")
   @Label(
-      "A rotation gives one new login to each user that a reader of the cluster's Secrets could be, and keeps the former one only while it overlaps")
+      "A rotation of secrets gives one new login to each user that a reader of the cluster's Secrets could be, and keeps the former one only while it overlaps")
   void followsRotation(@ForAll("looks") List<Seen> looks, @ForAll boolean exposed) {
     UserLogin login = UserLogin.first().asIssued().next(Found.LOGIN, Optional.of(BEGUN), exposed);
     Optional<SecretRotation> later = Optional.of(after(looks));

@@ -69,7 +69,7 @@ class BackupRulesProperties extends BackupFixture {
   @Property
   @Tag("B02")
   @Label(
-      "A try whose pod is evicted, is on a silent node or has passed its deadline fails, and is discarded. After its first failure, a backup that is due is tried again within a minute")
+      "A try of a backup whose pod is evicted, is on a silent node or has passed its deadline fails, and is discarded. After its first failure, a backup that is due is tried again within a minute")
   void givenUpAndRepeated(
       @ForAll("unfinished") BackupTry.Progress progress, @ForAll @IntRange(max = 2) int cause) {
     BackupTry attempt = attempt(progress);
@@ -89,7 +89,7 @@ class BackupRulesProperties extends BackupFixture {
   @Property
   @Tag("B02")
   @Label(
-      "The result of a try is not lost if the operator dies before it is stored: the try stays until then")
+      "The result of a backup's try is not lost if the operator dies before it is stored: the try stays until then")
   void survivesTheOperator(@ForAll boolean succeeded) {
     current =
         Optional.of(

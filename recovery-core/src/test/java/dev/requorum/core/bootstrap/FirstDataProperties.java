@@ -66,7 +66,7 @@ class FirstDataProperties {
 
   @Property
   @Tag("B07")
-  @Label("Nothing is restored beside data, except a copy that the manifest names")
+  @Label("A bootstrap restores nothing beside existing data, except a copy that the manifest names")
   void neverBesideData(@ForAll("views") BootstrapView seen) {
     boolean restores = Bootstrap.decide(seen).acts().contains(BootstrapAct.CREATE_POD);
 
@@ -80,7 +80,7 @@ class FirstDataProperties {
   @Property
   @Tag("B07")
   @Label(
-      "Only a claim that the operator made and no member has used is deleted, and only the cluster's own pod")
+      "A bootstrap deletes only a claim that the operator made and no member has used, and only the cluster's own pod")
   void deletesOnlyItsOwn(@ForAll("views") BootstrapView seen) {
     List<BootstrapAct> acts = Bootstrap.decide(seen).acts();
     boolean unusedAndOwn =

@@ -18,7 +18,7 @@ class FormerClusterProperties {
   @Property
   @Tag("S18")
   @Label(
-      "Members start on them as they are only if no majority lacks an entry that one of them has committed. Otherwise the cluster is rebuilt")
+      "Members start unchanged on volumes that were there before their cluster only if no majority lacks an entry that one of them has committed. Otherwise the cluster is rebuilt")
   void oneHistory(
       @ForAll @Size(3) List<@IntRange(min = 3, max = 7) Integer> lastEntries,
       @ForAll @Size(3) List<@IntRange(max = 2) Integer> uncommitted) {

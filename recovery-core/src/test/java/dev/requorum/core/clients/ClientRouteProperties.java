@@ -18,7 +18,7 @@ class ClientRouteProperties {
   @Property
   @Tag("A02")
   @Label(
-      "It leads to all ready pods, unless one of them is a learner, has no leader, does not answer or is being defragmented. Then it leads only to the leader")
+      "The address for clients leads to all ready pods, unless one of them is a learner, has no leader, does not answer or is being defragmented. Then it leads only to the leader")
   void onlyThoseThatServe(@ForAll("troubles") String trouble) {
     Look misleading = Look.of("3 voters; 1 leads; " + trouble);
 

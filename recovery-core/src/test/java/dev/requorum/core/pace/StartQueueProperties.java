@@ -33,7 +33,8 @@ class StartQueueProperties {
 
   @Property(tries = 100)
   @Tag("O04")
-  @Label("If more are new, the first ones take the free places, so that 16 start at the same time")
+  @Label(
+      "If more than 16 clusters are new, the first ones take the free places, so that 16 start at the same time")
   void firstOnesTakeFreePlaces(
       @ForAll @IntRange(min = 17, max = 200) int waiting,
       @ForAll @IntRange(max = 16) int starting) {
@@ -44,7 +45,7 @@ class StartQueueProperties {
 
   @Property(tries = 100)
   @Tag("O04")
-  @Label("If more are new, none starts while another cluster is rebuilt")
+  @Label("If more than 16 clusters are new, none starts while another cluster is rebuilt")
   void rebuildsFirst(
       @ForAll @IntRange(min = 17, max = 200) int clusters,
       @ForAll @IntRange(max = 16) int starting) {
@@ -54,7 +55,7 @@ class StartQueueProperties {
   @Property(tries = 301)
   @Tag("O04")
   @Label(
-      "Clusters that do not start keep their places for two minutes, even if the clock is set back")
+      "New clusters that do not start keep their places among the 16 that may start for two minutes, even if the clock is set back")
   void placesBecomeFree(@ForAll @IntRange(min = -150, max = 150) int secondsLater) {
     boolean kept = Math.abs(secondsLater) < 120;
 
@@ -64,7 +65,8 @@ class StartQueueProperties {
 
   @Example
   @Tag("O04")
-  @Label("The next 16 ask again after half a second. Those behind them ask later, but within 30 s")
+  @Label(
+      "The first 16 new clusters that wait to start ask again after half a second. Those behind them ask later, but within 30 s")
   void askingAgain() {
     StartQueue<Integer> queue = queue(2000, PLACES, false);
     List<Duration> waits =

@@ -40,7 +40,7 @@ class LogProperties {
   @Tag("L01")
   @Tag("S06")
   @Label(
-      "A survivor that was cut off, even as the leader, gets every acknowledged write, wherever the operator dies. The account names the last revision")
+      "With a continuous log, a survivor that was cut off, even as the leader, gets every acknowledged write, wherever the operator dies. The account names the last revision")
   void toppedUp(
       @ForAll @IntRange(max = 2) int survivor,
       @ForAll @IntRange(min = 1, max = 5) int missed,
@@ -64,7 +64,7 @@ class LogProperties {
   @Tag("L01")
   @Tag("S20")
   @Label(
-      "A bucket or a top-up that fails costs no attempt. The account says that the log was not used, and counts its revisions as lost")
+      "A bucket or a top-up that fails costs a rebuild no attempt. The account says that the log was not used, and counts its revisions as lost")
   void withoutIt(@ForAll @IntRange(min = 1, max = 5) int missed, @ForAll boolean crashes) {
     given(Strategy.RESTORE, true);
     leaveBehind(2, missed);
@@ -81,7 +81,7 @@ class LogProperties {
   @Tag("L02")
   @Tag("S27")
   @Label(
-      "If all volumes are lost, it comes back with the log up to its end or its first gap, and the account is exact")
+      "If all volumes are lost, a cluster comes back with its continuous log up to its end or its first gap, and the account is exact")
   void allLost(
       @ForAll @IntRange(min = 4, max = 8) int writes,
       @ForAll @IntRange(min = -1, max = 3) int gap) {
@@ -124,7 +124,7 @@ class LogProperties {
   @Property
   @Tag("L03")
   @Label(
-      "Whatever becomes of its pod or its bucket, the log goes on or begins again, and its record never claims a revision that was not stored")
+      "Whatever becomes of its pod or its bucket, the continuous log goes on or begins again, and its record never claims a revision that was not stored")
   void goesOn(@ForAll @Size(min = 1, max = 4) List<@From("faults") Kind> faults) {
     given(Strategy.RESTORE, false);
 

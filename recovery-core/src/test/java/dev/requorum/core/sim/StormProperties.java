@@ -20,10 +20,7 @@ class StormProperties {
   @Tag("S20")
   @Tag("S22")
   @Label(
-      "In any storm of failures there is no fork, no member returns without its memory, and no two"
-          + " members have the flag. Nothing is forced while a leader is alive, on original data,"
-          + " or without a counted attempt. No volume is deleted while there is no leader, and a"
-          + " rebuild that dropped members always records its data loss")
+      "In any storm of failures there is no fork, no member returns without its memory, and no two members have the flag --force-new-cluster. Nothing is forced while a leader is alive, on original data, or without a counted attempt. No volume is deleted while there is no leader, and a rebuild that dropped members always records its data loss")
   void noHarm() {
     String seed = System.getenv().getOrDefault("SEED", "");
     long from = seed.matches("[1-9][0-9]{0,14}") ? Long.parseLong(seed) : 1;
@@ -42,7 +39,7 @@ class StormProperties {
   @Tag("S02")
   @Tag("S27")
   @Label(
-      "In any storm, damaged backups and backups in another zone do no harm: no volume with data is deleted, and the cluster comes back unless all backups are damaged")
+      "In any storm of failures, damaged backups and backups in another zone do no harm: no volume with data is deleted, and the cluster comes back unless all backups are damaged")
   void troubledBackups() {
     Report played = Simulator.playAll(-TROUBLED_SEEDS, TROUBLED_SEEDS);
 

@@ -43,7 +43,8 @@ class AccountProperties extends OperatedCluster {
 
   @Property
   @Tag("S20")
-  @Label("The data loss, the survivor and the time of the start are written once and never change")
+  @Label(
+      "The data loss, the survivor and the start time of a rebuild are written once and never change")
   void writtenOnce(@ForAll("series") List<Loss> losses) {
     recoveredFrom(losses);
 
@@ -109,8 +110,7 @@ class AccountProperties extends OperatedCluster {
   @Property
   @Tag("S09")
   @Label(
-      "There is one Event for each: the loss, the start with a warning of data loss, the possible"
-          + " data loss, the scaling out, and the completion")
+      "A recovery has one Event for each of these: the loss, the start with a warning of data loss, the possible data loss, the scaling out, and the completion")
   void told(@ForAll("losses") Loss loss) {
     recoveredFrom(List.of(loss));
 

@@ -25,8 +25,7 @@ class BackupProperties extends OperatedCluster {
   @Tag("S06")
   @Tag("S27")
   @Label(
-      "It is rebuilt from its newest backup, with all that was written before, wherever the operator"
-          + " dies (1 to 5 members)")
+      "A cluster that lost all volumes is rebuilt from its newest backup, with all that was written before, wherever the operator dies (1 to 5 members)")
   void fromTheNewestBackup(
       @ForAll @IntRange(min = 1, max = 5) int size,
       @ForAll @IntRange(min = 1, max = 30) int turn,
@@ -62,8 +61,7 @@ class BackupProperties extends OperatedCluster {
   @Tag("S02")
   @Tag("S27")
   @Label(
-      "If a volume is found again before anything was started from the backup, the cluster is"
-          + " rebuilt from that volume")
+      "If a lost volume is found again before anything was started from a backup, the cluster is rebuilt from that volume")
   void foundAgain(@ForAll("beforeTheStart") Step step, @ForAll @IntRange(max = 2) int found) {
     long latest = givenOneWriteAfterABackup(3);
     IntStream.range(0, 3).forEach(world::loseVolume);
@@ -78,7 +76,7 @@ class BackupProperties extends OperatedCluster {
   @Tag("S06")
   @Tag("S27")
   @Label(
-      "If its newest backups are damaged, it is rebuilt from the newest whole one, wherever the operator dies and however few attempts are allowed. The account says so")
+      "If a cluster lost all volumes and its newest backups are damaged, it is rebuilt from the newest whole one, wherever the operator dies and however few attempts are allowed. The account says so")
   void fromAnEarlierBackup(
       @ForAll @IntRange(min = 1, max = 2) int damaged,
       @ForAll @IntRange(min = 1, max = 60) int turn,
@@ -104,7 +102,8 @@ class BackupProperties extends OperatedCluster {
 
   @Example
   @Tag("S27")
-  @Label("The backup before a damaged one needs an approval if it is too old")
+  @Label(
+      "A rebuild from the backup before a damaged one needs an approval if that backup is too old")
   void earlierBackupIsTooOld() {
     long latest = givenOneWriteAfterABackup(3);
     world.advance(Duration.ofHours(3));
@@ -123,7 +122,8 @@ class BackupProperties extends OperatedCluster {
 
   @Example
   @Tag("S27")
-  @Label("If all backups are damaged, it waits. When the pod is deleted, it begins with the newest")
+  @Label(
+      "If all backups are damaged, a rebuild waits. When the restore pod is deleted, it begins with the newest")
   void allBackupsAreDamaged() {
     long latest = givenThreeBackupsOneWriteApart();
     IntStream.range(0, 3).forEach(world::damageBackup);
@@ -144,7 +144,7 @@ class BackupProperties extends OperatedCluster {
   @Tag("S06")
   @Tag("S27")
   @Label(
-      "It comes back from a backup in another zone than the first member's new volume, wherever the operator dies")
+      "A cluster that lost all volumes comes back from a backup in another zone than the first member's new volume, wherever the operator dies")
   void fromAnotherZone(@ForAll @IntRange(min = 1, max = 30) int turn, @ForAll Point point) {
     long latest = givenOneWriteAfterABackup(3);
     world.keepBackupsBeside(1);

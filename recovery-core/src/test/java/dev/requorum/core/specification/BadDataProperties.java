@@ -38,7 +38,7 @@ class BadDataProperties extends OperatedCluster {
   @Property
   @Tag("D02")
   @Label(
-      "If its disk is shown to be damaged or empty, it is replaced, and its volume is kept (3 to 5 members)")
+      "In a cluster with a quorum, a member whose disk is shown to be damaged or empty is replaced, and its volume is kept (3 to 5 members)")
   void replaced(
       @ForAll @IntRange(min = 3, max = 5) int size,
       @ForAll @IntRange(max = 4) int any,
@@ -62,7 +62,7 @@ class BadDataProperties extends OperatedCluster {
 
   @Property
   @Tag("D02")
-  @Label("If it only crashes, it is not replaced, however long that lasts")
+  @Label("A member that only crashes is not replaced, however long that lasts")
   void onlyCrashes(@ForAll @IntRange(max = 2) int member) {
     givenReadable(3).breakProcess(member);
 
@@ -71,7 +71,7 @@ class BadDataProperties extends OperatedCluster {
 
   @Example
   @Tag("D02")
-  @Label("It is not replaced while another member is unhealthy")
+  @Label("A member with bad data is not replaced while another member is unhealthy")
   void anotherIsDown() {
     givenReadable(5).damageDatabase(1);
     world.breakProcess(3);
@@ -85,7 +85,7 @@ class BadDataProperties extends OperatedCluster {
   @Example
   @Tag("D02")
   @Label(
-      "In the mode Never it is only reported. In the mode Approve it waits for the hash of its replacement")
+      "In the mode Never, a member with bad data is only reported. In the mode Approve it waits for the hash of its replacement")
   void modes() {
     givenReadable(3).askFor(RecoveryWish.Mode.NEVER);
     world.damageWal(1);
@@ -106,7 +106,7 @@ class BadDataProperties extends OperatedCluster {
 
   @Property
   @Tag("D02")
-  @Label("At most maxAttempts members are replaced within the window")
+  @Label("At most maxAttempts members are replaced for bad data within the attempt window")
   void bounded(@ForAll @IntRange(min = 1, max = 3) int most) {
     givenReadable(3);
     use(
@@ -128,7 +128,7 @@ class BadDataProperties extends OperatedCluster {
   @Property
   @Tag("D03")
   @Label(
-      "If it differs twice from the majority, it is replaced. A leader gives up the lead first (3 to 5 members)")
+      "A member whose data differs twice from the majority is replaced. A leader gives up the lead first (3 to 5 members)")
   void corrupt(@ForAll @IntRange(min = 3, max = 5) int size, @ForAll @IntRange(max = 4) int any) {
     String claim = givenReadable(size).claimUid(any % size);
     world.changeValue(any % size);
@@ -151,7 +151,7 @@ class BadDataProperties extends OperatedCluster {
 
   @Example
   @Tag("D03")
-  @Label("If no majority agrees, nobody is replaced and nobody is added")
+  @Label("If no majority of the voters has the same data, no member is replaced or added")
   void noMajority() {
     givenReadable(3).changeValue(0);
     world.changeValue(1);
@@ -164,7 +164,8 @@ class BadDataProperties extends OperatedCluster {
   @Property(tries = 60)
   @Tag("D02")
   @Tag("D03")
-  @Label("The replacement ends alike wherever the operator dies, and counts once")
+  @Label(
+      "The replacement of a member with bad data ends alike wherever the operator dies, and counts once")
   void operatorDeath(
       @ForAll boolean corrupt, @ForAll @IntRange(min = 1, max = 12) int turn, @ForAll Point point) {
     String claim = givenReadable(3).claimUid(1);

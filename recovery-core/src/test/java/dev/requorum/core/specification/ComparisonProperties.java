@@ -51,8 +51,7 @@ class ComparisonProperties {
   @Property(tries = 500, maxDiscardRatio = 30)
   @Tag("S12")
   @Label(
-      "While a majority has the right data, no wrong data is confirmed and no sound voter is named,"
-          + " whichever voters do not answer")
+      "While a majority has the right data, no wrong data is confirmed and no sound voter is named as corrupt, whichever voters do not answer")
   void neverConfirmsWrongData(
       @ForAll @Size(min = 1, max = 5) List<Answer> stored, @ForAll @Size(5) List<Boolean> silent) {
     Assume.that(isMajority(Answer.RIGHT, stored));
@@ -89,7 +88,8 @@ class ComparisonProperties {
 
   @Property(tries = 500)
   @Tag("S12")
-  @Label("Hashes of other revisions, and of members that do not vote, are never a difference")
+  @Label(
+      "When the data of members is compared, hashes of other revisions, and of members that do not vote, are never a difference")
   void comparesOnlyLikeWithLike(@ForAll @Size(min = 1, max = 7) List<Boolean> compacted) {
     DataHash before = new DataHash(10, 40, 1);
     DataHash after = new DataHash(30, 40, 2);

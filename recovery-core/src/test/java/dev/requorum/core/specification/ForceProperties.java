@@ -28,9 +28,7 @@ class ForceProperties extends OperatedCluster {
   @Tag("S16")
   @Tag("S22")
   @Label(
-      "A rebuild counts its attempt, runs only the survivor, stops it, copies its data, marks the"
-          + " volumes, names the survivor alone in the initial cluster, starts it with the flag,"
-          + " removes the flag, seals, restarts, and only then adds members")
+      "A rebuild with --force-new-cluster counts its attempt, runs only the survivor, stops it, copies its data, marks the volumes, names the survivor alone in the initial cluster, starts it with the flag, removes the flag, seals, restarts, and only then adds members")
   void inThisOrder(@ForAll("losses") Loss loss) {
     int before = given(loss).acts().size();
     operator.until("an attempt", () -> world.record().attempts() == 1);
@@ -57,8 +55,7 @@ class ForceProperties extends OperatedCluster {
   @Tag("S14")
   @Tag("S16")
   @Label(
-      "The flag never appears without its annotation, which names the incident. Neither is left"
-          + " when members are added")
+      "The flag --force-new-cluster never appears without its annotation, which names the incident. Neither is left when members are added")
   void flagAndMark(@ForAll("losses") Loss loss) {
     given(loss);
     until(
@@ -94,7 +91,8 @@ class ForceProperties extends OperatedCluster {
   @Property
   @Tag("S16")
   @Tag("S17")
-  @Label("The flag stays until the survivor is healthy, and so does the rebuild")
+  @Label(
+      "The flag --force-new-cluster stays until the survivor is healthy, and so does the rebuild")
   void healthGate(@ForAll("losses") Loss loss) {
     SurvivorHealth never = (seen, assessment, survivor) -> Optional.of("not yet");
     RecoveryEngine strict = new RecoveryEngine(given(loss).ports(), TurnListener.none(), never);
@@ -108,7 +106,8 @@ class ForceProperties extends OperatedCluster {
 
   @Property
   @Tag("S13")
-  @Label("A survivor that lost its volume is never started with the flag: it would be empty")
+  @Label(
+      "A survivor that lost its volume is never started with --force-new-cluster: it would be empty")
   void survivorLosesItsVolume(@ForAll("losses") Loss loss, @ForAll("beforeTheStart") Step step) {
     given(loss);
     until(step);

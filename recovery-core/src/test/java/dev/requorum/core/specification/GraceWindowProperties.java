@@ -88,8 +88,7 @@ class GraceWindowProperties extends OperatedCluster {
   @Property
   @Tag("S02")
   @Label(
-      "A raft index that rose proves that there was a quorum in between, and the grace period"
-          + " starts again")
+      "A raft index that rose between two looks proves that there was a quorum in between, and the grace period starts again")
   void unseenQuorum(
       @ForAll @IntRange(min = 2, max = 9) int turns, @ForAll boolean seenUndetermined) {
     given(Loss.TWO_PROCESSES);

@@ -22,8 +22,7 @@ class LastVoterProperties extends OperatedCluster {
   @Tag("S12")
   @Tag("S24")
   @Label(
-      "If it is the only member left, the cluster is rebuilt from it by either strategy, with all"
-          + " its data (2 to 7 members)")
+      "If a voter that was restarted without a quorum is the only member left, the cluster is rebuilt from it by either strategy, with all its data (2 to 7 members)")
   void theOnlyOneLeft(
       @ForAll @IntRange(min = 2, max = 7) int size,
       @ForAll @IntRange(max = 6) int any,
@@ -44,7 +43,7 @@ class LastVoterProperties extends OperatedCluster {
   @Property
   @Tag("S26")
   @Label(
-      "If two of them are left, or one and a member that is down, and no disk can be read, nothing is changed, however long it lasts (4 to 7 members)")
+      "If two voters that were restarted without a quorum are left, or one and a member that is down, and no disk can be read, nothing is changed, however long it lasts (4 to 7 members)")
   void cannotBeRanked(
       @ForAll @IntRange(min = 4, max = 7) int size,
       @ForAll @IntRange(max = 6) int any,
@@ -63,8 +62,7 @@ class LastVoterProperties extends OperatedCluster {
   @Property
   @Tag("S06")
   @Label(
-      "If others come back with their volumes before the survivor was started, the quorum is back"
-          + " and nothing was changed")
+      "If other voters come back with their volumes before the survivor was started, the quorum is back and nothing was changed")
   void comesBack(@ForAll @IntRange(max = 2) int left) {
     List<String> acts = givenHealthy(3).acts();
     restartWhileOthers(world::breakProcess, List.of(left));

@@ -21,7 +21,7 @@ class LearnerProperties extends OperatedCluster {
 
   @Property(tries = 280)
   @Tag("S04")
-  @Label("Healthy learners do not change the verdict")
+  @Label("Healthy learners do not change the verdict on the quorum")
   void learnersAreNotCounted(
       @ForAll @IntRange(min = 1, max = 7) int voters,
       @ForAll @IntRange(max = 7) int missing,

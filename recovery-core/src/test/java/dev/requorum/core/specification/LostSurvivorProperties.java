@@ -22,8 +22,7 @@ class LostSurvivorProperties extends OperatedCluster {
   @Tag("S06")
   @Tag("S22")
   @Label(
-      "If another voter has its volume, the cluster is rebuilt from that one, after another grace"
-          + " period and as a second attempt, wherever the operator dies")
+      "If the survivor is lost before the point of no return and another voter has its volume, the cluster is rebuilt from that one, after another grace period and as a second attempt, wherever the operator dies")
   void anotherTakesItsPlace(
       @ForAll("beforeTheStart") Step step,
       @ForAll @IntRange(min = 1, max = 30) int turn,
@@ -41,7 +40,8 @@ class LostSurvivorProperties extends OperatedCluster {
 
   @Property
   @Tag("S06")
-  @Label("If it only crashed, the cluster is still rebuilt from its data, which is the latest")
+  @Label(
+      "If the survivor only crashed, the cluster is still rebuilt from its data, which is the latest")
   void crashed(@ForAll("beforeTheStart") Step step) {
     givenRebuildAt(step, Set.of(OTHER));
     world.breakProcess(SURVIVOR);
@@ -56,7 +56,7 @@ class LostSurvivorProperties extends OperatedCluster {
 
   @Property
   @Tag("S20")
-  @Label("What only the lost survivor had is reported as lost")
+  @Label("If a survivor is lost, the writes that only it had are reported as lost")
   void accounted(@ForAll("beforeTheStart") Step step) {
     givenRebuildAt(step, Set.of(OTHER));
     world.loseVolume(SURVIVOR);
@@ -70,8 +70,7 @@ class LostSurvivorProperties extends OperatedCluster {
   @Property(tries = 50)
   @Tag("S06")
   @Label(
-      "After the point of no return no other survivor is chosen, whatever happens to this one and"
-          + " to the operator")
+      "After the point of no return no other survivor is chosen, whatever happens to the survivor and to the operator")
   void noReturn(
       @ForAll boolean losesItsVolume,
       @ForAll @IntRange(max = 4) int turnsAfter,

@@ -43,7 +43,7 @@ class MembershipProperties extends OperatedCluster {
 
   @Property
   @Tag("S03")
-  @Label("The size can change before the first members are all healthy")
+  @Label("The size of a cluster can change before the first members are all healthy")
   void sizeChangedEarly(
       @ForAll @IntRange(min = 1, max = 5) int from, @ForAll @IntRange(min = 1, max = 5) int to) {
     given(new Operator(Sandbox.of(from))).askForSize(to);

@@ -18,7 +18,8 @@ class NeverTriggersProperties extends OperatedCluster {
 
   @Property
   @Tag("S03")
-  @Label("A cluster of one member: no other member has its data")
+  @Label(
+      "No recovery starts for a cluster of one member without a backup: no other member has its data")
   void singleMember(@ForAll boolean volumeGone) {
     givenHealthy(1).breakProcess(0);
     if (volumeGone) {
@@ -34,7 +35,8 @@ class NeverTriggersProperties extends OperatedCluster {
 
   @Property
   @Tag("S03")
-  @Label("A cluster whose members were never all healthy, whatever it loses (2 to 9 members)")
+  @Label(
+      "No recovery starts for a cluster whose members were never all healthy, whatever it loses (2 to 9 members)")
   void neverBootstrapped(@ForAll @IntRange(min = 2, max = 9) int size) {
     given(new Operator(Sandbox.of(size))).breakProcess(0);
     pass(1);
@@ -48,8 +50,7 @@ class NeverTriggersProperties extends OperatedCluster {
   @Property
   @Tag("S02")
   @Label(
-      "A cluster whose StatefulSet somebody scales down, even to 0: its members are run again (1 to 5"
-          + " members)")
+      "No recovery starts if somebody scales the StatefulSet down, even to 0: its members are run again (1 to 5 members)")
   void scaledDown(
       @ForAll @IntRange(min = 1, max = 5) int size,
       @ForAll @IntRange(max = 4) int replicas,

@@ -33,7 +33,7 @@ class PlanProperties extends OperatedCluster {
   @Property
   @Tag("S22")
   @Label(
-      "If the facts change, there is another plan, and the approval of the old one does not count")
+      "If the facts of a loss change, there is another plan, and the approval of the old one does not count")
   void voided(@ForAll("crashes") Loss loss) {
     given(loss).askFor(RecoveryWish.Mode.APPROVE);
     until(Reason.AWAITING_APPROVAL);

@@ -23,7 +23,7 @@ class RequestedRestoreProperties extends OperatedCluster {
 
   @Property
   @Tag("B08")
-  @Label("Nothing is stopped without an approval, whatever the mode")
+  @Label("An EtcdRestore stops no member without an approval, whatever the mode")
   void needsApproval(@ForAll RecoveryWish.Mode mode) {
     givenARequestThreeWritesAfterABackup(3).askFor(mode);
 
@@ -34,7 +34,7 @@ class RequestedRestoreProperties extends OperatedCluster {
   @Tag("B08")
   @Tag("S06")
   @Label(
-      "With an approval it goes back in any mode, wherever the operator dies. Each claim keeps its former data, and the account counts what was discarded (1 to 5 members)")
+      "An approved EtcdRestore takes the cluster back in any mode, wherever the operator dies. Each claim keeps its former data, and the account counts what was discarded (1 to 5 members)")
   void goesBack(
       @ForAll @IntRange(min = 1, max = 5) int size,
       @ForAll RecoveryWish.Mode mode,
@@ -55,7 +55,7 @@ class RequestedRestoreProperties extends OperatedCluster {
 
   @Example
   @Tag("B08")
-  @Label("The same request, created again beside the former approval, does nothing")
+  @Label("An EtcdRestore that is created again beside its former approval does nothing")
   void once() {
     givenARequestThreeWritesAfterABackup(3).approveRestore();
     endsWellAfterAttempts(1);
@@ -69,7 +69,7 @@ class RequestedRestoreProperties extends OperatedCluster {
   @Property
   @Tag("B08")
   @Label(
-      "If the request is deleted or the backup turns out damaged, the members run again with all writes, and no second try follows")
+      "If an EtcdRestore is deleted or its backup turns out damaged, the members run again with all writes, and no second try follows")
   void calledOff(@ForAll @IntRange(min = 1, max = 5) int size, @ForAll boolean deleted) {
     givenARequestThreeWritesAfterABackup(size).approveRestore();
     until(Step.STOP);

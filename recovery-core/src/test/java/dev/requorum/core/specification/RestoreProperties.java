@@ -62,7 +62,7 @@ class RestoreProperties extends OperatedCluster {
   @Property
   @Tag("S23")
   @Label(
-      "After three failures in a row the operator waits for a human, and the original is untouched")
+      "After three restores in a row have failed, the operator waits for a human, and the original data is untouched")
   void givenUp(@ForAll("losses") Loss loss) {
     given(loss).by(Strategy.RESTORE).killRestores(3);
     until(Reason.RESTORE_FAILED);
@@ -76,8 +76,7 @@ class RestoreProperties extends OperatedCluster {
   @Property
   @Tag("S23")
   @Label(
-      "After a second loss the cluster is rebuilt from the directory of the first one, into a new"
-          + " one")
+      "After a second loss the cluster is rebuilt from the directory of the first rebuild, into a new one")
   void twice(@ForAll("losses") Loss loss, @ForAll("losses") Loss next, @ForAll Strategy strategy) {
     given(loss).by(strategy);
     endsWellAfterAttempts(1);

@@ -47,7 +47,7 @@ class SessionProperties extends OperatedCluster {
 
   @Example
   @Tag("A01")
-  @Label("If the disks prove that no acknowledged write is lost, all leases stay")
+  @Label("If the disks prove that no acknowledged write is lost, a rebuild keeps all leases")
   void complete() {
     givenReadable(3).cutPowerAfterWrite();
     OTHERS.forEach(world::damageDatabase);
@@ -62,7 +62,7 @@ class SessionProperties extends OperatedCluster {
   @Example
   @Tag("A01")
   @Label(
-      "If that proof is gone when no member can run, another try ends the sessions before the survivor starts")
+      "If the disks no longer prove that every acknowledged write is kept once all members have stopped, another try ends the sessions before the survivor starts")
   void proofLost() {
     givenReadable(3).cutPowerAfterWrite();
     OTHERS.forEach(world::damageDatabase);
@@ -78,7 +78,7 @@ class SessionProperties extends OperatedCluster {
 
   @Example
   @Tag("A01")
-  @Label("The owner can ask that all leases stay")
+  @Label("The owner of a cluster can ask that a rebuild keeps all leases")
   void switchedOff() {
     givenReadable(3).keepAllLeases();
     OTHERS.forEach(world::loseVolume);

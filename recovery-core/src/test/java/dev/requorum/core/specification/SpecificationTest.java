@@ -7,6 +7,9 @@ import java.lang.reflect.AnnotatedElement;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.jqwik.api.Example;
@@ -28,22 +31,52 @@ class SpecificationTest {
       # Specification
 
       What recovery-core guarantees. Each line is a property that every build checks, with the tags of the
-      [requirements](#requirements) that it proves. Do not edit this page. This command writes it from the names of the properties:
+      [requirements](#requirements) that it proves. The [glossary](how-it-works.md#glossary) has the terms.
+      Do not edit this page. This command writes it from the names of the properties:
 
           ./mvnw -q -pl recovery-core -am test -Dtest=SpecificationTest -Dsurefire.failIfNoSpecifiedTests=false -Drequorum.spec.write=true
       """;
 
-  private record Chapter(String firstTags, String text) {}
+  /** A part of the page, with the labels of its classes in their order. */
+  private record Part(String title, List<String> chapters) {}
+
+  /** All other chapters follow in a last part, in the order of their tags. */
+  private static final List<Part> FIRST_PARTS =
+      List.of(
+          new Part(
+              "What always holds",
+              List.of(
+                  "Always", "The operator dies", "Two operators", "The original data", "Limits")),
+          new Part(
+              "When a quorum is lost",
+              List.of(
+                  "The quorum",
+                  "Unknown is not down",
+                  "Learners",
+                  "What never starts a recovery",
+                  "The grace period")),
+          new Part(
+              "The rebuild",
+              List.of(
+                  "The survivor",
+                  "The disks of voters that do not answer, without a quorum",
+                  "A voter that was restarted without a quorum",
+                  "Who decides",
+                  "The hash of a plan",
+                  "The steps of a rebuild",
+                  "Sessions",
+                  "A survivor that is lost",
+                  "A cluster that lost all volumes",
+                  "A cluster with a continuous log",
+                  "A human takes a running cluster back",
+                  "The record and the Events")));
+
+  private record Chapter(String label, String firstTags, String text) {}
 
   @Test
   @DisplayName("Each property has a label and a tag, and docs/specification.md is up to date")
   void upToDate() throws IOException {
-    String page =
-        classes(".*Properties")
-            .map(SpecificationTest::chapter)
-            .sorted(Comparator.comparing(Chapter::firstTags).thenComparing(Chapter::text))
-            .map(Chapter::text)
-            .collect(Collectors.joining("", HEAD, Files.readString(REQUIREMENTS)));
+    String page = HEAD + parts() + Files.readString(REQUIREMENTS);
     if (Boolean.getBoolean("requorum.spec.write")) {
       Files.writeString(PAGE, page);
     }
@@ -65,6 +98,21 @@ class SpecificationTest {
             "D05", "D06", "D07", "A01", "A02", "A03", "A04", "A05", "L01", "L02", "L03");
   }
 
+  private static String parts() {
+    Map<String, String> left = new LinkedHashMap<>();
+    classes(".*Properties")
+        .map(SpecificationTest::chapter)
+        .sorted(Comparator.comparing(Chapter::firstTags).thenComparing(Chapter::text))
+        .forEachOrdered(one -> left.merge(one.label(), one.text(), String::concat));
+    StringBuilder text = new StringBuilder();
+    for (Part part : FIRST_PARTS) {
+      assertThat(left.keySet()).as("the labels of all classes").containsAll(part.chapters());
+      text.append("\n## ").append(part.title()).append("\n");
+      part.chapters().forEach(label -> text.append(left.remove(label)));
+    }
+    return text + "\n## Starting and running a cluster\n" + String.join("", left.values());
+  }
+
   private static Chapter chapter(Class<?> properties) {
     String lines =
         Stream.of(properties.getDeclaredMethods())
@@ -75,7 +123,8 @@ class SpecificationTest {
             .map(SpecificationTest::line)
             .sorted()
             .collect(Collectors.joining());
-    return new Chapter(lines.split("\\)")[0], "\n## " + label(properties) + "\n\n" + lines);
+    return new Chapter(
+        label(properties), lines.split("\\)")[0], "\n### " + label(properties) + "\n\n" + lines);
   }
 
   private static String line(AnnotatedElement property) {

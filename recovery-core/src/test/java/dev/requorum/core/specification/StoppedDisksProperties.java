@@ -49,7 +49,7 @@ class StoppedDisksProperties extends OperatedCluster {
   @Property
   @Tag("D05")
   @Label(
-      "From one disk, the account says that everything which this disk held is kept, and no more")
+      "After a rebuild from the only disk that is left, the account says that everything which this disk held is kept, and no more")
   void oneDisk(@ForAll @IntRange(max = 2) int left) {
     long acknowledged = givenReadable(3).revision().orElseThrow() + 1;
     world.cutPowerAfterWrite();
@@ -64,7 +64,8 @@ class StoppedDisksProperties extends OperatedCluster {
 
   @Example
   @Tag("D05")
-  @Label("If the log cannot be applied, the database is restored, and the account says so")
+  @Label(
+      "If the survivor's WAL cannot be applied, its database is restored, and the account says so")
   void withoutLog() {
     givenReadable(3).failDrains();
     world.cutPowerAfterWrite();
@@ -82,7 +83,8 @@ class StoppedDisksProperties extends OperatedCluster {
   @Property
   @Tag("D04")
   @Tag("S24")
-  @Label("A voter that is stopped and has the latest log is chosen before one that answers")
+  @Label(
+      "A voter that is stopped and has the latest WAL is chosen as the survivor before one that answers")
   void stoppedAndLatest(@ForAll Strategy strategy) {
     givenReadable(3).by(strategy).lagBehind(2);
     world.write();
@@ -102,7 +104,7 @@ class StoppedDisksProperties extends OperatedCluster {
   @Property
   @Tag("D04")
   @Label(
-      "A database whose WAL is damaged is used if it is the best that is left, also in a cluster of one")
+      "A rebuild uses a database whose WAL is damaged if it is the best that is left, also in a cluster of one")
   void databaseAlone(@ForAll @IntRange(min = 1, max = 3) int size) {
     long had = givenReadable(size).revision().orElseThrow();
     world.backUp();
@@ -121,7 +123,7 @@ class StoppedDisksProperties extends OperatedCluster {
   @Tag("D04")
   @Tag("S27")
   @Label(
-      "If no disk can be used, the newest backup is, also in a cluster of one. The damaged data is kept")
+      "If no disk can be used, the cluster is rebuilt from the newest backup, also in a cluster of one. The damaged data is kept")
   void backup(@ForAll @IntRange(min = 1, max = 3) int size) {
     givenReadable(size).backUp();
     use(PATIENT);
@@ -188,7 +190,7 @@ class StoppedDisksProperties extends OperatedCluster {
 
   @Example
   @Tag("D06")
-  @Label("A member without usable data cannot be chosen")
+  @Label("A human cannot choose a member without usable data as the survivor")
   void chosenInVain() {
     givenReadable(3);
     allBut(2).forEach(world::loseVolume);

@@ -29,7 +29,7 @@ class CaProperties extends CaFixture {
   @Property
   @Tag("B06")
   @Label(
-      "No member gets a certificate of the new CA while any member has not restarted to trust it, however long that takes")
+      "No member gets a certificate of a new CA while any member has not restarted to trust it, however long that takes")
   void trustComesFirst(
       @ForAll @IntRange(max = 2) int member, @ForAll @IntRange(max = 1000) int hours) {
     members = Look.of(member + " to restart");
@@ -41,7 +41,7 @@ class CaProperties extends CaFixture {
   @Property
   @Tag("B06")
   @Label(
-      "The former CA is trusted while any member presents one of its certificates, or cannot be asked")
+      "A CA that is being replaced is trusted while any member presents one of its certificates, or cannot be asked")
   void distrustComesLast(
       @ForAll @IntRange(max = 2) int member,
       @ForAll boolean answers,
@@ -58,7 +58,7 @@ class CaProperties extends CaFixture {
   @Property
   @Tag("B06")
   @Label(
-      "Clients have the whole overlap after each step, and the replacement ends after three steps")
+      "While a CA is replaced, clients have the whole overlap after each step, and the replacement ends after three steps")
   void clientsHaveTime(@ForAll @IntRange(min = 10, max = 120) int minutesBetweenLooks) {
     List<Instant> steps = new ArrayList<>();
     CaReplacement<String> state = ASKED;

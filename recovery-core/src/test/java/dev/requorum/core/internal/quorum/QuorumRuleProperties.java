@@ -68,8 +68,7 @@ class QuorumRuleProperties {
   @Tag("S01")
   @Tag("S05")
   @Label(
-      "The verdict is the same as by brute force, for all combinations of voters that follow the"
-          + " leader, know no leader, are gone, down or unreachable (up to 7 voters)")
+      "The verdict on the quorum is the same as by brute force, for all combinations of voters that follow the leader, know no leader, are gone, down or unreachable (up to 7 voters)")
   void verdict() {
     forEachAssignment(Sight.values(), LARGEST - 1, QuorumRuleProperties::compareVerdicts);
     forEachAssignment(
