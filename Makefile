@@ -43,6 +43,7 @@ help:
 	@echo '                    SURVIVOR=0 chooses the member that is left, ETCD_VERSION=3.5.36 the version. TLS=1 serves over TLS,'
 	@echo '                    POWER_CUT=1 damages disks instead of deleting them, and CLUSTER=1 runs the usual one on a real Kubernetes'
 	@echo 'make picture        runs the demo and draws it: docs/demo.svg. Needs python3 with venv'
+	@echo 'make check          format, linter, unit tests and kept stories, within five minutes'
 	@echo 'make test           all tests, on a real Kubernetes if there is one. The last line counts them'
 	@echo '                    KUBERNETES=required fails if there is none'
 	@echo 'make format         formats all sources'
@@ -57,7 +58,6 @@ help:
 	@echo '                    GRACE_SECONDS=60 is the longer of two grace periods, REBUILD_MIB=1024 the size of the large cluster'
 	@echo 'make bench-fleet    measures only the 1,000 clusters: calm, and with hourly backups, for FLEET_SECONDS=60 each'
 	@echo 'make bench-log      measures only the continuous log: its cost, its losses, and the replay of LOG_REVISIONS=1000000'
-	@echo 'make smallest       starts each benchmark and hunt of the local world in its smallest form, as make test does'
 	@echo 'make binaries       downloads or builds etcd and Kubernetes into ~/.cache/requorum'
 	@echo 'make clean          removes what the build made, except for ~/.cache/requorum'
 	@echo
@@ -68,6 +68,7 @@ help:
 	@echo
 	@echo 'make assurance      runs all that follow, which search for unknown mistakes (docs/assurance.md)'
 	@echo 'make scenarios      the scenarios that make test leaves out'
+	@echo 'make smallest       starts each benchmark and hunt in its smallest form'
 	@echo 'make ipv6           a rebuild, a backup and a restore over TLS, on a network that has only IPv6'
 	@echo 'make recipes        Go clients, Patroni and a kube-apiserver through recoveries (docs/recipes.md). Needs what make cluster needs'
 	@echo 'make sim            10,000 simulated stories of failures. SEED=n tells one of them, SEEDS= and SEED_FROM= choose others'
@@ -190,6 +191,9 @@ $(IMAGE_TAR): $(SOURCES) $(shell find operator-app/src/main/image scripts/image 
 	@scripts/maven target/image.log package -Pimage -pl operator-app -am -DskipTests
 	@scripts/image/check $@
 
+check: tools
+	@scripts/check
+
 test: world-tools
 	@scripts/test
 
@@ -252,7 +256,7 @@ format: tools
 
 lint: tools
 	@rm -rf */target/classes */target/test-classes $(CLASSPATH_FILE)
-	@scripts/maven target/lint.log package -Plint -DskipTests
+	@scripts/maven target/lint.log package -T2 -Plint -DskipTests
 
 clean:
 	@rm -rf target */target

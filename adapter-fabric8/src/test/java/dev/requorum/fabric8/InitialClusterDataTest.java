@@ -1,5 +1,6 @@
 package dev.requorum.fabric8;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.ports.kubernetes.InitialCluster;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("The data directory in <name>-state")
+@Tag("unit")
 class InitialClusterDataTest {
 
   private static final InitialCluster AT_TOP =

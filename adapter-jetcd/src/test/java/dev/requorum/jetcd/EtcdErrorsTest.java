@@ -1,5 +1,6 @@
 package dev.requorum.jetcd;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.ports.Fact;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("A failed call is read for what it says")
+@Tag("unit")
 class EtcdErrorsTest {
 
   private static final TimeLimit LIMIT = TimeLimit.of(Duration.ofSeconds(2));

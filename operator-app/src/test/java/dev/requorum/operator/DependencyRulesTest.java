@@ -1,5 +1,6 @@
 package dev.requorum.operator;
 
+import org.junit.jupiter.api.Tag;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.properties.HasName.AndFullName.Predicates.fullNameMatching;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("The arrows between the modules, and the API of the libraries")
+@Tag("unit")
 class DependencyRulesTest {
 
   private static final String CLOCK_OR_DICE =

@@ -1,5 +1,6 @@
 package dev.requorum.fabric8.backup;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.DisplayName;
@@ -7,6 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("The endpoint of a bucket")
+@Tag("unit")
 class BucketEndpointsTest {
 
   @ParameterizedTest

@@ -1,5 +1,6 @@
 package dev.requorum.fabric8.internal;
 
+import org.junit.jupiter.api.Tag;
 import static dev.requorum.fabric8.controlplane.Manifests.parse;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,6 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("A quota without room for another pod")
+@Tag("unit")
 class DryRunTest {
 
   private static final String NEEDS = "resources: {requests: {memory: 128Mi}, limits: {cpu: 500m}}";

@@ -1,5 +1,6 @@
 package dev.requorum.fabric8.objects;
 
+import org.junit.jupiter.api.Tag;
 import static dev.requorum.fabric8.controlplane.Manifests.parse;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("The cause")
+@Tag("unit")
 class CausesTest {
 
   private static final String FAILED = "create Pod %s in StatefulSet demo failed error: %s";

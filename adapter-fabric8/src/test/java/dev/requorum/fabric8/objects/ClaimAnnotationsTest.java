@@ -1,5 +1,6 @@
 package dev.requorum.fabric8.objects;
 
+import org.junit.jupiter.api.Tag;
 import static dev.requorum.ports.kubernetes.VolumeMarks.UNREADABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("Marks as annotations of a claim")
+@Tag("unit")
 class ClaimAnnotationsTest {
 
   private static final VolumeMarks MARKS =

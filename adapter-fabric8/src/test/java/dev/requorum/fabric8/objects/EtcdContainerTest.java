@@ -1,5 +1,6 @@
 package dev.requorum.fabric8.objects;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.ports.kubernetes.Serving;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("The container that etcd runs in")
+@Tag("unit")
 class EtcdContainerTest {
 
   @ParameterizedTest(name = "{0}: {1}")

@@ -1,5 +1,6 @@
 package dev.requorum.fabric8.objects;
 
+import org.junit.jupiter.api.Tag;
 import static dev.requorum.fabric8.controlplane.Manifests.parse;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("Whether a node can mount a volume")
+@Tag("unit")
 class VolumeReachTest {
 
   private static final String TAINTED =

@@ -1,5 +1,6 @@
 package dev.requorum.fabric8.objects;
 
+import org.junit.jupiter.api.Tag;
 import static dev.requorum.fabric8.controlplane.Manifests.parse;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("A PersistentVolume")
+@Tag("unit")
 class VolumesTest {
 
   private static final Backup AT_NOON =

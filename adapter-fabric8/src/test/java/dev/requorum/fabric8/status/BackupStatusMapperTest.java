@@ -1,5 +1,6 @@
 package dev.requorum.fabric8.status;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("The stored record of backups")
+@Tag("unit")
 class BackupStatusMapperTest {
 
   @ParameterizedTest

@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("S07")
 @DisplayName("status.recovery")
+@Tag("unit")
 class RecoveryStatusMapperTest {
 
   private static final ObjectMapper JSON = new ObjectMapper();

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The files have a record for each phase and step, as the releases of that format stored it. */
 @Tag("S07")
 @DisplayName("A record that another release stored")
+@Tag("unit")
 class StoredFormatsTest {
 
   private static final ObjectMapper JSON = new ObjectMapper();

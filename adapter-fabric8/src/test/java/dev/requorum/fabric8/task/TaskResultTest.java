@@ -1,5 +1,6 @@
 package dev.requorum.fabric8.task;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 @DisplayName("A pod that runs once")
+@Tag("unit")
 class TaskResultTest {
 
   @ParameterizedTest

@@ -1,5 +1,6 @@
 package dev.requorum.operator.config;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("The settings")
+@Tag("unit")
 class OperatorConfigTest {
 
   @ParameterizedTest(name = "{0}: {1}")

@@ -1,5 +1,6 @@
 package dev.requorum.operator.database;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.reflect.Reflection;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("The upkeep of three databases with a quota of 100 MiB, of which the first leads,")
+@Tag("unit")
 class DatabasesTest {
 
   private static final long MIB = 1 << 20;

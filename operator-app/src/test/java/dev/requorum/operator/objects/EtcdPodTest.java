@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("O02")
 @DisplayName("A member's pod")
+@Tag("unit")
 class EtcdPodTest {
 
   @Test

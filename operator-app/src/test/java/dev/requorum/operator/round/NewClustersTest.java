@@ -1,5 +1,6 @@
 package dev.requorum.operator.round;
 
+import org.junit.jupiter.api.Tag;
 import static dev.requorum.core.pace.StartQueue.PLACES;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("When all places are taken and two new clusters wait")
+@Tag("unit")
 class NewClustersTest {
 
   private final List<EtcdCluster> all = new ArrayList<>();

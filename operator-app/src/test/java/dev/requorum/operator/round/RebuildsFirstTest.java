@@ -1,5 +1,6 @@
 package dev.requorum.operator.round;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.reflect.Reflection;
@@ -15,6 +16,7 @@ import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
+@Tag("unit")
 class RebuildsFirstTest {
 
   private final RebuildsFirst membership =

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("O01")
 @DisplayName("Reading a manifest")
+@Tag("unit")
 class SpecReaderTest {
 
   private static final String BUCKET =

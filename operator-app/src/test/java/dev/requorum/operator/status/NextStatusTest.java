@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 
 @Tag("O01")
 @DisplayName("The status of an EtcdCluster")
+@Tag("unit")
 class NextStatusTest {
 
   private final EtcdCluster cluster = SampleClusters.cluster("");

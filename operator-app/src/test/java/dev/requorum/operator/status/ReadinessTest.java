@@ -1,5 +1,6 @@
 package dev.requorum.operator.status;
 
+import org.junit.jupiter.api.Tag;
 import static dev.requorum.operator.status.Turns.healthy;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("The condition Ready")
+@Tag("unit")
 class ReadinessTest {
   private final EtcdCluster cluster = SampleClusters.cluster("");
 

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 @Tag("O01")
 @DisplayName("The conditions")
+@Tag("unit")
 class TurnConditionsTest {
 
   @ParameterizedTest

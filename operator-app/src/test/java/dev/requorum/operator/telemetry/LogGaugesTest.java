@@ -1,5 +1,6 @@
 package dev.requorum.operator.telemetry;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.operator.api.EtcdCluster;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("The gauges of a continuous log")
+@Tag("unit")
 class LogGaugesTest {
   @Test
   @DisplayName("say when it was last proven, and that a backup has found it broken")

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
 @DisplayName("The metrics and the log show")
+@Tag("unit")
 class TelemetryTest {
 
   private final EtcdCluster cluster = SampleClusters.cluster("");

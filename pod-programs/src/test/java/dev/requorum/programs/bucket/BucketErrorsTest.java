@@ -1,5 +1,6 @@
 package dev.requorum.programs.bucket;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.ports.task.Destination;
@@ -11,6 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("A failed request")
+@Tag("unit")
 class BucketErrorsTest {
 
   private static final Destination BUCKET =

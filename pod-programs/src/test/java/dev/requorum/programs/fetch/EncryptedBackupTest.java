@@ -1,5 +1,6 @@
 package dev.requorum.programs.fetch;
 
+import org.junit.jupiter.api.Tag;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -45,6 +46,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * anew.
  */
 @DisplayName("An encrypted backup")
+@Tag("unit")
 public class EncryptedBackupTest {
   private static final Path RESOURCES =
       Path.of("src/test/resources/dev/requorum/programs/fetch").toAbsolutePath();

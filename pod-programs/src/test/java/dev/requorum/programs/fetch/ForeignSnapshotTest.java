@@ -1,5 +1,6 @@
 package dev.requorum.programs.fetch;
 
+import org.junit.jupiter.api.Tag;
 import static dev.requorum.programs.fetch.Packing.gzip;
 import static dev.requorum.programs.fetch.Packing.tar;
 import static dev.requorum.programs.fetch.Packing.zip;
@@ -40,6 +41,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 @DisplayName("A file that another tool left")
+@Tag("unit")
 class ForeignSnapshotTest {
 
   private static final int PAGE = 4096;

@@ -1,5 +1,6 @@
 package dev.requorum.programs.fetch;
 
+import org.junit.jupiter.api.Tag;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The first release made these files from etcd 3.5.36. Never write them anew. */
 @DisplayName("A backup of the first release")
+@Tag("unit")
 class FormatOneTest {
 
   private static final Path GOLDEN =

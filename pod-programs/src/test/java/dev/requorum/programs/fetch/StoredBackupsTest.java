@@ -1,5 +1,6 @@
 package dev.requorum.programs.fetch;
 
+import org.junit.jupiter.api.Tag;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Optional.ofNullable;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("Backups in a directory")
+@Tag("unit")
 class StoredBackupsTest {
 
   private static final ClusterRef DEMO = new ClusterRef("default", "demo");

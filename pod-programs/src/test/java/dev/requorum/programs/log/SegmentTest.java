@@ -1,5 +1,6 @@
 package dev.requorum.programs.log;
 
+import org.junit.jupiter.api.Tag;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("A segment of a log")
+@Tag("unit")
 class SegmentTest {
   private static final String TIMELINES = "default/demo.log/uid/";
   private static final Instant AT = Instant.parse("2026-12-23T09:14:07.250Z");
