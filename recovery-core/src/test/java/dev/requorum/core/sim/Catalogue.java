@@ -27,9 +27,10 @@ final class Catalogue {
             "ordinal 0",
             "the first ordinal that answers is the survivor, not the freshest",
             List.of(
-                new PlantedBug.Edit("internal.plan.Source", ".thenComparing(Source::last)", ""),
                 new PlantedBug.Edit(
-                    "internal.plan.Source",
+                    "internal.plan.Candidate", ".thenComparing(Candidate::last)", ""),
+                new PlantedBug.Edit(
+                    "internal.plan.Candidate",
                     ".thenComparingLong(one -> one.survivor.revision())",
                     ""))),
         new PlantedBug(
@@ -151,7 +152,7 @@ final class Catalogue {
             "foreign survivor",
             "a member of another cluster, or with corrupt data, is chosen",
             List.of(
-                new PlantedBug.Edit("internal.plan.Source", "!one.suspect", "true"),
+                new PlantedBug.Edit("internal.plan.Candidate", "!one.suspect", "true"),
                 new PlantedBug.Edit(
                     "internal.quorum.QuorumAssessor",
                     "return known.clusterId().map(status.clusterId()::equals).orElse(true);",
@@ -396,7 +397,7 @@ final class Catalogue {
             "nothing kept",
             "a requested restore does not keep the former data",
             "internal.rebuild.Adoption",
-            "!context.plan.followsLossOfAllData()",
+            "Origin.of(context.plan).hasOriginal()",
             "context.plan.backup().isEmpty()"));
   }
 }

@@ -4,6 +4,7 @@ import dev.requorum.core.Action;
 import dev.requorum.core.Decision;
 import dev.requorum.core.Observation;
 import dev.requorum.core.internal.NextStep;
+import dev.requorum.core.internal.Origin;
 import dev.requorum.ports.Announcement;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.record.Incident;
@@ -42,7 +43,7 @@ public final class Announcements {
 
   private static void addAll(Incident incident, RecoveryRecord record, List<Announcement> all) {
     String id = incident.id();
-    if (incident.request().isEmpty()) {
+    if (Origin.isLoss(incident)) {
       String lost =
           record.lastKnown().diverged()
               ? "No member is started, since " + Words.DIFFERENT_MOMENTS
@@ -73,13 +74,15 @@ public final class Announcements {
   }
 
   private static Announcement started(String key, RecoveryPlan plan, int attempts, Instant at) {
-    if (plan.request().isPresent()) {
-      return new Announcement(key, true, Reason.RESTORE_STARTED, Words.goesBack(plan), at);
-    }
-    String message =
-        "Attempt %d: %s. Later writes are lost: DATA LOSS IS POSSIBLE"
-            .formatted(attempts, Words.plan(plan));
-    return new Announcement(key, true, Reason.RECOVERY_STARTED, message, at);
+    return switch (Origin.of(plan)) {
+      case REQUEST -> new Announcement(key, true, Reason.RESTORE_STARTED, Words.goesBack(plan), at);
+      case OWN_DISK, LAST_BACKUP -> {
+        String message =
+            "Attempt %d: %s. Later writes are lost: DATA LOSS IS POSSIBLE"
+                .formatted(attempts, Words.plan(plan));
+        yield new Announcement(key, true, Reason.RECOVERY_STARTED, message, at);
+      }
+    };
   }
 
   private static Optional<Announcement> acknowledgement(Incident incident) {

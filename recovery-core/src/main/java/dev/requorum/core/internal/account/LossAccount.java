@@ -1,6 +1,7 @@
 package dev.requorum.core.internal.account;
 
 import dev.requorum.core.Observation;
+import dev.requorum.core.internal.Origin;
 import dev.requorum.ports.etcd.MemberStatus;
 import dev.requorum.ports.kubernetes.PersistentVolumeView;
 import dev.requorum.ports.kubernetes.VolumeView;
@@ -70,20 +71,18 @@ public final class LossAccount {
     long atLeast =
         Math.max(survivor.revision() - atMost, Revisions.lostAtLeast(record, plan, atMost));
     Optional<Kept> kept = tried.flatMap(RestoreTry::kept);
-    String message;
-    if (plan.request().isPresent()) {
-      message =
-          "The cluster went back to %s, as was asked for, and discarded %s"
-              .formatted(plan.source(), Words.atLeast(atLeast));
-    } else if (kept.equals(Optional.of(Kept.ALL_ACKNOWLEDGED)) && atLeast == 0) {
-      message =
-          "The cluster was rebuilt from %s, the best of a majority of the disks. No acknowledged write is lost"
-              .formatted(plan.source());
-    } else {
-      message =
-          message(record, plan, proven, atMost)
-              + later(atLeast, Revisions.reached(record).anyMatch(one -> one > atMost));
-    }
+    String message =
+        switch (Origin.of(plan)) {
+          case REQUEST ->
+              "The cluster went back to %s, as was asked for, and discarded %s"
+                  .formatted(plan.source(), Words.atLeast(atLeast));
+          case OWN_DISK, LAST_BACKUP ->
+              kept.equals(Optional.of(Kept.ALL_ACKNOWLEDGED)) && atLeast == 0
+                  ? "The cluster was rebuilt from %s, the best of a majority of the disks. No acknowledged write is lost"
+                      .formatted(plan.source())
+                  : message(record, plan, proven, atMost)
+                      + later(atLeast, Revisions.reached(record).anyMatch(one -> one > atMost));
+        };
     return new DataLoss(
         survivor.id(),
         proven,
@@ -135,8 +134,10 @@ public final class LossAccount {
 
   private static boolean isToppedUp(RecoveryRecord record) {
     Incident incident = record.incident().orElseThrow();
-    return incident.plan().flatMap(RecoveryPlan::backup).isEmpty()
-        && incident.restore().flatMap(RestoreTry::replayed).isPresent();
+    return switch (Origin.of(incident.plan().orElseThrow())) {
+      case OWN_DISK -> incident.restore().flatMap(RestoreTry::replayed).isPresent();
+      case LAST_BACKUP, REQUEST -> false;
+    };
   }
 
   private static String without(RestoreTry tried) {
@@ -169,7 +170,7 @@ public final class LossAccount {
 
   private static Optional<String> original(RecoveryRecord record, WorkloadView workload) {
     Incident incident = record.incident().orElseThrow();
-    if (incident.plan().filter(RecoveryPlan::followsLossOfAllData).isPresent()) {
+    if (!Origin.of(incident.plan().orElseThrow()).hasOriginal()) {
       return Optional.empty();
     }
     if (incident.forcedInPlace()) {
@@ -201,7 +202,7 @@ public final class LossAccount {
   private static Optional<String> volume(
       KnownMember member, RecoveryPlan plan, WorkloadView workload) {
     boolean isNew = member.volumeUid().filter(plan.unusableVolumes()::contains).isEmpty();
-    if (isNew && plan.followsLossOfAllData() && member.id().equals(plan.survivor().id())) {
+    if (isNew && !Origin.of(plan).hasOriginal() && member.id().equals(plan.survivor().id())) {
       return Optional.empty();
     }
     return workload

@@ -1,5 +1,6 @@
 package dev.requorum.core.internal.account;
 
+import dev.requorum.core.internal.Origin;
 import dev.requorum.ports.record.Backup;
 import dev.requorum.ports.record.DataLoss;
 import dev.requorum.ports.record.Incident;
@@ -30,9 +31,10 @@ public final class Revisions {
   public static long lostAtLeast(RecoveryRecord record, RecoveryPlan plan, long retained) {
     LongStream waitedFor = plan.passedOver().stream().mapToLong(PassedOver::revision);
     long latest = LongStream.concat(reached(record), waitedFor).max().orElse(retained);
-    return plan.backup().isPresent()
-        ? writtenSince(retained, latest, record)
-        : Math.max(0, latest - retained);
+    return switch (Origin.of(plan)) {
+      case OWN_DISK -> Math.max(0, latest - retained);
+      case LAST_BACKUP, REQUEST -> writtenSince(retained, latest, record);
+    };
   }
 
   /** Counts the revisions that are certainly lost if the cluster goes back to this backup. */
@@ -94,9 +96,7 @@ public final class Revisions {
         .map(
             loss ->
                 loss.revisionBump()
-                    - (rebuild.request().isPresent()
-                        ? Math.max(0, kept - loss.retainedRevision())
-                        : 0))
+                    - (Origin.isLoss(rebuild) ? 0 : Math.max(0, kept - loss.retainedRevision())))
         .orElse(0L);
   }
 

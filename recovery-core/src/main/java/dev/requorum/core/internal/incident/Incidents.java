@@ -1,6 +1,7 @@
 package dev.requorum.core.internal.incident;
 
 import dev.requorum.core.AttemptLimits;
+import dev.requorum.core.internal.Origin;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.core.quorum.Voter;
 import dev.requorum.core.quorum.WhyMissing;
@@ -85,7 +86,7 @@ public final class Incidents {
    */
   private static boolean counts(Incident old, Instant at, Duration window) {
     return !old.hasUnusablePlan()
-        && old.request().isEmpty()
+        && Origin.isLoss(old)
         && old.startedAt()
             .filter(start -> Duration.between(start, at).compareTo(window) < 0)
             .isPresent();

@@ -22,7 +22,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Chooses the voter to rebuild from: the one that a human names, or else the best {@link Source}.
+ * Chooses the voter to rebuild from: the one that a human names, or else the best {@link
+ * Candidate}.
  *
  * <p>Voters are ranked by the term and index of their last entry, whether they run or not. Never
  * chosen: learners (they do not vote), members with the data of another cluster, members whose data
@@ -47,12 +48,13 @@ public final class SurvivorChoice {
           .filter(voter -> voter.name().equals(chosen.get()))
           .findAny()
           .flatMap(
-              voter -> Source.of(voter, now).map(Source::survivor).or(() -> lastSeen(voter, now)));
+              voter ->
+                  Candidate.of(voter, now).map(Candidate::survivor).or(() -> lastSeen(voter, now)));
     }
     return voters(now)
-        .flatMap(voter -> Source.of(voter, now).stream())
-        .max(Source.RANK)
-        .map(Source::survivor)
+        .flatMap(voter -> Candidate.of(voter, now).stream())
+        .max(Candidate.RANK)
+        .map(Candidate::survivor)
         .filter(best -> !onlyFailsToStart(now))
         .or(() -> onlyWaiting(now));
   }

@@ -4,6 +4,7 @@ import static dev.requorum.core.internal.NextStep.first;
 
 import dev.requorum.core.Action;
 import dev.requorum.core.Decision;
+import dev.requorum.core.internal.Origin;
 import dev.requorum.core.internal.account.Words;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.etcd.MemberId;
@@ -61,7 +62,7 @@ record Adoption(RebuildContext context) {
     Incident incident = context.incident;
     boolean survivors = volume.member().equals(context.survivor.name());
     Set<KeptDirectory> kept = new LinkedHashSet<>(volume.marks().kept());
-    if (!context.plan.followsLossOfAllData()
+    if (Origin.of(context.plan).hasOriginal()
         || context.plan.unusableVolumes().contains(volume.uid())) {
       kept.add(new KeptDirectory(incident.id(), context.known.dataDirectory()));
     }

@@ -17,11 +17,11 @@ import java.util.OptionalInt;
  * @param last the last entry that it is known to have: on its disk, or else by its answer
  * @param suspect the alarm CORRUPT names it, or its data differed from that of the majority
  */
-record Source(Voter voter, Survivor survivor, LogPosition last, boolean suspect) {
+record Candidate(Voter voter, Survivor survivor, LogPosition last, boolean suspect) {
   /** The best comes last. Of equal logs, that of an etcd which runs is known to start. */
-  static final Comparator<Source> RANK =
-      Comparator.comparing((Source one) -> !one.suspect)
-          .thenComparing(Source::last)
+  static final Comparator<Candidate> RANK =
+      Comparator.comparing((Candidate one) -> !one.suspect)
+          .thenComparing(Candidate::last)
           .thenComparing(one -> one.voter.isUp())
           .thenComparing(one -> one.voter.awaitsLeader())
           .thenComparingLong(one -> one.survivor.revision())
@@ -30,7 +30,7 @@ record Source(Voter voter, Survivor survivor, LogPosition last, boolean suspect)
   /**
    * Empty if the voter has no data that is known to be usable, or runs in no pod of the cluster.
    */
-  static Optional<Source> of(Voter voter, Situation now) {
+  static Optional<Candidate> of(Voter voter, Situation now) {
     OptionalInt ordinal = now.seen().goal().cluster().ordinalOf(voter.name());
     if (ordinal.isEmpty()
         || MemberVolume.isLost(voter.name(), now.known().member(voter.id()), now.workload())) {
@@ -45,7 +45,7 @@ record Source(Voter voter, Survivor survivor, LogPosition last, boolean suspect)
             : disk.flatMap(own -> read(voter, ordinal.getAsInt(), own)))
         .map(
             survivor ->
-                new Source(
+                new Candidate(
                     voter,
                     survivor,
                     disk.flatMap(DiskContent::lastUsableEntry)
