@@ -256,8 +256,8 @@ final class Catalogue {
         new PlantedBug(
             "damaged again",
             "a rebuild tries a damaged backup for ever, although an earlier one is sound",
-            "internal.rebuild.FailedRestore",
-            "boolean noneIsLeft = fileIsUnusable() &&",
+            "internal.rebuild.BackupFiles",
+            "boolean noneIsLeft = fileIsUnusable(pod) &&",
             "boolean noneIsLeft = tried.number() < 0 &&"),
         new PlantedBug(
             "stale defragmentation",
@@ -322,11 +322,11 @@ final class Catalogue {
                     "context.plan.drains() ? first.draining() : first",
                     "first"),
                 new PlantedBug.Edit(
-                    "internal.rebuild.WholeLog",
+                    "internal.rebuild.WholeWal",
                     "boolean untried = !tried.drains() &&",
                     "boolean untried = tried.drains() &&"),
                 new PlantedBug.Edit(
-                    "internal.rebuild.WholeLog",
+                    "internal.rebuild.WholeWal",
                     "pod.drains() || !own.hasUnappliedEntries()",
                     "true"))),
         new PlantedBug(
@@ -360,7 +360,7 @@ final class Catalogue {
         new PlantedBug(
             "sessions kept",
             "a rebuild that loses writes keeps the leases of sessions",
-            "internal.rebuild.Sessions",
+            "internal.rebuild.Extras",
             "recovery().longestSession();",
             "recovery().longestSession().filter(Duration::isZero);"),
         new PlantedBug(
@@ -378,7 +378,7 @@ final class Catalogue {
         new PlantedBug(
             "log required",
             "a top-up that fails is tried again and again",
-            "internal.rebuild.FailedRestore",
+            "internal.rebuild.Extras",
             "if (SurvivorTopUp.fails(pod, tried)) {",
             "if (pod == null) {"),
         new PlantedBug(

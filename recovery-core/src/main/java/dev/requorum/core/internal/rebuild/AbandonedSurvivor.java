@@ -4,8 +4,6 @@ import static dev.requorum.core.internal.NextStep.first;
 
 import dev.requorum.core.Decision;
 import dev.requorum.core.internal.MemberVolume;
-import dev.requorum.core.internal.NextStep;
-import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.internal.growth.StoppedVoters;
 import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.internal.plan.LastBackup;
@@ -21,6 +19,8 @@ import dev.requorum.ports.record.UnusableBackup;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Abandons the survivor, runs all voters, and observes the loss again as a new incident. This
@@ -29,7 +29,7 @@ import java.util.Optional;
  * <ul>
  *   <li>the survivor lost its data, and another voter or a backup can replace it;
  *   <li>the survivor's disk no longer has its database;
- *   <li>the planned backup must no longer be used, or is unusable ({@link FailedRestore});
+ *   <li>the planned backup must no longer be used, or is unusable ({@link BackupFiles});
  *   <li>a human chooses another survivor;
  *   <li>a member may be alive on a node that fell silent; or
  *   <li>Kubernetes now refuses what the rebuild creates.
@@ -43,60 +43,35 @@ import java.util.Optional;
  */
 record AbandonedSurvivor(RebuildContext context) {
 
-  /** Empty if the rebuild continues. */
-  Optional<Decision> next() {
-    if (context.incident.abandoned()) {
-      return Optional.of(runAllVoters());
-    }
-    if (context.isRequested() && (!context.isPastNoReturn() || context.hasFormerQuorum())) {
-      return new RequestedRestore(context)
-          .obstacle()
-          .map(
-              why -> Words.around("The restore was called off, and no data was changed: ", why, ""))
-          .flatMap(why -> abandon(Reason.RESTORE_CALLED_OFF, why));
-    }
-    if (context.isPastNoReturn()) {
-      boolean onlyBackupIsLeft =
-          context.volumeIsLost() && LastBackup.obstacle(context.now).isEmpty();
-      if (!onlyBackupIsLeft) {
-        return Optional.empty();
-      }
-      return context.incident.dataLoss().isPresent() ? lostAfterServing() : lost();
-    }
+  /** Decides for a rebuild that follows a lost quorum. Empty if it continues. */
+  Optional<Decision> afterLoss(Supplier<Optional<Decision>> ifSourceIsUnfit) {
     return first(
-        this::ifBackupIsUnfit,
-        this::ifLost,
-        this::ifDiskHasChanged,
-        this::ifAnotherIsChosen,
-        this::ifRefused,
-        this::ifNodeFellSilent);
+        new Rebuild(context)::callOff,
+        this::ifRecorded,
+        () ->
+            context.isPastNoReturn()
+                ? afterNoReturn()
+                : first(ifSourceIsUnfit, this::ifRefused, this::ifNodeFellSilent));
   }
 
-  private Optional<Decision> ifBackupIsUnfit() {
-    Optional<NextStep> why =
-        context.startsFromBackup()
-            ? LastBackup.obstacle(context.plan, context.now)
-            : Optional.empty();
-    return why.isEmpty() || why.get().reason() == Reason.EVIDENCE_INCOMPLETE
-        ? why.map(context.now::within)
-        : abandon(why.get().reason(), why.get().message());
+  Optional<Decision> ifRecorded() {
+    return context.incident.abandoned() ? Optional.of(runAllVoters()) : Optional.empty();
   }
 
-  private Optional<Decision> ifLost() {
+  Optional<Decision> afterNoReturn() {
+    boolean onlyBackupIsLeft = context.volumeIsLost() && LastBackup.obstacle(context.now).isEmpty();
+    if (!onlyBackupIsLeft) {
+      return Optional.empty();
+    }
+    return context.incident.dataLoss().isPresent() ? lostAfterServing() : lost();
+  }
+
+  Optional<Decision> ifLost() {
     boolean isLost = context.volumeIsLost() || new Fence(context).impostor().isPresent();
     boolean anotherCouldSurvive =
         LastBackup.isThere(context.now)
             || context.known.voters().stream().anyMatch(this::canReplace);
     return isLost && anotherCouldSurvive ? lost() : Optional.empty();
-  }
-
-  /** Behind the fence its disk is read once more. */
-  private Optional<Decision> ifDiskHasChanged() {
-    boolean changed =
-        !context.startsFromBackup()
-            && context.restorePod().isPresent()
-            && context.now.disks().lacksItsDatabase(context.survivor.id());
-    return changed ? lost() : Optional.empty();
   }
 
   private boolean canReplace(KnownMember member) {
@@ -105,7 +80,7 @@ record AbandonedSurvivor(RebuildContext context) {
         && !MemberVolume.isLost(member.name(), Optional.of(member), context.workload);
   }
 
-  private Optional<Decision> lost() {
+  Optional<Decision> lost() {
     String how =
         context.isPastNoReturn()
             ? "after the point of no return, and only a backup is left"
@@ -154,11 +129,11 @@ record AbandonedSurvivor(RebuildContext context) {
         .detect(Situation.AT_ONCE);
   }
 
-  private Optional<Decision> ifAnotherIsChosen() {
+  Optional<Decision> ifChosen(Predicate<String> isAnother) {
     return context
         .now
         .chosenSurvivor()
-        .filter(name -> context.startsFromBackup() || !name.equals(context.survivor.name()))
+        .filter(isAnother)
         .flatMap(
             name ->
                 abandon(
@@ -184,7 +159,7 @@ record AbandonedSurvivor(RebuildContext context) {
     Instant at = context.now.seen().at();
     RebuildContext noted =
         context.at(Step.ABANDON).noting(it -> it.saying(reason, why).abandoned(at));
-    return new AbandonedSurvivor(noted).next();
+    return new AbandonedSurvivor(noted).ifRecorded();
   }
 
   private Decision runAllVoters() {

@@ -154,21 +154,15 @@ record Adoption(RebuildContext context) {
     return pastNoReturn().act(action, Reason.ADOPTING, message);
   }
 
-  /** A survivor that starts from a backup is known by its current volume from here on. */
   private RebuildContext pastNoReturn() {
     boolean wasForced = context.incident.dataLoss().isPresent();
     RebuildContext next = context.at(wasForced ? Step.DISARM : Step.ADOPT);
-    if (context.startsFromBackup()) {
-      next = next.knowingSurvivor(member -> member.onVolume(context.volume().map(VolumeView::uid)));
-    }
     if (!context.isPastNoReturn()) {
+      Source source = context.source();
       RestoreTry result =
-          new WholeLog(
-                  context,
-                  context.restorePod().orElseThrow(),
-                  context.incident.restore().orElseThrow())
-              .result();
-      next = next.noting(draft -> draft.restoring(result));
+          source.result(
+              context.restorePod().orElseThrow(), context.incident.restore().orElseThrow());
+      next = next.knowingSurvivor(source::adopted).noting(draft -> draft.restoring(result));
     }
     return next.noting(draft -> draft.passingNoReturn(context.now.seen().at()));
   }

@@ -13,7 +13,6 @@ import dev.requorum.ports.kubernetes.NodeView;
 import dev.requorum.ports.kubernetes.OrdinalWindow;
 import dev.requorum.ports.kubernetes.PodView;
 import dev.requorum.ports.record.KnownMember;
-import dev.requorum.ports.record.Missing;
 import dev.requorum.ports.record.Step;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -37,10 +36,7 @@ record Fence(RebuildContext context) {
    */
   Optional<Decision> cutOthersOff() {
     String survivor = context.survivor.name();
-    boolean noOtherHasNode = pods(Optional.of(survivor)).allMatch(pod -> pod.node().isEmpty());
-    boolean allAtOnce =
-        context.isRequested() ? !context.isStarted() : !context.isPastNoReturn() && noOtherHasNode;
-    if (runsNobody() || allAtOnce) {
+    if (runsNobody() || context.source().stopsAllAtOnce()) {
       return Optional.empty();
     }
     RebuildContext fencing = context.at(Step.FENCE);
@@ -87,46 +83,31 @@ record Fence(RebuildContext context) {
           .flatMap(
               who -> stopping.hold(Reason.STOPPING, "Waiting until no member can run: " + who));
     }
-    if (context.isRequested()) {
-      return first(() -> mustBeAbleToGoOn(stopping), () -> stop(stopping, "Stopping all members"));
-    }
-    return first(
-        () -> stopping.mustBeLost("stopping"),
-        () -> mustBeAbleToGoOn(stopping),
-        () -> context.startsFromBackup() ? Optional.empty() : mustBeAsPlanned(stopping),
-        () ->
-            stop(
-                stopping,
-                "Stopping %s, so that its database is whole".formatted(context.survivor.name())));
+    return stopping.source().stop();
   }
 
-  private Optional<Decision> mustBeAbleToGoOn(RebuildContext stopping) {
-    return first(
-        () -> context.startsFromBackup() ? Optional.empty() : stopping.mustStartAgain(),
-        () -> Plan.refused(context.now).map(stopping.now::within));
+  boolean hasNobodyToCutOff() {
+    return !context.isPastNoReturn()
+        && pods(Optional.of(context.survivor.name())).allMatch(pod -> pod.node().isEmpty());
   }
 
-  private Optional<Decision> stop(RebuildContext stopping, String message) {
+  Optional<Decision> mustNotBeRefused() {
+    return Plan.refused(context.now).map(context.now::within);
+  }
+
+  Optional<Decision> stopLastMember() {
+    return stop("Stopping %s, so that its database is whole".formatted(context.survivor.name()));
+  }
+
+  Optional<Decision> stop(String message) {
     OrdinalWindow none = new OrdinalWindow(context.survivor.ordinal(), 0);
-    return stopping
+    return context
         .noting(IncidentDraft::outdatingDirectory)
         .act(new Action.Resize(context.statefulSet, none), Reason.STOPPING, message);
   }
 
   private boolean runsNobody() {
     return context.statefulSet.window().replicas() == 0;
-  }
-
-  private Optional<Decision> mustBeAsPlanned(RebuildContext stopping) {
-    Optional<Voter> voter = context.assessment.voter(context.survivor.id());
-    if (voter.filter(one -> one.isUp() || one.isMissing(Missing.DOWN)).isPresent()) {
-      return Optional.empty();
-    }
-    String notStopping = "Not stopping %s: ".formatted(context.survivor.name());
-    String why = voter.map(Voter::detail).orElse("no member that answers lists it as a voter");
-    return impostor()
-        .flatMap(other -> stopping.block(Reason.SURVIVOR_NOT_HEALTHY, notStopping + other))
-        .or(() -> stopping.hold(Reason.SURVIVOR_NOT_HEALTHY, notStopping + why));
   }
 
   /** Describes another member that answers in the survivor's place. */

@@ -4,8 +4,8 @@ import static dev.requorum.core.internal.NextStep.first;
 
 import dev.requorum.core.Action;
 import dev.requorum.core.Decision;
+import dev.requorum.core.Messages;
 import dev.requorum.core.internal.account.Words;
-import dev.requorum.core.internal.incident.IncidentDraft;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.kubernetes.RestoreOrder;
 import dev.requorum.ports.kubernetes.RestoreOrder.NewCluster;
@@ -14,6 +14,9 @@ import dev.requorum.ports.kubernetes.VolumeView;
 import dev.requorum.ports.record.RestoreTry;
 import dev.requorum.ports.record.Strategy;
 import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -35,69 +38,48 @@ record NewDirectory(RebuildContext context) {
     }
     return first(
         () -> context.mustBeKnown("The restore pod", context.now.seen().restore()),
-        () -> context.startsFromBackup() ? mustHaveVolume() : Optional.empty(),
-        () -> context.restorePod().map(this::follow).orElseGet(this::order));
-  }
-
-  /** For a backup, a missing claim is made with the pod, and a useless one is deleted before. */
-  private Optional<Decision> mustHaveVolume() {
-    Optional<VolumeView> claim = context.volume();
-    if (context.restorePod().isPresent()) {
-      return claim.filter(found -> !found.isStranded() && !found.terminating()).isPresent()
-          ? Optional.empty()
-          : context
-              .noting(IncidentDraft::outdatingDirectory)
-              .mustHaveNoRestorePod("its volume is lost");
-    }
-    String message = "Waiting for the claim of %s to be deleted".formatted(context.survivor.name());
-    if (claim.filter(VolumeView::terminating).isPresent()) {
-      return context.holdBriefly(Reason.RESTORING, message);
-    }
-    return claim
-        .filter(VolumeView::isStranded)
-        .map(lost -> new Action.ReplaceVolume(context.survivor.name(), lost.uid()))
-        .flatMap(replace -> context.act(replace, Reason.RESTORING, message));
-  }
-
-  private Optional<Decision> order() {
-    if (context.incident.hasUnusablePlan()) {
-      String message =
-          "The restore pod was deleted, so all backups are tried again, the newest first";
-      return new AbandonedSurvivor(context).abandon(Reason.BACKUP_UNUSABLE, message);
-    }
-    return new SurvivorTopUp(context).mustKnowLog().or(this::orderTry);
+        context.source()::beforeOrder,
+        () -> context.restorePod().map(this::follow).orElseGet(this::orderTry));
   }
 
   private Optional<Decision> orderTry() {
-    SurvivorTopUp log = new SurvivorTopUp(context);
     Optional<RestoreTry> last = context.incident.restore();
     RestoreTry first = new RestoreTry(1, context.capacity(), false);
     RestoreTry next =
         last.map(one -> one.next(context.capacity()))
             .orElse(context.plan.drains() ? first.draining() : first);
-    RestoreTry tried = log.withLog(last.filter(one -> !one.unusable()).orElse(next));
-    String directory = context.incident.newDirectory(tried.number());
-    boolean copies = context.plan.strategy() == Strategy.FORCE_NEW_CLUSTER;
-    RestoreOrder order =
-        new RestoreOrder(
-            context.survivor.name(),
-            context.volume().map(VolumeView::uid).orElse(""),
-            context.known.dataDirectory(),
-            directory,
-            copies ? Optional.empty() : Optional.of(newCluster(directory)),
-            context.backupFile(tried),
-            tried.drains(),
-            Sessions.toEnd(context, tried),
-            log.timeline(tried),
-            context.isRequested()
-                ? OptionalLong.of(context.survivor.revision())
-                : OptionalLong.empty());
+    RestoreTry tried = context.source().prepared(last.filter(one -> !one.unusable()).orElse(next));
+    RestoreOrder order = context.source().order(tried);
     String message =
         "%s the data of %s into directory %s"
-            .formatted(copies ? "Copying" : "Restoring", context.plan.source(), directory);
+            .formatted(
+                order.newCluster().isEmpty() ? "Copying" : "Restoring",
+                context.plan.source(),
+                order.directory());
     return context
         .noting(draft -> draft.restoring(tried))
         .act(new Action.Restore(context.statefulSet, order), Reason.RESTORING, message);
+  }
+
+  /** Completes what a source orders with the parts that all orders share. */
+  RestoreOrder order(
+      RestoreTry tried,
+      Optional<String> backup,
+      Optional<String> timeline,
+      OptionalLong upToRevision) {
+    String directory = context.incident.newDirectory(tried.number());
+    boolean copies = context.plan.strategy() == Strategy.FORCE_NEW_CLUSTER;
+    return new RestoreOrder(
+        context.survivor.name(),
+        context.volume().map(VolumeView::uid).orElse(""),
+        context.known.dataDirectory(),
+        directory,
+        copies ? Optional.empty() : Optional.of(newCluster(directory)),
+        backup,
+        tried.drains(),
+        new Extras(context).sessionsToEnd(tried),
+        timeline,
+        upToRevision);
   }
 
   private NewCluster newCluster(String directory) {
@@ -110,17 +92,16 @@ record NewDirectory(RebuildContext context) {
       return context.mustHaveNoRestorePod("it belongs to another incident");
     }
     RestoreTry tried = context.incident.restore().orElseThrow();
-    RestoreView.State state = FailedRestore.stateOfTry(context, pod);
+    Source source = context.source();
+    RestoreView.State state = source.state(pod);
     if (pod.terminating() || (tried.unusable() && state != RestoreView.State.FAILED)) {
-      return context.mustHaveNoRestorePod(
-          context.startsFromBackup() ? "its try was given up" : "the survivor ran since");
+      return context.mustHaveNoRestorePod(source.whyUnusable());
     }
     return switch (state) {
-      case UNDER_WAY ->
-          pod.isUnschedulable() ? new UnscheduledRestore(context, pod, tried).next() : waitFor(pod);
+      case UNDER_WAY -> pod.isUnschedulable() ? source.unscheduled(pod, tried) : waitFor(pod);
       case STALLED -> new SurvivorTopUp(context).stalled(pod, tried).or(() -> stalled(pod));
-      case FAILED -> new FailedRestore(context, pod, tried).next();
-      case SUCCEEDED -> new WholeLog(context, pod, tried).check();
+      case FAILED -> source.failed(pod, tried);
+      case SUCCEEDED -> source.check(pod, tried);
     };
   }
 
@@ -137,5 +118,23 @@ record NewDirectory(RebuildContext context) {
     return context.holdBriefly(
         Reason.RESTORING,
         pod.detail().isEmpty() ? waiting : Words.around(waiting + ": ", pod.detail(), ""));
+  }
+
+  /** Waits for the readings of the stopped disks, for so long from the first try on. */
+  Optional<Decision> mustHaveReadings(Duration patience) {
+    List<String> unread = context.now.disks().beingRead();
+    Instant end = context.incident.progress().since().plus(patience);
+    return !unread.isEmpty() && context.now.seen().at().isBefore(end)
+        ? context.holdBriefly(
+            Reason.READING_DISKS,
+            "Reading the disks of %s, now that no member can run".formatted(Messages.names(unread)))
+        : Optional.empty();
+  }
+
+  /** Gives up a try that has succeeded, so that another one follows. */
+  Optional<Decision> repeat(RestoreView pod, RestoreTry tried, String why) {
+    return context
+        .noting(draft -> draft.restoring(tried.asUnusable()))
+        .discard(pod, Reason.RESTORING, why);
   }
 }

@@ -55,8 +55,7 @@ public record Rebuild(RebuildContext context) {
   }
 
   Decision next() {
-    AbandonedSurvivor abandoned = new AbandonedSurvivor(context);
-    return first(this::removeFlag, this::callOff, abandoned::next, this::mustHaveItsData)
+    return first(this::removeFlag, context.source()::obstacle, this::mustHaveItsData)
         .orElseGet(this::followPlan);
   }
 
@@ -80,9 +79,8 @@ public record Rebuild(RebuildContext context) {
         : Optional.empty();
   }
 
-  /** A requested restore begins with a quorum. */
-  private Optional<Decision> callOff() {
-    if (context.isRequested() || !context.hasFormerQuorum()) {
+  Optional<Decision> callOff() {
+    if (!context.hasFormerQuorum()) {
       return Optional.empty();
     }
     String message = "The quorum is back, so the rebuild was called off. No data was changed";

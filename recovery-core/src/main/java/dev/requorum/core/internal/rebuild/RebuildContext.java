@@ -4,9 +4,9 @@ import dev.requorum.core.Action;
 import dev.requorum.core.Decision;
 import dev.requorum.core.internal.MemberVolume;
 import dev.requorum.core.internal.NextStep;
+import dev.requorum.core.internal.Origin;
 import dev.requorum.core.internal.incident.IncidentDraft;
 import dev.requorum.core.internal.incident.Situation;
-import dev.requorum.core.internal.plan.LastBackup;
 import dev.requorum.core.internal.plan.Plan;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.core.quorum.Verdict;
@@ -20,7 +20,6 @@ import dev.requorum.ports.kubernetes.RestoreView;
 import dev.requorum.ports.kubernetes.StatefulSetView;
 import dev.requorum.ports.kubernetes.VolumeView;
 import dev.requorum.ports.kubernetes.WorkloadView;
-import dev.requorum.ports.record.Backup;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.KnownMember;
 import dev.requorum.ports.record.LastKnown;
@@ -34,7 +33,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /** One observation during a rebuild, the preconditions that steps share, and their decisions. */
 final class RebuildContext {
@@ -59,6 +57,14 @@ final class RebuildContext {
     this.incident = now.incident();
     this.plan = incident.plan().orElseThrow();
     this.survivor = plan.survivor();
+  }
+
+  Source source() {
+    return switch (Origin.of(plan)) {
+      case OWN_DISK -> new FromDisk(this);
+      case LAST_BACKUP -> new FromBackup(this);
+      case REQUEST -> new FromRequest(this);
+    };
   }
 
   /** The survivor's pod, unless it is being deleted. */
@@ -94,35 +100,14 @@ final class RebuildContext {
     return incident.forcedInPlace() ? known.dataDirectory() : incident.newDirectory();
   }
 
-  /** Whether the survivor's data is still in a backup, not on its volume. */
-  boolean startsFromBackup() {
-    return plan.backup().isPresent() && !isPastNoReturn();
-  }
-
-  /** Whether a human asked for it, of a cluster that had its quorum and its data. */
-  boolean isRequested() {
-    return plan.request().isPresent();
-  }
-
-  /** The name of the backup's copy, if there may be one. */
-  Optional<String> copy() {
-    return startsFromBackup() ? LastBackup.copy(now) : Optional.empty();
-  }
-
-  /** The names of the backup and of its copy; empty if the plan has no backup. */
-  List<String> backupFiles() {
-    return Stream.concat(plan.backup().map(Backup::name).stream(), copy().stream()).toList();
-  }
-
-  /** The one that this try reads. If there may be a copy, every second try reads that. */
-  Optional<String> backupFile(RestoreTry tried) {
-    return copy().filter(any -> tried.number() % 2 == 0).or(() -> plan.backup().map(Backup::name));
-  }
-
   /** Whether the survivor's data is certainly gone with its volume. */
   boolean volumeIsLost() {
-    return !startsFromBackup()
-        && MemberVolume.isLost(survivor.name(), known.member(survivor.id()), workload);
+    return source().volumeIsLost();
+  }
+
+  /** Whether the volume that the survivor was last seen with is certainly gone. */
+  boolean knownVolumeIsLost() {
+    return MemberVolume.isLost(survivor.name(), known.member(survivor.id()), workload);
   }
 
   /**

@@ -4,7 +4,6 @@ import static dev.requorum.core.internal.NextStep.first;
 
 import dev.requorum.core.Action;
 import dev.requorum.core.Decision;
-import dev.requorum.core.internal.MemberVolume;
 import dev.requorum.core.internal.NextStep;
 import dev.requorum.core.internal.incident.Incidents;
 import dev.requorum.core.internal.incident.Situation;
@@ -69,7 +68,7 @@ record RequestedRestore(RebuildContext context) {
   private Optional<String> lostVolume() {
     String name = context.survivor.name();
     boolean lost =
-        MemberVolume.isLost(name, context.known.member(context.survivor.id()), context.workload)
+        context.knownVolumeIsLost()
             || context
                 .volume()
                 .filter(claim -> claim.terminating() || claim.isStranded())

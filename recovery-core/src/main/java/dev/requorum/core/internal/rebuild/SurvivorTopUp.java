@@ -30,7 +30,7 @@ record SurvivorTopUp(RebuildContext context) {
         .seen()
         .log()
         .why()
-        .filter(any -> !context.startsFromBackup() && isPatient())
+        .filter(any -> isPatient())
         .flatMap(
             why ->
                 context.holdBriefly(
@@ -49,7 +49,7 @@ record SurvivorTopUp(RebuildContext context) {
         .log()
         .value()
         .flatMap(found -> found)
-        .filter(log -> !context.startsFromBackup() && log.isOf(context.known.dataDirectory()))
+        .filter(log -> log.isOf(context.known.dataDirectory()))
         .map(log -> new TopUp(log.timeline(), log.revision(), Optional.empty()))
         .map(
             log ->
@@ -86,7 +86,7 @@ record SurvivorTopUp(RebuildContext context) {
         pod.topsUp()
             && pod.replayed().isEmpty()
             && !pod.drains()
-            && Sessions.toEnd(context, tried).isEmpty();
+            && new Extras(context).sessionsToEnd(tried).isEmpty();
     return onlyForLog && !isPatient()
         ? context
             .noting(draft -> draft.restoring(leavingOut(tried, pod.detail()).asUnusable()))

@@ -26,11 +26,11 @@ record UnscheduledRestore(RebuildContext context, RestoreView pod, RestoreTry tr
   /** The scheduler also reports a pod whose claim is about to be bound. */
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
+  /** Only for a source that needs no data on the claim. */
   Optional<Decision> next() {
     boolean anotherClaimHelps =
-        pod.cause() == Cause.EMPTY_VOLUME_MISPLACED
-            && context.startsFromBackup()
-            && tried.number() < NewDirectory.TRIES;
+        pod.cause() == Cause.EMPTY_VOLUME_MISPLACED && tried.number() < NewDirectory.TRIES;
+
     return context
         .volume()
         .filter(claim -> anotherClaimHelps && neverHadData(claim))
@@ -59,7 +59,7 @@ record UnscheduledRestore(RebuildContext context, RestoreView pod, RestoreTry tr
             .formatted(claim.claim(), pod.pod()));
   }
 
-  private Optional<Decision> report() {
+  Optional<Decision> report() {
     String message =
         Words.around("No node can run pod %s: ".formatted(pod.pod()), pod.detail(), "");
     boolean lasts =

@@ -88,11 +88,11 @@ class SurvivorTopUpTest {
   void backup(String given) {
     Look look = stopped(given);
     RecoveryPlan plan = with(PLAN, "backup", Optional.of(Recorded.backup(1)));
-    var log =
-        new SurvivorTopUp(Rebuilds.context(look, Recorded.rebuilding(look, Step.RESTORE, plan, 0)));
+    Source source =
+        Rebuilds.context(look, Recorded.rebuilding(look, Step.RESTORE, plan, 0)).source();
 
-    assertThat(log.mustKnowLog()).isEmpty();
-    assertThat(log.withLog(new RestoreTry(1, OptionalLong.empty(), false)).topUp()).isEmpty();
+    assertThat(source.beforeOrder()).isEmpty();
+    assertThat(source.prepared(new RestoreTry(1, OptionalLong.empty(), false)).topUp()).isEmpty();
   }
 
   @Table(
@@ -246,11 +246,9 @@ class SurvivorTopUpTest {
         Rebuilds.context(look, Recorded.rebuilding(look, Step.RESTORE, plan, 1));
 
     RestoreTry result =
-        new WholeLog(
-                context,
-                context.restorePod().orElseThrow(),
-                context.incident.restore().orElseThrow())
-            .result();
+        context
+            .source()
+            .result(context.restorePod().orElseThrow(), context.incident.restore().orElseThrow());
 
     assertThat(result.replayed())
         .isEqualTo(

@@ -25,13 +25,13 @@ import org.junit.jupiter.api.Test;
 
 @Tag("D05")
 @DisplayName("The log of demo-2, of whose data a new directory is made")
-class WholeLogTest {
+class WholeWalTest {
   private static final RecoveryPlan PLAN = Recorded.plan(Strategy.RESTORE, 2);
 
   @Table(
       """
       2 disk whole  | MarkVolumes    | ADOPTING
-      2 log to 3/52 | DiscardRestore | RESTORING | ...the log of the survivor has later entries
+      2 log to 3/52 | DiscardRestore | RESTORING | ...the WAL of the survivor has later entries
       # for 20 s from the first try, which was 2 s ago
       0 2 being read; after 17999 ms | wait        | READING_DISKS | Reading the disks of demo-0, demo-2, now that no member can run
       2 being read; after 18 s       | MarkVolumes | ADOPTING
