@@ -13,6 +13,7 @@ import dev.requorum.core.internal.growth.HashChecks;
 import dev.requorum.core.internal.growth.TemplateChange;
 import dev.requorum.core.internal.incident.Incidents;
 import dev.requorum.core.internal.quorum.QuorumAssessor;
+import dev.requorum.core.internal.rebuild.Rehearsals;
 import dev.requorum.core.internal.recovery.Recovery;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.core.rebuild.SurvivorHealth;
@@ -22,6 +23,7 @@ import dev.requorum.ports.Fact;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.etcd.EtcdView;
+import dev.requorum.ports.kubernetes.RestoreOrder;
 import dev.requorum.ports.kubernetes.RestoreView;
 import dev.requorum.ports.kubernetes.StatefulSetView;
 import dev.requorum.ports.kubernetes.WorkloadView;
@@ -118,7 +120,7 @@ public final class RecoveryEngine {
     if (needsNewPods(before, decision)) {
       Observation rehearsed = seen.rehearsed(rehearse(seen, decision));
       recovery = new Recovery(withLog(rehearsed, decision), before, policy, health);
-      decision = recovery.decide();
+      decision = decideRehearsing(recovery);
     }
     listener.decided(seen, before, decision);
     if (!decision.next().equals(before)
@@ -176,6 +178,19 @@ public final class RecoveryEngine {
     }
     boolean begins = Incidents.rebuilding(before).isEmpty();
     return begins || action instanceof Action.Resize || action instanceof Action.Restore;
+  }
+
+  /** Decides again until it orders no pod that was not rehearsed. A try has at most six orders. */
+  private Decision decideRehearsing(Recovery recovery) {
+    ClusterRef cluster = recovery.seen().goal().cluster();
+    Rehearsals answers = Rehearsals.none();
+    Decision decision = recovery.decide(answers);
+    while (decision.action() instanceof Action.Restore restore && !answers.has(restore.order())) {
+      RestoreOrder order = restore.order();
+      answers = answers.with(order, ports.restoration().rehearseRestore(cluster, order));
+      decision = recovery.decide(answers);
+    }
+    return decision;
   }
 
   private Observation withLog(Observation seen, Decision decision) {

@@ -127,8 +127,10 @@ final class AuditedRecords implements RecoveryRecords, Announcer {
             certain ->
                 world.durability.mustHaveKept(
                     certain, incident.newDirectory().orElseThrow(), epoch));
+    world.quota.accounted(incident);
     boolean sessionsLive =
         world.longestSession.isPresent()
+            && !world.quota.prevented(incident, RestoreQuota.SESSIONS)
             && incident.newDirectory().filter(world.durability.withoutSessions::contains).isEmpty();
     world.forbid(
         epoch.lostWrites > 0 && sessionsLive, "%s lost writes, and kept the sessions", epoch);

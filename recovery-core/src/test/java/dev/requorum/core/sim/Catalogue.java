@@ -382,6 +382,12 @@ final class Catalogue {
             "if (SurvivorTopUp.fails(pod, tried)) {",
             "if (pod == null) {"),
         new PlantedBug(
+            "less at once",
+            "a restore pod that is refused is replaced by a smaller one without a wait",
+            "internal.rebuild.Extras",
+            ".since().plus(PATIENCE)",
+            ".since()"),
+        new PlantedBug(
             "unapproved restore",
             "a requested restore begins without an approval",
             "internal.plan.RestorePlan",

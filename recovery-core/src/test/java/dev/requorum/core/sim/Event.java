@@ -101,6 +101,9 @@ record Event(Kind kind, int a, int b, int c) {
         "somebody deletes the restore's pod", (w, e) -> w.kube.restore.ifPresent(Pod::delete)),
     REFUSE_PODS("a quota refuses all new pods", (w, e) -> w.kube.refusesPods = true),
     ACCEPT_PODS("the quota is gone", (w, e) -> w.kube.refusesPods = false),
+    LIMIT_RESTORES(
+        "a quota refuses restore pods with the parts %d (1 top-up, 2 draining, 4 sessions)",
+        (w, e) -> w.quota.refusedParts = e.a),
     SCALE("somebody scales the StatefulSet to %d", (w, e) -> w.kube.scale(e.a)),
     EDIT_TEMPLATE("the rest of the pod template is number %d", (w, e) -> w.kube.editTemplate(e.a)),
     SECURE("the pod template serves over TLS, if all members are well", (w, e) -> secure(w)),

@@ -238,6 +238,11 @@ record KubePorts(World world, ControlPlane kube, OperatorProcess operator)
   }
 
   @Override
+  public Fact<Optional<String>> rehearseRestore(ClusterRef cluster, RestoreOrder order) {
+    return Fact.known(world.quota.refusal(order));
+  }
+
+  @Override
   public Outcome restore(ClusterRef cluster, StatefulSetView seen, RestoreOrder order) {
     if (kube.restore.isPresent()) {
       boolean same = kube.restore.get().order.directory().equals(order.directory());
@@ -254,9 +259,11 @@ record KubePorts(World world, ControlPlane kube, OperatorProcess operator)
     if (!kube.claim(order.survivor()).map(asSeen::test).orElse(toBeMade)) {
       return replaced("claim of " + order.survivor());
     }
-    if (kube.refusesPods) {
-      return refused(ControlPlane.REFUSAL);
+    Optional<String> refusal = world.quota.refusal(order);
+    if (refusal.isPresent()) {
+      return refused(refusal.get());
     }
+    world.quota.created(order);
     world.rebuildChecks.restores(operator, order.survivor());
     String uid = kube.nextUid("uid");
     RestorePod pod = new RestorePod(order, uid, kube.ensureClaim(order.survivor()));

@@ -158,6 +158,11 @@ class KubePortsTest {
     }
 
     @Override
+    public boolean rehearsesRestores() {
+      return true;
+    }
+
+    @Override
     public String refusePods(ClusterRef cluster) {
       kube().refusesPods = true;
       return ControlPlane.REFUSAL;

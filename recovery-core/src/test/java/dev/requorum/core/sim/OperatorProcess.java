@@ -217,6 +217,7 @@ final class OperatorProcess implements TurnListener, Interceptor {
   public void decided(Observation observation, RecoveryRecord before, Decision decision) {
     last = decision;
     world.decisionChecks.decided(observation, before, decision);
+    world.quota.decided(observation.at(), decision);
     String message = decision.message();
     world.forbid(message.length() > Words.LONGEST, "this message is too long: %s", message);
     if (world.report.tells) {

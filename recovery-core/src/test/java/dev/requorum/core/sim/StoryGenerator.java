@@ -13,7 +13,8 @@ import java.util.SplittableRandom;
  * story of a negative seed ends with the loss of all volumes, and with trouble in the restore of a
  * backup. One story in five also has {@link UpkeepScenarios}. In three of four the operator reads
  * disks, and half of these have {@link DiskScenarios}. One in four has {@link LogScenarios}, and
- * one in five a restore that a human asks for. One in five begins with {@link ByHandScenarios}.
+ * one in five a restore that a human asks for. One in five begins with {@link ByHandScenarios}. One
+ * in 13 has a {@link RestoreQuota}.
  */
 final class StoryGenerator {
 
@@ -84,7 +85,21 @@ final class StoryGenerator {
       new ByHandScenarios(byHand).play();
       story.events().addAll(0, byHand.events());
     }
+    if (Math.floorMod(seed, 13) == 5) {
+      limitRestores(story);
+    }
     return new Story(seed, story.setup(), story.events());
+  }
+
+  /** In half of these stories, the quota changes or goes at some moment. */
+  private static void limitRestores(StoryBuilder story) {
+    List<Event> events = story.events();
+    if (story.onceIn(2)) {
+      events.add(
+          story.below(events.size() + 1),
+          Event.of(Kind.LIMIT_RESTORES, story.below(RestoreQuota.SESSIONS)));
+    }
+    events.add(0, Event.of(Kind.LIMIT_RESTORES, 1 + story.below(RestoreQuota.ALL)));
   }
 
   /** A human takes the cluster back, perhaps twice, and something happens in the middle. */

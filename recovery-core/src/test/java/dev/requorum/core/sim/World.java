@@ -54,6 +54,7 @@ final class World {
   final AuditedRecords records = new AuditedRecords(this);
   final DecisionChecks decisionChecks = new DecisionChecks(this);
   final RebuildChecks rebuildChecks = new RebuildChecks(this);
+  final RestoreQuota quota = new RestoreQuota(this);
   final GrowthChecks growthChecks = new GrowthChecks(this);
   final Buckets buckets = new Buckets(this);
   final BackupTries tries = new BackupTries(this);

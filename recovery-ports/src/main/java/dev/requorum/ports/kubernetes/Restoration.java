@@ -46,6 +46,18 @@ public interface Restoration {
   }
 
   /**
+   * Does a dry run of the pod that {@link #restore} would create for this order. The engine calls
+   * it before each restore. If an order stays refused, the engine orders less. The default
+   * implementation accepts every order.
+   *
+   * @return why that pod is refused; a known empty if it is not. The preconditions of {@link
+   *     #restore} are not checked
+   */
+  default Fact<Optional<String>> rehearseRestore(ClusterRef cluster, RestoreOrder order) {
+    return Fact.known(Optional.empty());
+  }
+
+  /**
    * Starts the restore. Succeeds if a restore into the same directory exists.
    *
    * <p>Refused if the cluster has another restore, if the StatefulSet differs from {@code seen} or

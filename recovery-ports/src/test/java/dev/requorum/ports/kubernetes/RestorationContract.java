@@ -98,6 +98,22 @@ public abstract class RestorationContract extends WorkloadFixture {
   }
 
   @Test
+  @DisplayName("An order is rehearsed without effect, and a refusal is passed on")
+  void orderRehearsed() {
+    assumeTrue(restores.rehearsesRestores());
+    stopAll();
+    WorkloadView before = view();
+    RestoreOrder order = Copy.with(into(DIRECTORY), "drains", true);
+    assertThat(restoration.rehearseRestore(cluster, order)).isEqualTo(ABSENT);
+
+    String words = restores.refusePods(cluster);
+    assertThat(restoration.rehearseRestore(cluster, order).value().orElseThrow().orElseThrow())
+        .contains(words);
+    assertThat(view()).isEqualTo(before);
+    assertThat(restoration.find(cluster)).isEqualTo(ABSENT);
+  }
+
+  @Test
   @DisplayName("A restore is refused while the StatefulSet runs an ordinal")
   void whileOrdinalsRun() {
     assertNotStarted(set(), into(DIRECTORY));

@@ -54,6 +54,11 @@ public interface RestorationWorld {
     return OptionalInt.empty();
   }
 
+  /** Whether the port implements {@link Restoration#rehearseRestore}. */
+  default boolean rehearsesRestores() {
+    return false;
+  }
+
   /** Whether the port implements {@link Restoration#discardEmptyVolume}. */
   default boolean discardsEmptyVolumes() {
     return false;

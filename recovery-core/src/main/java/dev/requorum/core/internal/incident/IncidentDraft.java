@@ -64,6 +64,11 @@ public final class IncidentDraft {
         : in(Phase.REBUILDING, Optional.of(next), at);
   }
 
+  /** Restarts the timer of the current step. */
+  public IncidentDraft restartingStep(Instant at) {
+    return in(progress.phase(), progress.step(), at);
+  }
+
   private IncidentDraft in(Phase phase, Optional<Step> step, Instant at) {
     progress = new Progress(phase, step, at, progress.reason(), progress.message());
     return this;

@@ -49,7 +49,10 @@ record NewDirectory(RebuildContext context) {
         last.map(one -> one.next(context.capacity()))
             .orElse(context.plan.drains() ? first.draining() : first);
     RestoreTry tried = context.source().prepared(last.filter(one -> !one.unusable()).orElse(next));
-    RestoreOrder order = context.source().order(tried);
+    return new Extras(context).orderAsMuchAsAccepted(tried);
+  }
+
+  Optional<Decision> start(RestoreTry tried, RestoreOrder order) {
     String message =
         "%s the data of %s into directory %s"
             .formatted(

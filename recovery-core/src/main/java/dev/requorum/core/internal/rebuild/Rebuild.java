@@ -27,7 +27,7 @@ import java.util.Optional;
  */
 public record Rebuild(RebuildContext context) {
 
-  public static Decision next(Situation now, SurvivorHealth health) {
+  public static Decision next(Situation now, SurvivorHealth health, Rehearsals rehearsals) {
     WorkloadView workload = now.workload();
     Optional<NextStep> unreadable =
         Plan.unreadable("The StatefulSet or its pods", workload.statefulSet(), workload.pods());
@@ -41,7 +41,7 @@ public record Rebuild(RebuildContext context) {
               .formatted(survivor.ordinal(), survivor.name());
       return now.within(NextStep.block(Reason.WORKLOAD_MISSING, message));
     }
-    return new Rebuild(unlessForced(new RebuildContext(now, health))).next();
+    return new Rebuild(unlessForced(new RebuildContext(now, health, rehearsals))).next();
   }
 
   /**

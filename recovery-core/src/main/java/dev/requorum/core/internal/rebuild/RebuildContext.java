@@ -39,6 +39,7 @@ final class RebuildContext {
 
   final Situation now;
   final SurvivorHealth health;
+  final Rehearsals rehearsals;
   final WorkloadView workload;
   final StatefulSetView statefulSet;
   final Assessment assessment;
@@ -47,9 +48,10 @@ final class RebuildContext {
   final RecoveryPlan plan;
   final Survivor survivor;
 
-  RebuildContext(Situation now, SurvivorHealth health) {
+  RebuildContext(Situation now, SurvivorHealth health, Rehearsals rehearsals) {
     this.now = now;
     this.health = health;
+    this.rehearsals = rehearsals;
     this.workload = now.workload();
     this.statefulSet = now.statefulSet();
     this.assessment = now.assessment();
@@ -198,7 +200,7 @@ final class RebuildContext {
   // Copies, with a change to the record that is stored before anything else is done.
 
   RebuildContext noting(UnaryOperator<IncidentDraft> change) {
-    return new RebuildContext(now.noting(change), health);
+    return new RebuildContext(now.noting(change), health, rehearsals);
   }
 
   RebuildContext at(Step step) {
@@ -210,7 +212,7 @@ final class RebuildContext {
         known.members().stream()
             .map(member -> member.id().equals(survivor.id()) ? change.apply(member) : member)
             .toList();
-    return new RebuildContext(now.knowing(known.withMembers(members)), health);
+    return new RebuildContext(now.knowing(known.withMembers(members)), health, rehearsals);
   }
 
   // Decisions, always present.

@@ -30,7 +30,7 @@ record SurvivorTopUp(RebuildContext context) {
         .seen()
         .log()
         .why()
-        .filter(any -> isPatient())
+        .filter(any -> isPatient() && !new Extras(context).waitsAfterRefusal())
         .flatMap(
             why ->
                 context.holdBriefly(

@@ -32,7 +32,9 @@ record WholeWal(RebuildContext context, RestoreView pod, RestoreTry tried) {
     if (tried.drains() && !pod.drains()) {
       return tried.notDraining("no pod could be made that applies it");
     }
-    return tried.keeping(
+    // An operator that stood still may have created the pod after another one ordered less.
+    RestoreTry made = pod.drains() ? tried.draining() : tried;
+    return made.keeping(
         disk.filter(own -> own.state() == DiskContent.State.WHOLE)
             .filter(own -> pod.drains() || !own.hasUnappliedEntries())
             .map(

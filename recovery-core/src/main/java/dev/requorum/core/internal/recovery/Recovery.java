@@ -26,6 +26,7 @@ import dev.requorum.core.internal.plan.SurvivorChoice;
 import dev.requorum.core.internal.quorum.QuorumAssessor;
 import dev.requorum.core.internal.quorum.QuorumRule;
 import dev.requorum.core.internal.rebuild.Rebuild;
+import dev.requorum.core.internal.rebuild.Rehearsals;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.core.quorum.Verdict;
 import dev.requorum.core.quorum.Voter;
@@ -100,10 +101,14 @@ public final class Recovery {
   }
 
   public Decision decide() {
+    return decide(Rehearsals.none());
+  }
+
+  public Decision decide(Rehearsals rehearsals) {
     Decision decision =
         switch (now.record().incident().map(Incident::phase).orElse(Phase.COMPLETED)) {
           case DETECTING -> detecting();
-          case REBUILDING -> Rebuild.next(now, health);
+          case REBUILDING -> Rebuild.next(now, health, rehearsals);
           case SCALING_OUT -> scalingOut();
           case COMPLETED -> withoutIncident();
         };

@@ -91,11 +91,12 @@ public final class Rebuilds {
   }
 
   static Decision next(Look look, RecoveryRecord before) {
-    return Rebuild.next(situation(look, before), SurvivorHealth.leadsItself());
+    return Rebuild.next(situation(look, before), SurvivorHealth.leadsItself(), Rehearsals.none());
   }
 
   static RebuildContext context(Look look, RecoveryRecord before) {
-    return new RebuildContext(situation(look, before), SurvivorHealth.leadsItself());
+    return new RebuildContext(
+        situation(look, before), SurvivorHealth.leadsItself(), Rehearsals.none());
   }
 
   private static Situation situation(Look look, RecoveryRecord before) {

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 @Tag("A01")
 @DisplayName("The sessions in a new directory")
@@ -77,6 +78,16 @@ class SessionsTest {
     assertThat(decision.next().incident().flatMap(Incident::restore).orElseThrow())
         .returns(repeated, RestoreTry::unusable)
         .returns(count, RestoreTry::endedSessions);
+  }
+
+  @Test
+  @DisplayName("cost no second try if the first one was meant to end them, and could not")
+  void notRepeated() {
+    Decision decision =
+        stopped("restored; sessions up to 60 s; 2 disk whole")
+            .decide(Recorded.rebuilding(stopped(""), Step.RESTORE, PLAN, 1));
+
+    assertStep(decision, "MarkVolumes", Reason.ADOPTING, null);
   }
 
   private static Look stopped(String given) {

@@ -1,0 +1,109 @@
+package dev.requorum.core.sim;
+
+import dev.requorum.core.Action;
+import dev.requorum.core.Decision;
+import dev.requorum.ports.kubernetes.RestoreOrder;
+import dev.requorum.ports.record.Incident;
+import dev.requorum.ports.record.RestoreTry;
+import dev.requorum.ports.record.TopUp;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A quota that accepts only smaller restore pods. It checks that nothing is left out before a
+ * minute is over, and that the report names what was.
+ */
+final class RestoreQuota {
+
+  static final int TOP_UP = 1;
+  static final int DRAINING = 2;
+  static final int SESSIONS = 4;
+  static final int ALL = TOP_UP | DRAINING | SESSIONS;
+  static final String REFUSAL = "exceeded quota: small-pods";
+
+  /** A pod with one of these parts is refused. */
+  int refusedParts;
+
+  // By directory.
+  private final Map<String, Integer> wanted = new HashMap<>();
+  private final Map<String, Integer> leftOut = new HashMap<>();
+  private final Map<String, Instant> firstRefused = new HashMap<>();
+  private final World world;
+
+  RestoreQuota(World world) {
+    this.world = world;
+  }
+
+  Optional<String> refusal(RestoreOrder order) {
+    if (world.kube.refusesPods) {
+      return Optional.of(ControlPlane.REFUSAL);
+    }
+    if ((parts(order) & refusedParts) == 0) {
+      return Optional.empty();
+    }
+    wanted.merge(order.directory(), parts(order), (one, other) -> one | other);
+    return Optional.of(REFUSAL);
+  }
+
+  /** The minute is that of the operators' clocks. */
+  void decided(Instant at, Decision decision) {
+    decision
+        .next()
+        .incident()
+        .flatMap(Incident::newDirectory)
+        .filter(wanted::containsKey)
+        .ifPresent(
+            directory ->
+                firstRefused.merge(
+                    directory, at, (one, other) -> one.isBefore(other) ? one : other));
+    if (decision.action() instanceof Action.Restore restore && missingIn(restore.order()) != 0) {
+      long waited = Duration.between(firstRefused.get(restore.order().directory()), at).toSeconds();
+      world.forbid(waited < 60, "ordered a smaller restore pod after %d seconds", waited);
+    }
+  }
+
+  void created(RestoreOrder order) {
+    leftOut.put(order.directory(), missingIn(order));
+    if (missingIn(order) != 0) {
+      world.report.count("smaller restore pods");
+    }
+  }
+
+  void accounted(Incident incident) {
+    Optional<RestoreTry> tried = incident.restore();
+    mustBeNamed(
+        incident, TOP_UP, tried.flatMap(RestoreTry::topUp).flatMap(TopUp::whyNot).isPresent());
+    mustBeNamed(incident, DRAINING, tried.flatMap(RestoreTry::whyNotDrained).isPresent());
+    String report = incident.dataLoss().orElseThrow().message();
+    mustBeNamed(
+        incident,
+        SESSIONS,
+        report.contains("sessions could not be ended")
+            || report.contains("No acknowledged write is lost"));
+  }
+
+  private void mustBeNamed(Incident incident, int part, boolean named) {
+    world.forbid(
+        prevented(incident, part) && !named,
+        "the report hides that part %d of the restore pod was left out",
+        part);
+  }
+
+  /** Whether the directory of this incident lacks the part because of the quota. */
+  boolean prevented(Incident incident, int part) {
+    return (incident.newDirectory().map(leftOut::get).orElse(0) & part) != 0;
+  }
+
+  private int missingIn(RestoreOrder order) {
+    return wanted.getOrDefault(order.directory(), 0) & ~parts(order);
+  }
+
+  private static int parts(RestoreOrder order) {
+    return (order.timeline().isPresent() ? TOP_UP : 0)
+        | (order.drains() ? DRAINING : 0)
+        | (order.longestSession().isPresent() ? SESSIONS : 0);
+  }
+}
