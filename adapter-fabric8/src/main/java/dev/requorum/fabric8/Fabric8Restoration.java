@@ -153,6 +153,19 @@ public final class Fabric8Restoration implements Restoration {
   }
 
   @Override
+  public Fact<Optional<String>> rehearseRestore(ClusterRef cluster, RestoreOrder order) {
+    return ApiServer.fact(
+        () ->
+            new ClusterReader(api, cluster)
+                .statefulSet()
+                .flatMap(set -> restoreStart(cluster).rehearse(set, order)));
+  }
+
+  private RestoreStart restoreStart(ClusterRef cluster) {
+    return new RestoreStart(api, cluster, operatorImage, backups, () -> metadata.apply(cluster));
+  }
+
+  @Override
   public Outcome restore(ClusterRef cluster, StatefulSetView seen, RestoreOrder order) {
     // Any other name could lead out of the volume, or into another directory.
     for (String name : List.of(order.from().orElse(order.directory()), order.directory())) {
@@ -164,8 +177,7 @@ public final class Fabric8Restoration implements Restoration {
     }
     Optional<Pod> there = pod(cluster);
     if (there.isEmpty()) {
-      return new RestoreStart(api, cluster, operatorImage, backups, () -> metadata.apply(cluster))
-          .start(seen, order);
+      return restoreStart(cluster).start(seen, order);
     }
     if (!isRestore(cluster, there.get())) {
       return Outcome.refused(stranger(cluster));

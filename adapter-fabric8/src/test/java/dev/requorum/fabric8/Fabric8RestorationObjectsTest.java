@@ -12,6 +12,7 @@ import dev.requorum.fabric8.objects.ClaimAnnotations;
 import dev.requorum.fabric8.objects.StatefulSets;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Copy;
+import dev.requorum.ports.Fact;
 import dev.requorum.ports.Outcome;
 import dev.requorum.ports.PortRefusal;
 import dev.requorum.ports.kubernetes.OrdinalWindow;
@@ -122,11 +123,14 @@ class Fabric8RestorationObjectsTest {
   @ParameterizedTest(name = "room for {0}: {1}")
   @CsvSource({"2Gi, true", "1Gi, false"})
   @Tag("D05")
-  @DisplayName("The log is drained only if a quota has room for twice the member's 1Gi")
+  @DisplayName("A pod that drains is accepted only if a quota has room for twice the member's 1Gi")
   void drainedWithinQuota(String room, boolean drains) {
     limitMemory("1Gi", room);
 
-    assertThat(restoreDraining().isDone()).isTrue();
+    assertThat(restoration.rehearseRestore(cluster, draining()).map(Optional::isEmpty))
+        .isEqualTo(Fact.known(drains));
+    RestoreOrder order = drains ? draining() : draining().withoutDraining();
+    assertThat(restoration.restore(cluster, set(), order).isDone()).isTrue();
 
     assertThat(restoration.find(cluster).value().orElseThrow().orElseThrow())
         .extracting(RestoreView::directory, RestoreView::drains)
@@ -137,14 +141,13 @@ class Fabric8RestorationObjectsTest {
 
   @Test
   @Tag("D05")
-  @DisplayName(
-      "If a quota has no room for a pod that does not drain either, the restore fails with its refusal")
+  @DisplayName("If a quota has room only for a smaller pod, the restore fails with its refusal")
   void noRoomInQuota() {
-    limitMemory("1Gi", "512Mi");
+    limitMemory("1Gi", "1Gi");
 
     assertThatThrownBy(this::restoreDraining)
         .isInstanceOf(PortRefusal.class)
-        .hasMessageContainingAll("exceeded quota", "requested: limits.memory=1Gi");
+        .hasMessageContainingAll("exceeded quota", "requested: limits.memory=2Gi");
     assertThat(restoration.find(cluster).value().orElseThrow()).isEmpty();
   }
 
@@ -256,9 +259,13 @@ class Fabric8RestorationObjectsTest {
   }
 
   private Outcome restoreDraining() {
+    return restoration.restore(cluster, set(), draining());
+  }
+
+  private RestoreOrder draining() {
     String uid = claim.get().getMetadata().getUid();
     var order = new RestoreOrder("demo-1", uid, Optional.empty(), "i-1", ANEW);
-    return restoration.restore(cluster, set(), Copy.with(order, "drains", true));
+    return Copy.with(order, "drains", true);
   }
 
   private Outcome restoreTop() {

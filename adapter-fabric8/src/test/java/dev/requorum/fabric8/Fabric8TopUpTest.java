@@ -1,6 +1,7 @@
 package dev.requorum.fabric8;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.Iterables;
 import dev.requorum.fabric8.backup.BackupPodSettings;
@@ -14,6 +15,7 @@ import dev.requorum.fabric8.spec.BackupPlaces;
 import dev.requorum.fabric8.spec.DestinationSpec;
 import dev.requorum.fabric8.task.TaskJson;
 import dev.requorum.ports.ClusterRef;
+import dev.requorum.ports.PortRefusal;
 import dev.requorum.ports.backup.BackupRecord;
 import dev.requorum.ports.backup.LogRecord;
 import dev.requorum.ports.kubernetes.OrdinalWindow;
@@ -65,7 +67,7 @@ class Fabric8TopUpTest {
     Restoration restoration = restoration("secretRef: {name: s3}", "logs");
     assertThat(restoration.log(cluster).value().orElseThrow()).isPresent();
 
-    assertThat(restore(restoration).topsUp()).isTrue();
+    assertThat(restore(restoration, order()).topsUp()).isTrue();
 
     PodSpec pod = kubectl.pod("demo-restore").require().getSpec();
     Container topUp = Iterables.getLast(pod.getInitContainers());
@@ -101,9 +103,13 @@ class Fabric8TopUpTest {
 
   @ParameterizedTest(name = "{0}, bucket {1}")
   @CsvSource({"'serviceAccountName: Not_Valid', logs", "'secretRef: {name: s3}', forgotten"})
-  @DisplayName("is the usual one if Kubernetes refuses it, or no way to the log is known:")
+  @DisplayName("is left to another order if Kubernetes refuses it, or no way to the log is known:")
   void without(String identity, String bucketOfLog) {
-    assertThat(restore(restoration(identity, bucketOfLog)))
+    Restoration restoration = restoration(identity, bucketOfLog);
+    assertThat(restoration.rehearseRestore(cluster, order()).value().orElseThrow()).isPresent();
+    assertThatThrownBy(() -> restore(restoration, order())).isInstanceOf(PortRefusal.class);
+
+    assertThat(restore(restoration, order().withoutTopUp()))
         .extracting(RestoreView::topsUp, RestoreView::drains)
         .containsExactly(false, true);
 
@@ -115,7 +121,7 @@ class Fabric8TopUpTest {
   @DisplayName(
       "is not needed for a backup. A pod that finds no log after one says which revision it has")
   void backupWithoutLog() {
-    restore(restoration("secretRef: {name: s3}", "forgotten"));
+    restore(restoration("secretRef: {name: s3}", "forgotten"), order().withoutTopUp());
     var backup =
         new BackupDescription(
             1, "etcd", "demo", "uid", "a.db.gz", Instant.EPOCH, 7, "v3.6.16", 9, 5, "ab", 7);
@@ -149,19 +155,21 @@ class Fabric8TopUpTest {
         DestinationSpec.class, "provider: s3, s3: {bucket: %s}, %s", name, identity);
   }
 
-  private RestoreView restore(Restoration restoration) {
-    var order =
-        new RestoreOrder(
-            "demo-1",
-            kubectl.claim("demo-1").get().getMetadata().getUid(),
-            Optional.empty(),
-            "i-1",
-            Optional.of(new RestoreOrder.NewCluster("t", URI.create("http://m:2380"), 7)),
-            Optional.empty(),
-            true,
-            Optional.empty(),
-            Optional.of(TIMELINE),
-            OptionalLong.empty());
+  private RestoreOrder order() {
+    return new RestoreOrder(
+        "demo-1",
+        kubectl.claim("demo-1").get().getMetadata().getUid(),
+        Optional.empty(),
+        "i-1",
+        Optional.of(new RestoreOrder.NewCluster("t", URI.create("http://m:2380"), 7)),
+        Optional.empty(),
+        true,
+        Optional.empty(),
+        Optional.of(TIMELINE),
+        OptionalLong.empty());
+  }
+
+  private RestoreView restore(Restoration restoration, RestoreOrder order) {
     assertThat(restoration.restore(cluster, set(), order).isDone()).isTrue();
     return view(restoration);
   }

@@ -106,7 +106,7 @@ public record DryRun(ApiServer api, ClusterRef cluster, StatefulSet set) {
         .or(() -> answer(what, () -> ApiServer.resource(api.client(), live).patch(DRY_RUN, patch)));
   }
 
-  private Optional<String> creation(HasMetadata object) {
+  Optional<String> creation(HasMetadata object) {
     String what = "create %s %s".formatted(object.getKind(), object.getMetadata().getName());
     return answer(what, () -> ApiServer.resource(api.client(), object).dryRun().create());
   }

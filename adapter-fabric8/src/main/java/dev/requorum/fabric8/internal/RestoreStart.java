@@ -49,37 +49,22 @@ public record RestoreStart(
           "PersistentVolumeClaim %s is not the one of uid %s any more, or is being deleted"
               .formatted(ClusterReader.claimName(order.survivor()), order.volumeUid()));
     }
-    return create(set, order);
+    String what = "create Pod %s/%s".formatted(cluster.namespace(), RestorePod.name(cluster));
+    return api.create(what, pod(set, order))
+        ? Outcome.done()
+        : Outcome.refused(what + ": somebody else made it meanwhile");
   }
 
-  /**
-   * The rehearsal has not shown that Kubernetes accepts the containers that drain, top up or end
-   * sessions.
-   */
-  private Outcome create(StatefulSet set, RestoreOrder order) {
+  /** Returns why the pod of this order is refused; empty if it is not. Creates nothing. */
+  public Optional<String> rehearse(StatefulSet set, RestoreOrder order) {
     try {
-      return createToppingUp(set, order);
+      return new DryRun(api, cluster, set).creation(pod(set, order));
     } catch (PortRefusal refusal) {
-      RestoreOrder less = order.drains() ? order.withoutDraining() : order.keepingLeases();
-      if (less.equals(order)) {
-        throw refusal;
-      }
-      return create(set, less);
+      return Optional.of(refusal.getMessage());
     }
   }
 
-  private Outcome createToppingUp(StatefulSet set, RestoreOrder order) {
-    try {
-      return createPod(set, order);
-    } catch (PortRefusal refusal) {
-      if (order.timeline().isEmpty()) {
-        throw refusal;
-      }
-      return createPod(set, order.withoutTopUp());
-    }
-  }
-
-  private Outcome createPod(StatefulSet set, RestoreOrder order) {
+  private Pod pod(StatefulSet set, RestoreOrder order) {
     RestorePod restore = new RestorePod(cluster, set, order);
     Pod pod = restore.build(operatorImage);
     if (order.timeline().isPresent()) {
@@ -91,7 +76,7 @@ public record RestoreStart(
               restore.drained(),
               pod.getSpec());
       if (toppingUp.isEmpty()) {
-        return createPod(set, order.withoutTopUp());
+        throw new PortRefusal("top up " + order.survivor(), "no way to the log is known");
       }
       pod.setSpec(toppingUp.get());
     }
@@ -122,9 +107,6 @@ public record RestoreStart(
                 pod.setSpec(
                     SessionEnd.addTo(pod.getSpec(), operatorImage, order.directory(), ttl)));
     metadata.get().addTo(pod.getMetadata(), pod.getSpec());
-    String what = "create Pod %s/%s".formatted(cluster.namespace(), RestorePod.name(cluster));
-    return api.create(what, pod)
-        ? Outcome.done()
-        : Outcome.refused(what + ": somebody else made it meanwhile");
+    return pod;
   }
 }

@@ -71,6 +71,11 @@ public final class ControlPlaneRestorationWorld
   }
 
   @Override
+  public boolean rehearsesRestores() {
+    return true;
+  }
+
+  @Override
   public boolean discardsEmptyVolumes() {
     return true;
   }
