@@ -374,7 +374,7 @@ final class Catalogue {
             "the account names the end of the log on record, not the revision that was replayed",
             "internal.account.LossAccount",
             ".map(Replayed::revision)",
-            ".map(any -> Math.max(survivor.revision(), Revisions.reached(record).max().orElse(0)))"),
+            ".map(any -> Math.max(data.revision(), Revisions.reached(record).max().orElse(0)))"),
         new PlantedBug(
             "log required",
             "a top-up that fails is tried again and again",

@@ -2,6 +2,8 @@ package dev.requorum.core.internal.account;
 
 import dev.requorum.core.Observation;
 import dev.requorum.core.internal.Origin;
+import dev.requorum.core.internal.PlannedData;
+import dev.requorum.core.internal.Recipient;
 import dev.requorum.ports.etcd.MemberStatus;
 import dev.requorum.ports.kubernetes.PersistentVolumeView;
 import dev.requorum.ports.kubernetes.VolumeView;
@@ -52,24 +54,21 @@ public final class LossAccount {
    */
   public static DataLoss of(Observation seen, RecoveryRecord record, MemberStatus now) {
     RecoveryPlan plan = record.incident().flatMap(Incident::plan).orElseThrow();
-    Survivor survivor = plan.survivor();
+    PlannedData data = new PlannedData(plan);
     LastKnown known = record.lastKnown();
     // Without the revision bump: everything up to proven is there, and nothing after atMost.
     long has = Math.max(1, now.revision() - plan.revisionBump());
-    long notWrittenSince = Math.max(survivor.revision(), has - now.raftIndex());
+    long notWrittenSince = Math.max(data.revision(), has - now.raftIndex());
     Optional<RestoreTry> tried = record.incident().flatMap(Incident::restore);
     boolean drained = tried.filter(RestoreTry::drains).isPresent();
     Optional<Replayed> replayed = tried.flatMap(RestoreTry::replayed);
     long proven =
         replayed
             .map(Replayed::revision)
-            .orElse(
-                Math.min(
-                    has, survivor.answered() || drained ? survivor.revision() : notWrittenSince));
-    boolean exact = (survivor.answered() && !drained) || isToppedUp(record);
+            .orElse(Math.min(has, data.isExact() || drained ? data.revision() : notWrittenSince));
+    boolean exact = (data.isExact() && !drained) || isToppedUp(record);
     long atMost = exact ? proven : has;
-    long atLeast =
-        Math.max(survivor.revision() - atMost, Revisions.lostAtLeast(record, plan, atMost));
+    long atLeast = Math.max(data.revision() - atMost, Revisions.lostAtLeast(record, plan, atMost));
     Optional<Kept> kept = tried.flatMap(RestoreTry::kept);
     String message =
         switch (Origin.of(plan)) {
@@ -84,9 +83,9 @@ public final class LossAccount {
                       + later(atLeast, Revisions.reached(record).anyMatch(one -> one > atMost));
         };
     return new DataLoss(
-        survivor.id(),
+        Recipient.of(plan).id(),
         proven,
-        survivor.raftIndex(),
+        data.survivor().map(Survivor::raftIndex).orElse(0L),
         seen.at(),
         atLeast,
         lastSeen(known, plan, seen.workload()),

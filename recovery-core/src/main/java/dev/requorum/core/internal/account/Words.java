@@ -1,11 +1,11 @@
 package dev.requorum.core.internal.account;
 
 import dev.requorum.core.Messages;
+import dev.requorum.core.internal.PlannedData;
 import dev.requorum.ports.Fact;
 import dev.requorum.ports.etcd.MemberStatus;
 import dev.requorum.ports.record.PassedOver;
 import dev.requorum.ports.record.RecoveryPlan;
-import dev.requorum.ports.record.Survivor;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -75,13 +75,13 @@ public final class Words {
   }
 
   public static String choice(RecoveryPlan plan) {
-    Survivor survivor = plan.survivor();
+    PlannedData data = new PlannedData(plan);
     return "%s from %s%s at revision %d"
         .formatted(
             plan.strategy().word(),
             plan.source(),
-            survivor.answered() || survivor.wasRead() ? "" : ", last seen",
-            survivor.revision());
+            data.isExact() || data.survivor().orElseThrow().wasRead() ? "" : ", last seen",
+            data.revision());
   }
 
   public static String silentNodes(List<String> nodes) {

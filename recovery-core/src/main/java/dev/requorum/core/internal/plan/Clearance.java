@@ -2,6 +2,7 @@ package dev.requorum.core.internal.plan;
 
 import dev.requorum.core.AttemptLimits;
 import dev.requorum.core.internal.NextStep;
+import dev.requorum.core.internal.PlannedData;
 import dev.requorum.core.internal.account.Revisions;
 import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.internal.incident.Incidents;
@@ -108,11 +109,10 @@ record Clearance(RecoveryPlan plan, Situation now) {
   }
 
   private Optional<NextStep> awaited(RecoveryWish wish) {
-    long lost = Revisions.lostAtLeast(now.record(), plan, plan.survivor().revision());
+    PlannedData data = new PlannedData(plan);
+    long lost = Revisions.lostAtLeast(now.record(), plan, data.revision());
     String losing =
-        plan.survivor().answered() && !plan.drains() && lost > 0
-            ? ", losing " + Words.atLeast(lost)
-            : "";
+        data.isExact() && !plan.drains() && lost > 0 ? ", losing " + Words.atLeast(lost) : "";
     boolean voided = wish.approvedPlan().isPresent();
     String state =
         voided ? "The approved plan is void. The new one" : "The plan waits for approval";

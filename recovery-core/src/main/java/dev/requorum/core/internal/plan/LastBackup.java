@@ -4,6 +4,7 @@ import static dev.requorum.core.internal.NextStep.first;
 
 import dev.requorum.core.Observation;
 import dev.requorum.core.internal.NextStep;
+import dev.requorum.core.internal.Recipient;
 import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.quorum.Assessment;
@@ -20,7 +21,6 @@ import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.KnownMember;
 import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.RecoveryRecord;
-import dev.requorum.ports.record.Survivor;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
@@ -221,7 +221,7 @@ public final class LastBackup {
 
   /** Blocks if another etcd answers in the pod that is to get the backup: its claim has data. */
   static Optional<NextStep> occupied(Situation now) {
-    String pod = survivor(now.seen(), now.assessment(), newest(now).orElseThrow()).name();
+    String pod = recipient(now.seen(), now.assessment()).name();
     return now.seen()
         .etcd()
         .status(pod)
@@ -230,9 +230,9 @@ public final class LastBackup {
   }
 
   /** The member that gets the data of the backup: the one with the lowest ordinal. */
-  static Survivor survivor(Observation seen, Assessment loss, Backup backup) {
+  static Recipient recipient(Observation seen, Assessment loss) {
     Voter first = Collections.min(loss.voters(), Comparator.comparing(one -> ordinal(seen, one)));
-    return new Survivor(first.id(), first.name(), ordinal(seen, first), 0, 0, backup.revision());
+    return new Recipient(first.id(), first.name(), ordinal(seen, first));
   }
 
   private static int ordinal(Observation seen, Voter voter) {

@@ -66,10 +66,10 @@ public record PlanDraft(RecoveryPolicy policy, String incident) {
 
   RecoveryPlan ofBackup(Situation now, StrategyChoice choice) {
     Backup backup = LastBackup.newest(now).orElseThrow();
-    Survivor survivor = LastBackup.survivor(now.seen(), now.assessment(), backup);
+    Survivor stored = LastBackup.recipient(now.seen(), now.assessment()).storedWith(backup);
     long bump = Revisions.revisionBump(backup, now.record(), policy.revisionBump());
     return withDisks(
-        of(survivor, choice, List.of(), bump, Optional.of(backup), now.assessment()), now);
+        of(stored, choice, List.of(), bump, Optional.of(backup), now.assessment()), now);
   }
 
   private RecoveryPlan of(

@@ -4,6 +4,7 @@ import static dev.requorum.core.internal.NextStep.first;
 
 import dev.requorum.core.internal.MemberVolume;
 import dev.requorum.core.internal.NextStep;
+import dev.requorum.core.internal.Recipient;
 import dev.requorum.core.internal.account.Revisions;
 import dev.requorum.core.internal.incident.LastKnownUpdate;
 import dev.requorum.core.internal.incident.Situation;
@@ -14,7 +15,6 @@ import dev.requorum.ports.kubernetes.WorkloadView;
 import dev.requorum.ports.record.LastKnown;
 import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.Strategy;
-import dev.requorum.ports.record.Survivor;
 import dev.requorum.ports.restore.RestorePoint;
 import java.time.Duration;
 import java.util.Comparator;
@@ -105,7 +105,7 @@ public record RestorePlan(Situation now, RestorePoint point) {
         .or(this::rollout)
         .or(
             () ->
-                survivor().isEmpty()
+                recipient().isEmpty()
                     ? Optional.of("No voter that answers has its claim")
                     : Optional.empty());
   }
@@ -125,7 +125,7 @@ public record RestorePlan(Situation now, RestorePoint point) {
    * The member whose claim gets the data. Backups on a volume may be out of reach on other nodes
    * than that of the check.
    */
-  private Optional<Survivor> survivor() {
+  private Optional<Recipient> recipient() {
     ClusterRef cluster = now.seen().goal().cluster();
     return now.assessment().up().stream()
         .filter(
@@ -134,20 +134,12 @@ public record RestorePlan(Situation now, RestorePoint point) {
         .flatMap(
             voter ->
                 cluster.ordinalOf(voter.name()).stream()
-                    .mapToObj(
-                        ordinal ->
-                            new Survivor(
-                                voter.id(),
-                                voter.name(),
-                                ordinal,
-                                0,
-                                0,
-                                point.backup().revision())))
+                    .mapToObj(ordinal -> new Recipient(voter.id(), voter.name(), ordinal)))
         .min(
             Comparator.comparing(
-                    (Survivor one) ->
+                    (Recipient one) ->
                         !now.workload().pod(one.name()).flatMap(PodView::node).equals(point.node()))
-                .thenComparing(Survivor::ordinal));
+                .thenComparing(Recipient::ordinal));
   }
 
   /** For a plan without an {@link #obstacle}. */
@@ -156,7 +148,7 @@ public record RestorePlan(Situation now, RestorePoint point) {
     return new RecoveryPlan(
         Strategy.RESTORE,
         "",
-        survivor().orElseThrow(),
+        recipient().orElseThrow().storedWith(point.backup()),
         bump,
         List.of(),
         OptionalLong.empty(),

@@ -4,6 +4,7 @@ import static dev.requorum.core.internal.NextStep.first;
 
 import dev.requorum.core.Decision;
 import dev.requorum.core.internal.MemberVolume;
+import dev.requorum.core.internal.Recipient;
 import dev.requorum.core.internal.growth.StoppedVoters;
 import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.internal.plan.LastBackup;
@@ -105,7 +106,7 @@ record AbandonedSurvivor(RebuildContext context) {
   }
 
   private Decision observeLossOfOnlyMember() {
-    Survivor survivor = context.survivor;
+    Recipient survivor = context.survivor;
     Optional<KnownMember> before = context.known.member(survivor.id());
     KnownMember voter =
         new KnownMember(
@@ -114,7 +115,7 @@ record AbandonedSurvivor(RebuildContext context) {
             false,
             before.flatMap(KnownMember::volumeUid),
             before.flatMap(KnownMember::node),
-            Math.max(survivor.revision(), before.map(KnownMember::revision).orElse(0L)),
+            Math.max(context.data.revision(), before.map(KnownMember::revision).orElse(0L)),
             before.flatMap(KnownMember::seenAt),
             before.flatMap(KnownMember::strandedSince));
     LastKnown alone =
@@ -182,7 +183,7 @@ record AbandonedSurvivor(RebuildContext context) {
    * another one is left.
    */
   private Decision observeAnew() {
-    long revision = context.plan.backup().isPresent() ? 0 : context.survivor.revision();
+    long revision = context.data.survivor().map(Survivor::revision).orElse(0L);
     RebuildContext noted = context.knowingSurvivor(it -> it.at(Math.max(it.revision(), revision)));
     List<UnusableBackup> unusable =
         LastBackup.isUsable(context.now) ? context.incident.unusableBackups() : List.of();

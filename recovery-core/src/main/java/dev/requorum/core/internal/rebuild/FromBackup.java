@@ -154,7 +154,7 @@ record FromBackup(RebuildContext context) implements Source {
 
   /** Empty for a backup that is restored as planned, and that no log continues. */
   private Optional<Replayed> besidePlan(Replayed log) {
-    long planned = context.survivor.revision();
+    long planned = context.data.revision();
     if (log.stoppedBy().isEmpty() && log.revision() < planned) {
       String missing =
           "the revisions %d to %d are missing in the log".formatted(log.revision() + 1, planned);

@@ -63,7 +63,7 @@ record FromRequest(RebuildContext context) implements Source {
 
   @Override
   public RestoreOrder order(RestoreTry tried) {
-    return backup().order(tried, OptionalLong.of(context.survivor.revision()));
+    return backup().order(tried, OptionalLong.of(context.data.revision()));
   }
 
   @Override

@@ -5,6 +5,7 @@ import static dev.requorum.core.internal.NextStep.first;
 import dev.requorum.core.Action;
 import dev.requorum.core.Decision;
 import dev.requorum.core.internal.NextStep;
+import dev.requorum.core.internal.Recipient;
 import dev.requorum.core.internal.incident.IncidentDraft;
 import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.internal.plan.LastBackup;
@@ -12,7 +13,6 @@ import dev.requorum.core.internal.plan.Plan;
 import dev.requorum.core.rebuild.SurvivorHealth;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.kubernetes.WorkloadView;
-import dev.requorum.ports.record.Survivor;
 import java.util.Optional;
 
 /**
@@ -35,7 +35,7 @@ public record Rebuild(RebuildContext context) {
       return now.within(unreadable.get());
     }
     if (workload.statefulSet().value().orElseThrow().isEmpty()) {
-      Survivor survivor = now.incident().survivor().orElseThrow();
+      Recipient survivor = Recipient.of(now.incident().plan().orElseThrow());
       String message =
           "The StatefulSet was deleted during a rebuild. Create it again with spec.ordinals.start %d and spec.replicas 1, so that it runs %s alone"
               .formatted(survivor.ordinal(), survivor.name());

@@ -5,6 +5,8 @@ import dev.requorum.core.Decision;
 import dev.requorum.core.internal.MemberVolume;
 import dev.requorum.core.internal.NextStep;
 import dev.requorum.core.internal.Origin;
+import dev.requorum.core.internal.PlannedData;
+import dev.requorum.core.internal.Recipient;
 import dev.requorum.core.internal.incident.IncidentDraft;
 import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.internal.plan.Plan;
@@ -27,7 +29,6 @@ import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.RestoreTry;
 import dev.requorum.ports.record.Step;
 import dev.requorum.ports.record.Strategy;
-import dev.requorum.ports.record.Survivor;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -46,7 +47,8 @@ final class RebuildContext {
   final LastKnown known;
   final Incident incident;
   final RecoveryPlan plan;
-  final Survivor survivor;
+  final Recipient survivor;
+  final PlannedData data;
 
   RebuildContext(Situation now, SurvivorHealth health, Rehearsals rehearsals) {
     this.now = now;
@@ -58,7 +60,8 @@ final class RebuildContext {
     this.known = now.known();
     this.incident = now.incident();
     this.plan = incident.plan().orElseThrow();
-    this.survivor = plan.survivor();
+    this.survivor = Recipient.of(plan);
+    this.data = new PlannedData(plan);
   }
 
   Source source() {

@@ -3,6 +3,7 @@ package dev.requorum.core.internal.rebuild;
 import dev.requorum.core.Decision;
 import dev.requorum.core.Observation;
 import dev.requorum.core.internal.MemberVolume;
+import dev.requorum.core.internal.Recipient;
 import dev.requorum.core.internal.account.LossAccount;
 import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.internal.incident.Situation;
@@ -31,7 +32,7 @@ record RebuiltSurvivor(RebuildContext context) {
   Optional<Decision> verify(Step step, Reason reason) {
     Observation seen = context.now.seen();
     LastKnown known = context.status().map(this::known).orElse(context.known);
-    Survivor expected = context.status().map(this::expected).orElse(context.survivor);
+    Survivor expected = context.status().map(this::expected).orElse(context.plan.survivor());
     return context
         .health
         .complaint(seen, QuorumAssessor.assess(seen, known), expected)
@@ -52,17 +53,17 @@ record RebuiltSurvivor(RebuildContext context) {
    * more or less than was planned.
    */
   private Survivor expected(MemberStatus now) {
-    Survivor was = context.survivor;
+    Recipient was = context.survivor;
     long restored =
         context
             .incident
             .restore()
             .flatMap(RestoreTry::replayed)
             .map(Replayed::revision)
-            .orElse(was.revision());
+            .orElse(context.data.revision());
     long bumped = context.plan.revisionBump() + (restored > 1 ? restored : 0);
     return switch (context.plan.strategy()) {
-      case FORCE_NEW_CLUSTER -> was;
+      case FORCE_NEW_CLUSTER -> context.data.survivor().orElseThrow();
       case RESTORE ->
           new Survivor(
               now.id(), was.name(), was.ordinal(), now.raftTerm(), now.raftIndex(), bumped);

@@ -239,7 +239,7 @@ class LastBackupTest {
     Assessment loss = with(look.assess(), "voters", List.of(voters.get(2), voters.get(1)));
 
     assertThat(plan(look).survivor().name()).isEqualTo("demo-0");
-    assertThat(LastBackup.survivor(look.seen(), loss, Recorded.backup(10)).ordinal()).isOne();
+    assertThat(LastBackup.recipient(look.seen(), loss).ordinal()).isOne();
   }
 
   private static long bumped(Look look, Incident... history) {

@@ -241,7 +241,8 @@ class SurvivorTopUpTest {
         new Replayed(
             revision, Optional.of(Look.AT).filter(any -> added), Optional.ofNullable(cause));
     Look look = reporting("restored", Optional.of(said));
-    RecoveryPlan plan = with(PLAN, "backup", Optional.of(Recorded.backup(1)));
+    RecoveryPlan plan =
+        with(PLAN, "backup", Optional.of(with(Recorded.backup(1), "revision", 40L)));
     RebuildContext context =
         Rebuilds.context(look, Recorded.rebuilding(look, Step.RESTORE, plan, 1));
 
