@@ -78,8 +78,7 @@ public final class Announcements {
       case REQUEST -> new Announcement(key, true, Reason.RESTORE_STARTED, Words.goesBack(plan), at);
       case OWN_DISK, LAST_BACKUP -> {
         String message =
-            "Attempt %d: %s. Later writes are lost: DATA LOSS IS POSSIBLE"
-                .formatted(attempts, Words.plan(plan));
+            "Attempt %d: %s. DATA LOSS IS POSSIBLE".formatted(attempts, Words.plan(plan));
         yield new Announcement(key, true, Reason.RECOVERY_STARTED, message, at);
       }
     };

@@ -69,7 +69,9 @@ class AnnouncementsTest {
   void wording() {
     List<Announcement> all = told(Recorded.in(LOOK, Phase.SCALING_OUT, 2));
 
-    assertThat(all.get(1).message()).contains("Attempt 1", "demo-2", "DATA LOSS IS POSSIBLE");
+    assertThat(all.get(1).message())
+        .contains("Attempt 1", "demo-2", "DATA LOSS IS POSSIBLE")
+        .doesNotContain("are lost");
     assertThat(all).map(Announcement::warning).containsExactly(true, true, true, false);
     assertThat(all).map(Announcement::key).allMatch(key -> key.startsWith("i-1-"));
   }
