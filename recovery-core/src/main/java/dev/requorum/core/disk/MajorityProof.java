@@ -1,14 +1,13 @@
 package dev.requorum.core.disk;
 
+import dev.requorum.core.internal.SameLoss;
 import dev.requorum.core.internal.account.Revisions;
 import dev.requorum.core.internal.quorum.QuorumRule;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.disk.DiskContent;
 import dev.requorum.ports.etcd.MemberId;
-import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.KnownMember;
 import dev.requorum.ports.record.RecoveryRecord;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -36,9 +35,7 @@ record MajorityProof(MemberDisks disks, RecoveryRecord record) {
 
   /** The record does not say whether a survivor was lost before or after its start. */
   private boolean rebuildMayHaveServed() {
-    Optional<Instant> loss = record.incident().map(Incident::detectedAt);
-    return record.history().stream()
-        .filter(one -> loss.equals(Optional.of(one.detectedAt())))
+    return SameLoss.earlierIncidents(record)
         .anyMatch(one -> one.reason() == Reason.SURVIVOR_LOST && one.restore().isPresent());
   }
 

@@ -1,6 +1,7 @@
 package dev.requorum.core.internal.account;
 
 import dev.requorum.core.internal.Origin;
+import dev.requorum.core.internal.SameLoss;
 import dev.requorum.ports.record.Backup;
 import dev.requorum.ports.record.DataLoss;
 import dev.requorum.ports.record.Incident;
@@ -12,7 +13,6 @@ import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.RestoreTry;
 import dev.requorum.ports.record.TopUp;
 import dev.requorum.ports.record.UnusableBackup;
-import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -112,8 +112,7 @@ public final class Revisions {
    * @param once the normal bump of a restore
    */
   public static long revisionBump(RecoveryRecord record, long once) {
-    Instant loss = record.incident().orElseThrow().detectedAt();
-    return once * record.incidents().filter(one -> one.detectedAt().equals(loss)).count();
+    return once * (1 + SameLoss.earlierIncidents(record).count());
   }
 
   /** The same for a backup, which the members were ahead of. */

@@ -57,7 +57,9 @@ public record Plan(Optional<RecoveryPlan> plan, Optional<NextStep> hold) {
     }
     PlanDraft draft = new PlanDraft(now.policy(), now.incident().id());
     RecoveryPlan plan =
-        survivor.isPresent() ? draft.of(survivor.get(), choice, now) : draft.ofBackup(now, choice);
+        survivor.isPresent()
+            ? draft.of(survivor.get(), choice, SurvivorChoice.passedOver(now), now)
+            : draft.ofBackup(now, choice);
     return new Plan(Optional.of(plan), new Clearance(plan, now).missing().or(() -> refused(now)));
   }
 

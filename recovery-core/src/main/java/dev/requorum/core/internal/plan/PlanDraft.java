@@ -11,7 +11,6 @@ import dev.requorum.ports.etcd.MemberStatus;
 import dev.requorum.ports.record.Backup;
 import dev.requorum.ports.record.PassedOver;
 import dev.requorum.ports.record.RecoveryPlan;
-import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.Strategy;
 import dev.requorum.ports.record.Survivor;
 import java.util.List;
@@ -28,22 +27,14 @@ public record PlanDraft(RecoveryPolicy policy, String incident) {
 
   private static final int HASH_DIGITS = 16;
 
-  RecoveryPlan of(Survivor survivor, StrategyChoice choice, Situation now) {
-    return withDisks(
-        of(survivor, choice, SurvivorChoice.passedOver(now), now.assessment(), now.record()), now);
-  }
-
   RecoveryPlan of(
-      Survivor survivor,
-      StrategyChoice choice,
-      List<PassedOver> passedOver,
-      Assessment loss,
-      RecoveryRecord record) {
+      Survivor survivor, StrategyChoice choice, List<PassedOver> passedOver, Situation now) {
     long bump =
         choice.strategy().equals(Optional.of(Strategy.RESTORE))
-            ? Revisions.revisionBump(record, policy.revisionBump())
+            ? Revisions.revisionBump(now.record(), policy.revisionBump())
             : 0;
-    return of(survivor, choice, passedOver, bump, Optional.empty(), loss);
+    return withDisks(
+        of(survivor, choice, passedOver, bump, Optional.empty(), now.assessment()), now);
   }
 
   private static RecoveryPlan withDisks(RecoveryPlan plan, Situation now) {

@@ -67,6 +67,8 @@ class PlanHashProperties {
   }
 
   private String hash() {
-    return draft.of(survivor, choice, passedOver, look.assess(), Recorded.overdue(look)).hash();
+    return draft
+        .of(survivor, choice, passedOver, look.situation().with(Recorded.overdue(look)))
+        .hash();
   }
 }

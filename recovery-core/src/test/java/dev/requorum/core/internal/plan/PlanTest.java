@@ -120,7 +120,8 @@ class PlanTest {
     Look look = Look.of("lost");
     Incident abandoned = Recorded.rebuilding(look, Step.ABANDON, 1).incident().orElseThrow();
 
-    assertThat(planAfter(look, abandoned).revisionBump()).isEqualTo(2 * POLICY.revisionBump());
+    assertThat(plan(look, abandoned).plan().orElseThrow().revisionBump())
+        .isEqualTo(2 * POLICY.revisionBump());
   }
 
   @Table(
@@ -173,7 +174,9 @@ class PlanTest {
     Incident abandoned = with(begun, "progress", with(begun.progress(), "reason", why));
 
     assertThat(
-            planAfter(look, ofThisLoss ? abandoned : with(abandoned, "detectedAt", Instant.EPOCH))
+            plan(look, ofThisLoss ? abandoned : with(abandoned, "detectedAt", Instant.EPOCH))
+                .plan()
+                .orElseThrow()
                 .complete())
         .isEqualTo(complete);
   }
@@ -242,13 +245,9 @@ class PlanTest {
     assertThat(plan(look).plan().orElseThrow().strategy()).isEqualTo(Strategy.FORCE_NEW_CLUSTER);
   }
 
-  private static RecoveryPlan planAfter(Look look, Incident earlier) {
+  private static Plan plan(Look look, Incident... earlier) {
     RecoveryRecord record = Recorded.overdue(look).withHistory(List.of(earlier));
-    return Plan.of(new Situation(look.seen(), look.assess(), record, POLICY)).plan().orElseThrow();
-  }
-
-  private static Plan plan(Look look) {
-    return Plan.of(new Situation(look.seen(), look.assess(), Recorded.overdue(look), POLICY));
+    return Plan.of(new Situation(look.seen(), look.assess(), record, POLICY));
   }
 
   @Test
