@@ -236,6 +236,23 @@ class Fabric8RestorationObjectsTest {
         .isEqualTo(Map.of("example.org/note", "keep me", ClaimAnnotations.DIRECTORY, "i-2"));
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @DisplayName(
+      "The StatefulSet says when logins were taken back, and the order whether they are removed")
+  void formerLogins(boolean ordered) {
+    String time = "2026-01-31T11:55:00Z";
+    patch(kubectl.set(), "metadata: {annotations: {%s: '%s'}}", StatefulSets.REVOKED_AT, time);
+    String uid = claim.get().getMetadata().getUid();
+    var order =
+        new RestoreOrder("demo-1", uid, Optional.empty(), "i-1", ANEW, Optional.of("demo/1"))
+            .withLoginsRevokedAt(set().loginsRevokedAt().filter(any -> ordered));
+
+    assertThat(restoration.restore(cluster, set(), order).isDone()).isTrue();
+
+    assertThat(pod().getSpec().toString().contains(time)).isEqualTo(ordered);
+  }
+
   private Outcome mark(Restoration port) {
     VolumeMarks marks = new VolumeMarks(Optional.of("i-2"), Optional.empty(), List.of());
     String uid = claim.get().getMetadata().getUid();

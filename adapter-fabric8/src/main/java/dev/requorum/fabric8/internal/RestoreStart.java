@@ -89,7 +89,7 @@ public record RestoreStart(
                         ? backups.fetchingUpTo(
                             cluster, name, order.upToRevision().getAsLong(), pod.getSpec())
                         : backups.fetching(cluster, name, pod.getSpec())));
-    Optional<String> revokedAt = StatefulSets.annotation(set, StatefulSets.REVOKED_AT);
+    Optional<String> revokedAt = order.loginsRevokedAt();
     if (order.backup().isPresent() && revokedAt.isPresent()) {
       pod.setSpec(
           NewDirectoryStep.addTo(

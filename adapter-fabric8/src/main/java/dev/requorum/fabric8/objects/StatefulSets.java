@@ -52,16 +52,17 @@ public final class StatefulSets {
     EtcdContainer etcd = EtcdContainer.of(set);
     String toRestart = annotation(set, RESTART).orElse("");
     return new StatefulSetView(
-        set.getMetadata().getUid(),
-        set.getMetadata().getGeneration(),
-        annotation(set, CALLED_OFF),
-        window(set),
-        annotation(set, ARMED_FOR),
-        etcd.isForced(),
-        storage(set),
-        etcd.imageTag(),
-        etcd.serving(),
-        Set.copyOf(Splitter.on(',').omitEmptyStrings().splitToList(toRestart)));
+            set.getMetadata().getUid(),
+            set.getMetadata().getGeneration(),
+            annotation(set, CALLED_OFF),
+            window(set),
+            annotation(set, ARMED_FOR),
+            etcd.isForced(),
+            storage(set),
+            etcd.imageTag(),
+            etcd.serving(),
+            Set.copyOf(Splitter.on(',').omitEmptyStrings().splitToList(toRestart)))
+        .withLoginsRevokedAt(annotation(set, REVOKED_AT));
   }
 
   /** The ordinals that it runs. */

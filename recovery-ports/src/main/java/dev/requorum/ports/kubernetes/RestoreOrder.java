@@ -1,5 +1,6 @@
 package dev.requorum.ports.kubernetes;
 
+import dev.requorum.ports.Additions;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
@@ -22,6 +23,7 @@ import java.util.OptionalLong;
  *     RestoreView#topsUp} says whether that is tried
  * @param upToRevision the restore fails unless the backup and its log give exactly this revision;
  *     empty for as much as they have
+ * @param additions holds {@link #loginsRevokedAt}
  */
 public record RestoreOrder(
     String survivor,
@@ -33,7 +35,37 @@ public record RestoreOrder(
     boolean drains,
     Optional<Duration> longestSession,
     Optional<String> timeline,
-    OptionalLong upToRevision) {
+    OptionalLong upToRevision,
+    Additions additions) {
+
+  private static final Additions.Key<String> LOGINS_REVOKED_AT =
+      new Additions.Key<>("loginsRevokedAt", String.class);
+
+  /** Creates an order without additions. */
+  public RestoreOrder(
+      String survivor,
+      String volumeUid,
+      Optional<String> from,
+      String directory,
+      Optional<NewCluster> newCluster,
+      Optional<String> backup,
+      boolean drains,
+      Optional<Duration> longestSession,
+      Optional<String> timeline,
+      OptionalLong upToRevision) {
+    this(
+        survivor,
+        volumeUid,
+        from,
+        directory,
+        newCluster,
+        backup,
+        drains,
+        longestSession,
+        timeline,
+        upToRevision,
+        Additions.none());
+  }
 
   /** Creates an order for all that its source has, and no more. */
   public RestoreOrder(
@@ -131,7 +163,8 @@ public record RestoreOrder(
         false,
         longestSession,
         timeline,
-        upToRevision);
+        upToRevision,
+        additions);
   }
 
   public RestoreOrder keepingLeases() {
@@ -145,7 +178,8 @@ public record RestoreOrder(
         drains,
         Optional.empty(),
         timeline,
-        upToRevision);
+        upToRevision,
+        additions);
   }
 
   public RestoreOrder withoutTopUp() {
@@ -159,6 +193,30 @@ public record RestoreOrder(
         drains,
         longestSession,
         Optional.empty(),
-        upToRevision);
+        upToRevision,
+        additions);
+  }
+
+  /**
+   * The logins that a rotation took back at this time (RFC 3339) are removed from the new
+   * directory, if the backup still has them. Empty if all logins stay.
+   */
+  public Optional<String> loginsRevokedAt() {
+    return additions.get(LOGINS_REVOKED_AT);
+  }
+
+  public RestoreOrder withLoginsRevokedAt(Optional<String> time) {
+    return new RestoreOrder(
+        survivor,
+        volumeUid,
+        from,
+        directory,
+        newCluster,
+        backup,
+        drains,
+        longestSession,
+        timeline,
+        upToRevision,
+        additions.with(LOGINS_REVOKED_AT, time));
   }
 }

@@ -1,5 +1,6 @@
 package dev.requorum.ports.kubernetes;
 
+import dev.requorum.ports.Additions;
 import java.util.Optional;
 import java.util.Set;
 
@@ -17,6 +18,7 @@ import java.util.Set;
  *     version; empty if the image is not named by a tag
  * @param serving how members serve according to the pod template
  * @param toRestart the uids of pods to restart although their template is current
+ * @param additions holds {@link #loginsRevokedAt}
  */
 public record StatefulSetView(
     String uid,
@@ -28,7 +30,37 @@ public record StatefulSetView(
     Storage storage,
     Optional<String> imageTag,
     Serving serving,
-    Set<String> toRestart) {
+    Set<String> toRestart,
+    Additions additions) {
+
+  private static final Additions.Key<String> LOGINS_REVOKED_AT =
+      new Additions.Key<>("loginsRevokedAt", String.class);
+
+  /** Creates a view without additions. */
+  public StatefulSetView(
+      String uid,
+      long generation,
+      Optional<String> calledOff,
+      OrdinalWindow window,
+      Optional<String> armedFor,
+      boolean forceFlag,
+      Storage storage,
+      Optional<String> imageTag,
+      Serving serving,
+      Set<String> toRestart) {
+    this(
+        uid,
+        generation,
+        calledOff,
+        window,
+        armedFor,
+        forceFlag,
+        storage,
+        imageTag,
+        serving,
+        toRestart,
+        Additions.none());
+  }
 
   /** Creates a view without an image tag. */
   public StatefulSetView(
@@ -78,5 +110,25 @@ public record StatefulSetView(
   /** Whether the flag or its annotation is set. */
   public boolean armed() {
     return forceFlag || armedFor.isPresent();
+  }
+
+  /** When a rotation last took logins back (RFC 3339); empty if none has. */
+  public Optional<String> loginsRevokedAt() {
+    return additions.get(LOGINS_REVOKED_AT);
+  }
+
+  public StatefulSetView withLoginsRevokedAt(Optional<String> time) {
+    return new StatefulSetView(
+        uid,
+        generation,
+        calledOff,
+        window,
+        armedFor,
+        forceFlag,
+        storage,
+        imageTag,
+        serving,
+        toRestart,
+        additions.with(LOGINS_REVOKED_AT, time));
   }
 }

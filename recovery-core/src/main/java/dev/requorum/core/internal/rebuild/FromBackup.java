@@ -109,9 +109,11 @@ record FromBackup(RebuildContext context) implements Source {
     return order(tried, OptionalLong.empty());
   }
 
+  /** A backup must not bring back the logins that a rotation took back since. */
   RestoreOrder order(RestoreTry tried, OptionalLong upToRevision) {
     return new NewDirectory(context)
-        .order(tried, files().readBy(tried), Optional.empty(), upToRevision);
+        .order(tried, files().readBy(tried), Optional.empty(), upToRevision)
+        .withLoginsRevokedAt(context.statefulSet.loginsRevokedAt());
   }
 
   /**
