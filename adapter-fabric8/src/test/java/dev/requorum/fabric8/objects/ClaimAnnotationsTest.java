@@ -1,6 +1,5 @@
 package dev.requorum.fabric8.objects;
 
-import org.junit.jupiter.api.Tag;
 import static dev.requorum.ports.kubernetes.VolumeMarks.UNREADABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("Marks as annotations of a claim")

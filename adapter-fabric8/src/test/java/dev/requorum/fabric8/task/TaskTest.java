@@ -28,7 +28,8 @@ class TaskTest {
       runtimeClassName: sandbox
       """;
 
-  private static final List<String> SETTINGS = List.of("nodeSelector", "nodeAffinity", "topologySpread", "priority", "runtime");
+  private static final List<String> SETTINGS =
+      List.of("nodeSelector", "nodeAffinity", "topologySpread", "priority", "runtime");
 
   @ParameterizedTest(name = "{0}")
   @CsvSource({
@@ -49,7 +50,10 @@ class TaskTest {
     String pod = Serialization.asYaml(kind.draft(member).spec().build());
 
     assertThat(kind.podName("demo")).isEqualTo(name);
-    assertThat(String.join(" ", SETTINGS.stream().filter(pod::contains).toList())).isEqualTo(settings);
-    assertThat(pod).contains("tolerated", "Never").doesNotContain("sidecar", "certificates", "node1", "demo-0", "podAntiAffinity");
+    assertThat(String.join(" ", SETTINGS.stream().filter(pod::contains).toList()))
+        .isEqualTo(settings);
+    assertThat(pod)
+        .contains("tolerated", "Never")
+        .doesNotContain("sidecar", "certificates", "node1", "demo-0", "podAntiAffinity");
   }
 }

@@ -1,6 +1,5 @@
 package dev.requorum.operator.round;
 
-import org.junit.jupiter.api.Tag;
 import static dev.requorum.core.pace.StartQueue.PLACES;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,6 +12,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("When all places are taken and two new clusters wait")

@@ -1,6 +1,5 @@
 package dev.requorum.operator.status;
 
-import org.junit.jupiter.api.Tag;
 import static dev.requorum.operator.status.Turns.healthy;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,6 +10,7 @@ import dev.requorum.ports.Reason;
 import dev.requorum.ports.record.SampleRecords;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -1,12 +1,12 @@
 package dev.requorum.programs.bucket;
 
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.ports.task.Destination;
 import java.util.Map;
 import org.apache.opendal.OpenDALException;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -1,6 +1,5 @@
 package dev.requorum.programs.fetch;
 
-import org.junit.jupiter.api.Tag;
 import static dev.requorum.programs.fetch.Packing.gzip;
 import static dev.requorum.programs.fetch.Packing.tar;
 import static dev.requorum.programs.fetch.Packing.zip;
@@ -34,6 +33,7 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;

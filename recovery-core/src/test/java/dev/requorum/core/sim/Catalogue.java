@@ -315,7 +315,7 @@ final class Catalogue {
             "volume, pod.substring(0, 0), answer)"),
         new PlantedBug(
             "tail dropped",
-            "a directory without the end of the log is said to have all that the disk held",
+            "a directory without the end of the WAL is said to have all that the disk held",
             List.of(
                 new PlantedBug.Edit(
                     "internal.rebuild.NewDirectory",
@@ -331,7 +331,7 @@ final class Catalogue {
                     "true"))),
         new PlantedBug(
             "one disk is proof",
-            "the log of one disk is said to have every acknowledged write",
+            "the WAL of one disk is said to have every acknowledged write",
             "disk.MajorityProof",
             "noLater >= QuorumRule.majority(voters.size())",
             "noLater >= 1"),

@@ -65,6 +65,7 @@ class SpecificationTest {
                   "The hash of a plan",
                   "The steps of a rebuild",
                   "Sessions",
+                  "A restore pod that Kubernetes refuses",
                   "A survivor that is lost",
                   "A cluster that lost all volumes",
                   "A cluster with a continuous log",

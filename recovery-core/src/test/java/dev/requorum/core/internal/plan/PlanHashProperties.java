@@ -31,7 +31,7 @@ class PlanHashProperties {
   @Example
   @Tag("S06")
   @Label(
-      "The hash changes with every fact of the plan: the incident, the strategy, the survivor and"
+      "The hash of a plan changes with each of its facts: the incident, the strategy, the survivor and"
           + " its revision, the bump, the members that are given up, and who is missing and why")
   void sensitive() {
     changes(() -> draft = Copy.with(draft, "incident", "i-2"));
@@ -50,7 +50,7 @@ class PlanHashProperties {
 
   @Example
   @Tag("S06")
-  @Label("The hash does not change with the wording or the order of things")
+  @Label("The hash of a plan does not change with the wording or the order of things")
   void stable() {
     String approved = "289d3013dc9ee278";
     assertThat(hash()).isEqualTo(approved);
