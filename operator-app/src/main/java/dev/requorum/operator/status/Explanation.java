@@ -203,7 +203,7 @@ final class Explanation {
   private void plan(RecoveryPlan plan) {
     line(
         "Plan",
-        "Rebuild the cluster from %s, which %s revision %d (%s). Later writes are lost.",
+        "Rebuild the cluster from %s, which %s revision %d (%s). Later writes may be lost.",
         plan.source(),
         plan.survivor().answered() || plan.survivor().wasRead() ? "has" : "was last seen at",
         plan.survivor().revision(),
