@@ -23,6 +23,7 @@ public record CrashPoint(When when, String place, String call, int number) {
           "probe.hashes",
           "restoration.remains",
           "restoration.rehearse",
+          "restoration.rehearseRestore",
           "membership.denial");
 
   /** On which side of the call. */

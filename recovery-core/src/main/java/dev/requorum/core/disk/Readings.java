@@ -1,6 +1,7 @@
 package dev.requorum.core.disk;
 
 import dev.requorum.core.internal.MemberVolume;
+import dev.requorum.core.internal.Origin;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.core.quorum.Verdict;
 import dev.requorum.core.quorum.WhyMissing;
@@ -127,14 +128,14 @@ public record Readings(MemberDisks disks, Assessment assessment) {
                 stopped
                     && !member.learner()
                     && rebuild.noReturnAt().isEmpty()
-                    && plan.request().isEmpty())
+                    && Origin.isLoss(rebuild))
         .flatMap(RestoreView::node)
         .map(
             node ->
                 order(
                     member,
                     survivor ? Optional.of(node) : Optional.empty(),
-                    plan.backup().isPresent()));
+                    !Origin.of(plan).hasOriginal()));
   }
 
   private ReadOrder order(KnownMember member, Optional<String> node, boolean thorough) {
