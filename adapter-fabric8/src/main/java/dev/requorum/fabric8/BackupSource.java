@@ -3,6 +3,7 @@ package dev.requorum.fabric8;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.backup.LogRecord;
+import dev.requorum.ports.backup.StoredBackup;
 import dev.requorum.ports.kubernetes.RestoreView;
 import dev.requorum.ports.record.Backup;
 import dev.requorum.ports.task.TaskPaths;
@@ -75,6 +76,21 @@ public interface BackupSource {
    */
   default PodSpec fetchingUpTo(ClusterRef cluster, String backup, long revision, PodSpec pod) {
     throw new PortFailure("fetch " + backup, "this source of backups cannot stop at a revision");
+  }
+
+  /**
+   * The backups onto which {@link #fetching} replays a log, by their names. Each names its
+   * timeline.
+   *
+   * @throws dev.requorum.ports.PortFailure if that is not known
+   */
+  default Map<String, StoredBackup> basesOfLogs(ClusterRef cluster) {
+    return Map.of();
+  }
+
+  /** As {@link #fetching}, but the pod reads no log. Override it with {@link #basesOfLogs}. */
+  default PodSpec fetchingWithoutLog(ClusterRef cluster, String backup, PodSpec pod) {
+    return fetching(cluster, backup, pod);
   }
 
   /**

@@ -101,7 +101,21 @@ public final class Fabric8BackupSource implements BackupSource {
   }
 
   @Override
+  public Map<String, StoredBackup> basesOfLogs(ClusterRef cluster) {
+    return clusters.apply(cluster).map(known -> known.record().basesOfLogs()).orElse(Map.of());
+  }
+
+  @Override
+  public PodSpec fetchingWithoutLog(ClusterRef cluster, String backup, PodSpec pod) {
+    return fetching(cluster, backup, Optional.empty(), pod);
+  }
+
+  @Override
   public PodSpec fetching(ClusterRef cluster, String backup, PodSpec pod) {
+    return fetching(cluster, backup, Optional.of(Moment.LATEST), pod);
+  }
+
+  private PodSpec fetching(ClusterRef cluster, String backup, Optional<Moment> upTo, PodSpec pod) {
     Known known = require(cluster, "fetch " + backup);
     BackupPodSettings settings = known.settings();
     BackupRecord.Source source = known.record().source(backup);
@@ -115,9 +129,9 @@ public final class Fabric8BackupSource implements BackupSource {
     boolean hasLog = !known.offered().equals(new Known(known.record(), settings).offered());
     return new ScratchSpace(api, cluster, settings.scratch(), settings.metadata())
         .provide(
-            new SnapshotFetch(image, pod, Optional.empty(), keys, Optional.of(Moment.LATEST))
+            new SnapshotFetch(image, pod, Optional.empty(), keys, upTo)
                 .ofFile(destination, source.file()),
-            source.databaseBytes().orElse(largest) + (hasLog ? largest : 0));
+            source.databaseBytes().orElse(largest) + (hasLog && upTo.isPresent() ? largest : 0));
   }
 
   @Override

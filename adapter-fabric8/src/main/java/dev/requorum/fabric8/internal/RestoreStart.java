@@ -80,15 +80,7 @@ public record RestoreStart(
       }
       pod.setSpec(toppingUp.get());
     }
-    order
-        .backup()
-        .ifPresent(
-            name ->
-                pod.setSpec(
-                    order.upToRevision().isPresent()
-                        ? backups.fetchingUpTo(
-                            cluster, name, order.upToRevision().getAsLong(), pod.getSpec())
-                        : backups.fetching(cluster, name, pod.getSpec())));
+    order.backup().ifPresent(name -> pod.setSpec(fetching(order, name, pod.getSpec())));
     Optional<String> revokedAt = order.loginsRevokedAt();
     if (order.backup().isPresent() && revokedAt.isPresent()) {
       pod.setSpec(
@@ -108,5 +100,14 @@ public record RestoreStart(
                     SessionEnd.addTo(pod.getSpec(), operatorImage, order.directory(), ttl)));
     metadata.get().addTo(pod.getMetadata(), pod.getSpec());
     return pod;
+  }
+
+  private PodSpec fetching(RestoreOrder order, String backup, PodSpec pod) {
+    if (order.upToRevision().isPresent()) {
+      return backups.fetchingUpTo(cluster, backup, order.upToRevision().getAsLong(), pod);
+    }
+    return order.replays()
+        ? backups.fetching(cluster, backup, pod)
+        : backups.fetchingWithoutLog(cluster, backup, pod);
   }
 }

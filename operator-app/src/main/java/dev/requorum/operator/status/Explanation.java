@@ -13,6 +13,7 @@ import dev.requorum.ports.record.Phase;
 import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.RestoreTry;
+import dev.requorum.ports.record.TopUp;
 import dev.requorum.ports.record.UnusableBackup;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.temporal.ChronoUnit;
@@ -182,7 +183,10 @@ final class Explanation {
   }
 
   private Optional<RecoveryPlan> proposed() {
-    return record.ongoing().filter(one -> one.phase() == Phase.DETECTING).flatMap(Incident::plan);
+    return record
+        .ongoing()
+        .filter(one -> one.phase() == Phase.DETECTING || one.reason() == Reason.AWAITING_APPROVAL)
+        .flatMap(Incident::plan);
   }
 
   private void operator(String reason, String message) {
@@ -210,7 +214,12 @@ final class Explanation {
         plan.strategy().word());
     String kept = "%s was seen at revision %d. Its volume stays until the loss is acknowledged.";
     plan.passedOver().forEach(member -> line("Plan", kept, member.name(), member.revision()));
-    line("To do", "Bring members back, and nothing is lost. If you cannot, approve the plan:");
+    line(
+        "To do",
+        "%s. If you cannot, approve the plan:",
+        record.ongoing().flatMap(Incident::omittedLog).isPresent()
+            ? "To keep the writes in the log, correct the cause and delete the restore pod"
+            : "Bring members back, and nothing is lost");
     annotate(EtcdCluster.APPROVE_RECOVERY, plan.hash());
   }
 
@@ -271,6 +280,10 @@ final class Explanation {
     for (UnusableBackup one : incident.unusableBackups()) {
       line(label, "The backup of %s could not be restored: %s", one.backup().takenAt(), one.why());
     }
+    incident
+        .omittedLog()
+        .flatMap(TopUp::whyNot)
+        .ifPresent(why -> line(label, "The backup could not be restored with its log: %s", why));
   }
 
   private static String seen(LastSeen member) {

@@ -13,7 +13,9 @@ import dev.requorum.ports.Reason;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.RecordNotKept;
 import dev.requorum.ports.record.RecoveryRecord;
+import dev.requorum.ports.record.RestoreTry;
 import dev.requorum.ports.record.SampleRecords;
+import dev.requorum.ports.record.TopUp;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.ByteArrayInputStream;
@@ -24,6 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -93,6 +96,35 @@ class ExplainCommandTest {
     assertThat(explain(Turns.lost(rebuilding.withIncident(Optional.of(rebuilt))).report()))
         .containsOnlyOnce(why)
         .containsSubsequence("was rebuilt from the backup", why);
+  }
+
+  @Test
+  @DisplayName("says why a plan omits the log, and how to keep the log or approve the plan")
+  void omittedLog() {
+    RecoveryRecord record = SampleRecords.fromEarlierBackup();
+    Incident incident = record.incident().orElseThrow();
+    var log = new TopUp("first/", 99, Optional.of("OOMKilled"));
+    var tried = new RestoreTry(3, OptionalLong.empty(), true).toppingUp(Optional.of(log));
+    incident =
+        Copy.with(
+            incident,
+            "commitment",
+            incident.commitment().map(one -> Copy.with(one, "restore", Optional.of(tried))));
+    incident =
+        Copy.with(
+            incident,
+            "progress",
+            Copy.with(incident.progress(), "reason", Reason.AWAITING_APPROVAL));
+
+    assertThat(
+            explain(
+                Turns.lost(record.withIncident(Optional.of(incident)))
+                    .blocked(Reason.AWAITING_APPROVAL, "It failed")
+                    .report()))
+        .containsSubsequence(
+            "with its log: OOMKilled",
+            "delete the restore pod",
+            "approve-recovery=" + incident.plan().orElseThrow().hash());
   }
 
   @Test

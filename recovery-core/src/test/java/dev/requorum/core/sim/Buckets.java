@@ -161,6 +161,10 @@ final class Buckets {
         .map(timeline -> world.logs.replay(copy, source.place().orElse(current), timeline, upTo));
   }
 
+  boolean namesTimeline(String name) {
+    return timelines.containsKey(record.source(name).file());
+  }
+
   DataDir contentOf(String name) {
     return content.get(record.source(name).file());
   }

@@ -1,5 +1,6 @@
 package dev.requorum.core.sim;
 
+import dev.requorum.core.Action;
 import dev.requorum.core.Decision;
 import dev.requorum.core.Observation;
 import dev.requorum.core.internal.recovery.Recovery;
@@ -55,6 +56,9 @@ final class DecisionChecks {
 
   /** Each rebuild uses up an attempt, so none may begin that the same look would end. */
   void decided(Observation seen, RecoveryRecord before, Decision decision) {
+    if (decision.action() instanceof Action.Restore restore && !restore.order().replays()) {
+      omitsLog(seen, decision.next().incident().flatMap(Incident::plan).orElseThrow());
+    }
     if (decision.next().attempts() > before.attempts()) {
       Decision next =
           new Recovery(seen, decision.next(), Setup.POLICY, SurvivorHealth.leadsItself()).decide();
@@ -91,6 +95,16 @@ final class DecisionChecks {
             survivor.name(), survivor.revision(), one.name, one.data.revision);
       }
     }
+  }
+
+  /** Only a human gives up the writes that a log has, by the hash of a plan that lacks them. */
+  private void omitsLog(Observation seen, RecoveryPlan plan) {
+    world.report.count("restores without the log");
+    Backup planned = plan.backup().orElseThrow();
+    approved =
+        seen.goal().recovery().approvedPlan().equals(Optional.of(plan.hash()))
+            && planned.revision() == world.buckets.contentOf(planned.name()).revision;
+    world.forbid(!approved, "restored a backup without its log, and nobody approved that");
   }
 
   /** A log that was read counts with the entries that its member does not know to be committed. */

@@ -101,6 +101,12 @@ final class Disks {
       claim.inPieces.add(to);
       return Optional.of("killed");
     }
+    if (world.logs.replaysFail
+        && order.replays()
+        && order.backup().filter(world.buckets::namesTimeline).isPresent()) {
+      world.report.count("replays that failed");
+      return Optional.of("OOMKilled");
+    }
     if (order.upToRevision().isPresent() && !reaches(order, from.copy())) {
       pod.cause = Cause.BACKUP_MISSING;
       return Optional.of("the revision is not stored");
@@ -129,6 +135,7 @@ final class Disks {
     pod.replayed =
         order
             .backup()
+            .filter(any -> order.replays())
             .flatMap(
                 name ->
                     world.buckets.replay(name, copy, order.upToRevision().orElse(Long.MAX_VALUE)))

@@ -149,6 +149,7 @@ record Event(Kind kind, int a, int b, int c) {
         "the bucket neither takes nor gives a segment in time", (w, e) -> w.logs.silent = true),
     WAKE_BUCKET("the bucket takes and gives segments", (w, e) -> w.logs.silent = false),
     CRASH_TOP_UPS("each container that tops up crashes", (w, e) -> w.logs.topUpsCrash = true),
+    FAIL_REPLAYS("each replay of a log onto a backup fails", (w, e) -> w.logs.replaysFail = true),
     CHANGE_USERS("a user of etcd is changed", (w, e) -> w.shippers.revisionOfUsers++),
     ASK_RESTORE(
         e ->

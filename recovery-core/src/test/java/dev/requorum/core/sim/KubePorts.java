@@ -8,6 +8,7 @@ import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Fact;
 import dev.requorum.ports.Outcome;
 import dev.requorum.ports.backup.LogRecord;
+import dev.requorum.ports.backup.StoredBackup;
 import dev.requorum.ports.kubernetes.InitialCluster;
 import dev.requorum.ports.kubernetes.OrdinalWindow;
 import dev.requorum.ports.kubernetes.PersistentVolumeView;
@@ -217,10 +218,13 @@ record KubePorts(World world, ControlPlane kube, OperatorProcess operator)
     Optional<Remains> remains = Optional.empty();
     List<Backup> backups = ContinuousLog.forRebuild(world.buckets.record, world.logs.record);
     Map<String, String> copies = world.buckets.record.copies(world.buckets.current);
+    Map<String, StoredBackup> bases = world.buckets.record.basesOfLogs();
     for (int i = backups.size() - 1; i >= 0; i--) {
       Optional<String> copy = Optional.ofNullable(copies.get(backups.get(i).name()));
       remains =
-          Optional.of(new Remains(Optional.of(backups.get(i)), left, used, copy, false, remains));
+          Optional.of(
+              new Remains(Optional.of(backups.get(i)), left, used, copy, false, remains)
+                  .withBaseOfLog(Optional.ofNullable(bases.get(backups.get(i).name()))));
     }
     return remains
         .map(found -> kube.fact(WorkloadPart.VOLUMES, found))

@@ -2,10 +2,14 @@ package dev.requorum.core.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.requorum.core.internal.account.Words;
+import dev.requorum.core.internal.incident.Incidents;
 import dev.requorum.core.sim.Event.Kind;
+import dev.requorum.ports.Reason;
 import dev.requorum.ports.record.DataLoss;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.Strategy;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -138,6 +142,65 @@ class LogProperties {
     world.write();
 
     awaitLogged(revision());
+  }
+
+  @Property
+  @Tag("L02")
+  @Tag("S27")
+  @Label(
+      "If a backup cannot be restored with its log, a plan for the backup alone says what it loses, and is carried out only after its approval, wherever the operator dies")
+  void replayFails(
+      @ForAll @IntRange(min = 1, max = 5) int writes,
+      @ForAll @IntRange(max = 6) int turn,
+      @ForAll Interruption.Point point) {
+    long latest = givenFailedReplay(writes);
+    long backedUp = world.buckets.remembered().get(0).revision();
+    IntStream.range(0, 10).forEach(any -> operator().step());
+    assertThat(operator().last.blocked()).isTrue();
+    assertThat(operator().last.message())
+        .contains("losing at least " + (latest - backedUp))
+        .hasSizeLessThanOrEqualTo(Words.LONGEST);
+
+    world.approvePlan();
+    IntStream.range(0, turn).forEach(any -> operator().step());
+    operator().interruption = Optional.of(new Interruption(point, true, Interruption.How.DIES, 1));
+
+    DataLoss loss = recovered(1);
+    assertThat(loss.retainedRevision()).isEqualTo(backedUp);
+    assertThat(loss.lostAtLeast()).isEqualTo(latest - backedUp);
+    assertThat(loss.message()).contains("without the continuous log");
+  }
+
+  @Property
+  @Tag("L02")
+  @Tag("S27")
+  @Label(
+      "If a human deletes the pod that could not restore a backup, its log is tried again, also after an approved try without the log has failed. That uses up no attempt")
+  void replayIsMended(@ForAll boolean failsWithoutLog) {
+    long latest = givenFailedReplay(3);
+    if (failsWithoutLog) {
+      world.disks.restoresKilled = 1;
+      world.approvePlan();
+      until(() -> operator().last.reason() == Reason.RESTORE_FAILED);
+    }
+
+    world.logs.replaysFail = false;
+    world.kube.restore.orElseThrow().delete();
+
+    assertThat(recovered(2).retainedRevision()).isEqualTo(latest);
+    assertThat(Incidents.begunWithin(Duration.ofDays(1), world.record(), world.now())).hasSize(1);
+  }
+
+  /** Returns the last revision of the log. */
+  private long givenFailedReplay(int writes) {
+    given(Strategy.RESTORE, true);
+    IntStream.range(0, writes).forEach(any -> world.write());
+    long latest = revision();
+    awaitLogged(latest);
+    happens(Kind.FAIL_REPLAYS);
+    loseAllBut(-1);
+    until(() -> operator().last.reason() == Reason.AWAITING_APPROVAL);
+    return latest;
   }
 
   @Provide

@@ -48,7 +48,7 @@ record LogScenarios(StoryBuilder story) {
   }
 
   private void trouble() {
-    switch (story.below(11)) {
+    switch (story.below(12)) {
       case 0 -> story.event(Kind.KILL_LOG);
       case 1 -> story.event(Kind.POWER_OFF_LOG);
       case 2 -> story.event(Kind.CUT_OFF_LOG);
@@ -59,6 +59,7 @@ record LogScenarios(StoryBuilder story) {
       case 7 -> story.event(Kind.CRASH_TOP_UPS);
       case 8 -> story.event(Kind.CHANGE_USERS);
       case 9 -> story.event(Kind.CHANGE_BUCKET, story.below(3));
+      case 10 -> story.event(Kind.FAIL_REPLAYS);
       default -> story.event(Kind.LOSE_BUCKET);
     }
   }

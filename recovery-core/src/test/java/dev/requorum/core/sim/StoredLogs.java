@@ -36,6 +36,9 @@ final class StoredLogs {
   /** Whether the container that tops up runs out of memory. */
   boolean topUpsCrash;
 
+  /** Whether a container fails that replays a log onto a backup. */
+  boolean replaysFail;
+
   private final Map<Directory, NavigableMap<Long, Revision>> files = new HashMap<>();
   private final Map<Directory, Set<Long>> everStored = new HashMap<>();
   private final World world;

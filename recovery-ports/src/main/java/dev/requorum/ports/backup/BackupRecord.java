@@ -78,6 +78,13 @@ public record BackupRecord(
     return stored(source(name).file()).flatMap(StoredBackup::keySecret);
   }
 
+  /** The backups that a log may continue, by their names. */
+  public Map<String, StoredBackup> basesOfLogs() {
+    return backups.stream()
+        .filter(one -> one.timeline().isPresent())
+        .collect(Collectors.toMap(one -> one.backup().name(), one -> one, (newer, older) -> newer));
+  }
+
   private Optional<StoredBackup> stored(String file) {
     return backups.stream().filter(one -> one.backup().name().equals(file)).findFirst();
   }

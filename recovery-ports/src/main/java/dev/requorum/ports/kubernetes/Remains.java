@@ -1,5 +1,7 @@
 package dev.requorum.ports.kubernetes;
 
+import dev.requorum.ports.Additions;
+import dev.requorum.ports.backup.StoredBackup;
 import dev.requorum.ports.record.Backup;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +20,7 @@ import java.util.Set;
  *     another place by now
  * @param mayBeWrong whether hashes differed when the backup was taken, and no majority confirmed it
  * @param earlier the same for the backup before this one; empty if there is none
+ * @param additions holds {@link #baseOfLog}
  */
 public record Remains(
     Optional<Backup> backup,
@@ -25,13 +28,28 @@ public record Remains(
     Set<String> usedSince,
     Optional<String> copy,
     boolean mayBeWrong,
-    Optional<Remains> earlier) {
+    Optional<Remains> earlier,
+    Additions additions) {
 
   /**
    * The annotation by which a human says that a PersistentVolume has no data that could come back.
    * It is left out then.
    */
   public static final String DATA_LOST = "operator.etcd.io/data-lost";
+
+  private static final Additions.Key<StoredBackup> BASE_OF_LOG =
+      new Additions.Key<>("baseOfLog", StoredBackup.class);
+
+  /** Creates the remains without additions. */
+  public Remains(
+      Optional<Backup> backup,
+      Map<String, String> volumes,
+      Set<String> usedSince,
+      Optional<String> copy,
+      boolean mayBeWrong,
+      Optional<Remains> earlier) {
+    this(backup, volumes, usedSince, copy, mayBeWrong, earlier, Additions.none());
+  }
 
   /** Creates the remains with at most one backup, which is in one place. */
   public Remains(Optional<Backup> backup, Map<String, String> volumes, Set<String> usedSince) {
@@ -45,5 +63,18 @@ public record Remains(
 
   public static Remains nothing() {
     return new Remains(Optional.empty(), Map.of(), Set.of());
+  }
+
+  /**
+   * The backup as it was taken, if a restore replays a log onto it and can be ordered {@link
+   * RestoreOrder#withoutReplay}. It names its timeline.
+   */
+  public Optional<StoredBackup> baseOfLog() {
+    return additions.get(BASE_OF_LOG);
+  }
+
+  public Remains withBaseOfLog(Optional<StoredBackup> base) {
+    return new Remains(
+        backup, volumes, usedSince, copy, mayBeWrong, earlier, additions.with(BASE_OF_LOG, base));
   }
 }

@@ -23,7 +23,7 @@ import java.util.OptionalLong;
  *     RestoreView#topsUp} says whether that is tried
  * @param upToRevision the restore fails unless the backup and its log give exactly this revision;
  *     empty for as much as they have
- * @param additions holds {@link #loginsRevokedAt}
+ * @param additions holds {@link #loginsRevokedAt} and {@link #replays}
  */
 public record RestoreOrder(
     String survivor,
@@ -40,6 +40,8 @@ public record RestoreOrder(
 
   private static final Additions.Key<String> LOGINS_REVOKED_AT =
       new Additions.Key<>("loginsRevokedAt", String.class);
+  private static final Additions.Key<Boolean> REPLAYS =
+      new Additions.Key<>("replays", Boolean.class);
 
   /** Creates an order without additions. */
   public RestoreOrder(
@@ -206,6 +208,19 @@ public record RestoreOrder(
   }
 
   public RestoreOrder withLoginsRevokedAt(Optional<String> time) {
+    return with(additions.with(LOGINS_REVOKED_AT, time));
+  }
+
+  /** Whether the log that continues the backup is replayed. If not, none of its files is read. */
+  public boolean replays() {
+    return additions.get(REPLAYS).orElse(true);
+  }
+
+  public RestoreOrder withoutReplay() {
+    return with(additions.with(REPLAYS, Optional.of(false)));
+  }
+
+  private RestoreOrder with(Additions next) {
     return new RestoreOrder(
         survivor,
         volumeUid,
@@ -217,6 +232,6 @@ public record RestoreOrder(
         longestSession,
         timeline,
         upToRevision,
-        additions.with(LOGINS_REVOKED_AT, time));
+        next);
   }
 }

@@ -10,7 +10,7 @@ import java.util.Optional;
  *
  * @param id derived from the time of detection; it names the incident in annotations and Events
  * @param plan the proposed rebuild, once the grace period is over and nothing prevents a plan;
- *     fixed once the rebuild begins
+ *     fixed once the rebuild begins, unless it gives way to one with an {@link #omittedLog}
  * @param commitment present once the rebuild begins
  * @param dataLoss captured once, never changed after
  * @param acknowledgedAt when a human acknowledged the data loss
@@ -128,6 +128,16 @@ public record Incident(
    */
   public boolean hasUnusablePlan() {
     return plan.flatMap(RecoveryPlan::backup).filter(this::isUnusable).isPresent();
+  }
+
+  /**
+   * The log that the plan does without, because its backup could not be restored with it. Such a
+   * plan needs an approval.
+   */
+  public Optional<TopUp> omittedLog() {
+    return plan.filter(RecoveryPlan::followsLossOfAllData)
+        .flatMap(any -> restore())
+        .flatMap(RestoreTry::topUp);
   }
 
   /** True from the detection until the recovery is completed. */

@@ -4,6 +4,7 @@ import java.util.Optional;
 
 /**
  * The continuous log of the survivor's timeline, which may have revisions that the survivor lacks.
+ * For a backup, it is the {@link Incident#omittedLog}.
  *
  * @param timeline its directory
  * @param storedRevision it was proven to be stored up to this one. It may have later ones

@@ -81,11 +81,12 @@ public final class Incidents {
   }
 
   /**
-   * A rebuild whose backup was unusable changed nothing, and is not tried again by itself. Neither
-   * is one that a human requested.
+   * A rebuild whose backup or log was unusable changed nothing, and is not tried again by itself.
+   * Neither is one that a human requested.
    */
   private static boolean counts(Incident old, Instant at, Duration window) {
     return !old.hasUnusablePlan()
+        && !wentBackToLog(old)
         && Origin.isLoss(old)
         && old.startedAt()
             .filter(start -> Duration.between(start, at).compareTo(window) < 0)
@@ -102,6 +103,11 @@ public final class Incidents {
         .flatMap(incident -> incident.startedAt().stream())
         .sorted()
         .toList();
+  }
+
+  /** Whether a plan without the log was given up, so that the log is tried again. */
+  public static boolean wentBackToLog(Incident old) {
+    return old.abandoned() && old.reason() == Reason.RESTORE_FAILED;
   }
 
   private static boolean keepsVolumes(Incident old) {

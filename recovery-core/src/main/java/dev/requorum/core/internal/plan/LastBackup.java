@@ -6,12 +6,14 @@ import dev.requorum.core.Observation;
 import dev.requorum.core.internal.NextStep;
 import dev.requorum.core.internal.Recipient;
 import dev.requorum.core.internal.account.Words;
+import dev.requorum.core.internal.incident.Incidents;
 import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.core.quorum.Voter;
 import dev.requorum.core.quorum.WhyMissing;
 import dev.requorum.ports.Fact;
 import dev.requorum.ports.Reason;
+import dev.requorum.ports.backup.StoredBackup;
 import dev.requorum.ports.kubernetes.PersistentVolumeView;
 import dev.requorum.ports.kubernetes.Remains;
 import dev.requorum.ports.kubernetes.VolumeView;
@@ -53,6 +55,11 @@ public final class LastBackup {
   /** The name under which a copy of the chosen backup may be found. */
   public static Optional<String> copy(Situation now) {
     return chosen(now).flatMap(Remains::copy);
+  }
+
+  /** The chosen backup as it was taken, if a restore replays a log onto it. */
+  public static Optional<StoredBackup> baseOfLog(Situation now) {
+    return chosen(now).flatMap(Remains::baseOfLog);
   }
 
   /** Whether the data of the chosen backup is in doubt. */
@@ -129,7 +136,11 @@ public final class LastBackup {
    */
   public static Optional<NextStep> obstacle(RecoveryPlan plan, Situation now) {
     Optional<NextStep> obstacle = obstacle(now);
-    return obstacle.isPresent() || newest(now).equals(plan.backup())
+    Optional<Backup> best =
+        now.record().ongoing().flatMap(Incident::omittedLog).isPresent()
+            ? baseOfLog(now).map(StoredBackup::backup)
+            : newest(now);
+    return obstacle.isPresent() || best.equals(plan.backup())
         ? obstacle
         : fresher("By now there is a newer backup, of " + newest(now).orElseThrow().takenAt());
   }
@@ -208,6 +219,7 @@ public final class LastBackup {
   private static boolean copied(KnownMember member, Incident incident) {
     return incident.restore().isPresent()
         && incident.reason() != Reason.BACKUP_UNUSABLE
+        && !Incidents.wentBackToLog(incident)
         && incident.survivor().filter(one -> one.name().equals(member.name())).isPresent();
   }
 

@@ -2,6 +2,7 @@ package dev.requorum.core.internal.plan;
 
 import dev.requorum.core.RecoveryPolicy;
 import dev.requorum.core.disk.MemberDisks;
+import dev.requorum.core.internal.Recipient;
 import dev.requorum.core.internal.Sha256;
 import dev.requorum.core.internal.account.Revisions;
 import dev.requorum.core.internal.incident.Situation;
@@ -11,6 +12,7 @@ import dev.requorum.ports.etcd.MemberStatus;
 import dev.requorum.ports.record.Backup;
 import dev.requorum.ports.record.PassedOver;
 import dev.requorum.ports.record.RecoveryPlan;
+import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.Strategy;
 import dev.requorum.ports.record.Survivor;
 import java.util.List;
@@ -61,6 +63,21 @@ public record PlanDraft(RecoveryPolicy policy, String incident) {
     long bump = Revisions.revisionBump(backup, now.record(), policy.revisionBump());
     return withDisks(
         of(stored, choice, List.of(), bump, Optional.of(backup), now.assessment()), now);
+  }
+
+  /** The plan for only the backup of a plan that also replays a log. No former approval fits it. */
+  public RecoveryPlan withoutLog(RecoveryPlan whole, Backup backup, RecoveryRecord record) {
+    return new RecoveryPlan(
+        whole.strategy(),
+        whole.why(),
+        Recipient.of(whole).storedWith(backup),
+        Revisions.revisionBump(backup, record, policy.revisionBump()),
+        whole.passedOver(),
+        whole.databaseBytes(),
+        Optional.of(backup),
+        hash(whole.hash() + "\nwithout its log"),
+        whole.drains(),
+        whole.unusableVolumes());
   }
 
   private RecoveryPlan of(

@@ -41,10 +41,14 @@ record BackupFiles(RebuildContext context) {
   Optional<Decision> failed(RestoreView pod, RestoreTry tried) {
     List<String> unusable = unusableFiles(pod, tried);
     boolean noneIsLeft = fileIsUnusable(pod) && unusable.containsAll(names());
-    return noneIsLeft
-        ? giveUp(pod, context.noting(draft -> draft.restoring(tried.asUnusable())))
-        : new FailedRestore(context, pod, tried.withUnusableFiles(unusable))
-            .next(otherPlaceIsNext(tried, unusable));
+    if (noneIsLeft) {
+      return giveUp(pod, context.noting(draft -> draft.restoring(tried.asUnusable())));
+    }
+    FailedRestore failure = new FailedRestore(context, pod, tried.withUnusableFiles(unusable));
+    return failure
+        .repeat(otherPlaceIsNext(tried, unusable))
+        .or(() -> new BackupAlone(context).afterFailure(pod, failure.tried()))
+        .or(failure::block);
   }
 
   private static boolean fileIsUnusable(RestoreView pod) {

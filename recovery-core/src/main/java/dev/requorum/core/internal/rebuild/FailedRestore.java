@@ -12,12 +12,17 @@ import java.util.Optional;
 /** What follows a try that failed: another try, or a human. */
 record FailedRestore(RebuildContext context, RestoreView pod, RestoreTry tried) {
 
+  /** Repeats the try, or blocks after the last one. */
+  Optional<Decision> next() {
+    return repeat(false).or(this::block);
+  }
+
   /**
-   * Repeats the try, or blocks after the last one.
+   * Empty after the last try.
    *
    * @param hasAnotherPlace whether the next try would read the data from another place
    */
-  Optional<Decision> next(boolean hasAnotherPlace) {
+  Optional<Decision> repeat(boolean hasAnotherPlace) {
     RestoreTry spent = tried.asUnusable();
     Optional<RestoreTry> withLess = Extras.afterFailure(pod, spent);
     if (tried.number() < NewDirectory.TRIES
@@ -30,9 +35,13 @@ record FailedRestore(RebuildContext context, RestoreView pod, RestoreTry tried) 
           .noting(draft -> draft.restoring(withLess.orElse(spent)))
           .act(new Action.DiscardRestore(pod.uid()), Reason.RESTORING, message);
     }
+    return Optional.empty();
+  }
+
+  Optional<Decision> block() {
     String failed = "All %d tries to make a new directory failed: ".formatted(tried.number());
     return context
-        .noting(draft -> draft.restoring(new SurvivorTopUp(context).excused(spent)))
+        .noting(draft -> draft.restoring(new SurvivorTopUp(context).excused(tried.asUnusable())))
         .block(Reason.RESTORE_FAILED, Words.around(failed, pod.detail(), toDo()));
   }
 

@@ -67,7 +67,8 @@ record FromBackup(RebuildContext context) implements Source {
 
   @Override
   public Optional<Decision> beforeOrder() {
-    return first(this::mustHaveVolume, this::ifAskedToTryAgain);
+    return first(
+        this::mustHaveVolume, this::ifAskedToTryAgain, new BackupAlone(context)::ifLogIsTriedAgain);
   }
 
   /** A missing claim is made with the pod, and a useless one is deleted before. */
@@ -106,7 +107,8 @@ record FromBackup(RebuildContext context) implements Source {
 
   @Override
   public RestoreOrder order(RestoreTry tried) {
-    return order(tried, OptionalLong.empty());
+    RestoreOrder whole = order(tried, OptionalLong.empty());
+    return new BackupAlone(context).isPlanned() ? whole.withoutReplay() : whole;
   }
 
   /** A backup must not bring back the logins that a rotation took back since. */

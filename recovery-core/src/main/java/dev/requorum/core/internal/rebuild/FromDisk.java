@@ -105,7 +105,7 @@ record FromDisk(RebuildContext context) implements Source {
 
   @Override
   public Optional<Decision> failed(RestoreView pod, RestoreTry tried) {
-    return new FailedRestore(context, pod, tried).next(/* hasAnotherPlace= */ false);
+    return new FailedRestore(context, pod, tried).next();
   }
 
   @Override
