@@ -1,14 +1,17 @@
 package dev.requorum.jetcd;
 
+import com.google.common.collect.Iterators;
 import java.nio.ByteBuffer;
 import java.time.Instant;
+import java.util.Iterator;
 import java.util.List;
 
 /**
  * All that one revision of etcd changed.
  *
  * @param receivedAt when the log got it. It was written before then
- * @param changes in their order; at least one
+ * @param changes in their order; at least one. They may be too many for the heap: see {@link
+ *     ChangeCollector}
  */
 public record Revision(long number, Instant receivedAt, List<Change> changes) {
   /**
@@ -30,10 +33,16 @@ public record Revision(long number, Instant receivedAt, List<Change> changes) {
   }
 
   public Revision {
-    changes = List.copyOf(changes);
+    changes = changes instanceof ChangeCollector.InFile ? changes : List.copyOf(changes);
     if (changes.isEmpty()) {
       throw new IllegalArgumentException("revision %d has no change".formatted(number));
     }
+  }
+
+  /** Whether it has all of these in this order. A compaction removes changes, but adds none. */
+  public boolean includes(List<Change> some) {
+    Iterator<Change> own = changes.iterator();
+    return some.stream().allMatch(one -> Iterators.contains(own, one));
   }
 
   /** The size of its keys and values. */

@@ -111,6 +111,29 @@ public final class BoltFile implements Closeable {
     }
   }
 
+  /** The same for the keys with this prefix. It reads only the pages that may have them. */
+  public void forEach(String name, byte[] prefix, Entries entries) throws IOException {
+    Entries matching =
+        (key, value) -> {
+          if (compare(key, prefix) == 0) {
+            entries.accept(key, value);
+          }
+        };
+    Page.Bucket bucket = buckets.get(name);
+    if (bucket == null || bucket.root() == 0) {
+      forEach(name, matching);
+    } else {
+      walk(bucket.root(), prefix, new BitSet(), leaf -> pages.page(leaf).forEach(matching));
+    }
+  }
+
+  /** 0 if the key has the prefix. */
+  private static int compare(ByteBuffer key, byte[] prefix) {
+    byte[] start = new byte[Math.min(key.limit(), prefix.length)];
+    key.get(0, start);
+    return Arrays.compareUnsigned(start, prefix);
+  }
+
   /** The number of entries in a bucket. Of the pages with entries, it reads only the headers. */
   public int count(String name) throws IOException {
     Page.Bucket bucket = buckets.get(name);
@@ -160,10 +183,10 @@ public final class BoltFile implements Closeable {
   }
 
   private void walk(long root, Leaves leaves) throws IOException {
-    walk(root, new BitSet(), leaves);
+    walk(root, new byte[0], new BitSet(), leaves);
   }
 
-  private void walk(long number, BitSet seen, Leaves leaves) throws IOException {
+  private void walk(long number, byte[] prefix, BitSet seen, Leaves leaves) throws IOException {
     Page header = pages.header(number);
     if (seen.get((int) number)) {
       throw new DamagedFile("page %d is used twice".formatted(number));
@@ -175,7 +198,11 @@ public final class BoltFile implements Closeable {
     }
     Page branch = pages.page(number);
     for (int i = 0; i < branch.count(); i++) {
-      walk(branch.child(i), seen, leaves);
+      boolean before = i + 1 < branch.count() && compare(branch.key(i + 1), prefix) < 0;
+      boolean after = i > 0 && compare(branch.key(i), prefix) > 0;
+      if (!before && !after) {
+        walk(branch.child(i), prefix, seen, leaves);
+      }
     }
   }
 

@@ -2,17 +2,10 @@ package dev.requorum.programs.compare;
 
 import com.google.common.primitives.Longs;
 import dev.requorum.programs.bolt.BoltFile;
-import java.io.BufferedInputStream;
-import java.io.BufferedOutputStream;
 import java.io.Closeable;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.zip.CRC32C;
 
 /**
@@ -20,7 +13,7 @@ import java.util.zip.CRC32C;
  * compacted up to a given revision. etcd's own hash needs all changes in a file, and a replayed log
  * may be many times as large as the database.
  *
- * <p>It needs 16 bytes of scratch space for each change.
+ * <p>It needs 24 bytes of scratch space for each change.
  */
 public final class ChangeHash implements BoltFile.Entries, Closeable {
   /** No CRC has this value. */
@@ -35,16 +28,13 @@ public final class ChangeHash implements BoltFile.Entries, Closeable {
   public record Value(long keys, long history) {}
 
   private final long compacted;
-  private final Path file;
-  private final DataOutputStream notes;
+  private final SortedRows notes;
   private final CRC32C history = new CRC32C();
   private long changes;
 
-  /** It deletes the file when it is closed. */
-  public ChangeHash(long compacted, Path file) throws IOException {
+  public ChangeHash(long compacted, Path scratch) throws IOException {
     this.compacted = compacted;
-    this.file = file;
-    notes = new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(file), 1 << 16));
+    notes = new SortedRows(scratch);
   }
 
   @Override
@@ -58,40 +48,26 @@ public final class ChangeHash implements BoltFile.Entries, Closeable {
     if (SnapshotData.revisionOf(position) > compacted) {
       history.update(Longs.toByteArray(change.getValue()));
     }
-    notes.writeLong(SnapshotData.keyHash(stored));
-    notes.writeLong(SnapshotData.deletes(position) ? DELETED : change.getValue());
-    changes++;
+    notes.add(
+        SnapshotData.keyHash(stored),
+        changes++,
+        SnapshotData.deletes(position) ? DELETED : change.getValue());
   }
 
+  /** To be called once, after the last change. */
   public Value value() throws IOException {
-    notes.flush();
-    long parts = changes / SnapshotData.CHANGES_AT_ONCE + 1;
     long keys = 0;
-    for (long part = 0; part < parts; part++) {
-      keys += sumOfKeys(part, parts);
+    while (notes.hasNext()) {
+      SortedRows.Row change = notes.next();
+      if (change.third() != DELETED && !notes.nextIs(later -> later.first() == change.first())) {
+        keys += change.third() + 1;
+      }
     }
     return new Value(keys, history.getValue());
   }
 
-  private long sumOfKeys(long part, long parts) throws IOException {
-    Map<Long, Long> latest = new HashMap<>();
-    try (var in =
-        new DataInputStream(new BufferedInputStream(Files.newInputStream(file), 1 << 16))) {
-      for (long left = changes; left > 0; left--) {
-        long key = in.readLong();
-        long change = in.readLong();
-        if (Math.floorMod(key, parts) == part) {
-          latest.put(key, change);
-        }
-      }
-    }
-    return latest.values().stream().mapToLong(change -> change == DELETED ? 0 : change + 1).sum();
-  }
-
   @Override
   public void close() throws IOException {
-    try (notes) {
-      Files.delete(file);
-    }
+    notes.close();
   }
 }

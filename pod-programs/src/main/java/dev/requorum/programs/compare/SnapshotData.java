@@ -3,13 +3,18 @@ package dev.requorum.programs.compare;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.hash.Hashing;
+import com.google.common.primitives.Longs;
+import dev.requorum.jetcd.ChangeCollector;
+import dev.requorum.jetcd.Revision;
 import dev.requorum.ports.etcd.DataHash;
 import dev.requorum.programs.bolt.BoltFile;
+import dev.requorum.programs.disk.Message;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -27,14 +32,15 @@ public final class SnapshotData {
   public static final String CHANGES = "key";
 
   /** A compaction is recorded when it begins, and again when it has ended. */
-  private static final Set<String> COMPACTIONS =
-      Set.of("scheduledCompactRev", "finishedCompactRev");
+  public static final Set<String> COMPACTIONS = Set.of("scheduledCompactRev", "finishedCompactRev");
 
   /** Two numbers with a separator. The entry of a deletion has one byte more. */
   private static final int REVISION_BYTES = 17;
 
   /** Bounds the heap: a snapshot with more changes is read several times. */
-  static final int CHANGES_AT_ONCE = 400_000;
+  private static final int CHANGES_AT_ONCE = 400_000;
+
+  private static final int LEASE_FIELD = 6;
 
   private interface Changes {
     void accept(int index, long revision, ByteBuffer entry, ByteBuffer value) throws IOException;
@@ -65,6 +71,21 @@ public final class SnapshotData {
   /** It may lack changes up to this revision; -1 if it was never compacted. */
   public long compacted() {
     return compacted;
+  }
+
+  /** What it has of this revision, without the empty change by which a restore raises it. */
+  public List<Revision.Change> changesOf(long revision) throws IOException {
+    try (ChangeCollector changes = new ChangeCollector()) {
+      file.forEach(
+          CHANGES,
+          Longs.toByteArray(revision),
+          (entry, value) -> {
+            if (value.hasRemaining()) {
+              changes.add(new Revision.Change(deletes(entry), value, leaseOf(value)));
+            }
+          });
+      return changes.toList();
+    }
   }
 
   /** The hash of all that it has. */
@@ -121,14 +142,28 @@ public final class SnapshotData {
         CHANGES, (entry, value) -> each.accept(index[0]++, revisionOf(entry), entry, value));
   }
 
-  static long revisionOf(ByteBuffer entry) throws IOException {
+  /** The key of a change in the database. */
+  public static ByteBuffer position(long revision, long index, boolean deletes) {
+    ByteBuffer key =
+        ByteBuffer.allocate(REVISION_BYTES + 1).putLong(revision).put((byte) '_').putLong(index);
+    return (deletes ? key.put((byte) 't') : key).flip();
+  }
+
+  /** 0 for none. */
+  public static long leaseOf(ByteBuffer value) throws IOException {
+    return Message.parse(value)
+        .orElseThrow(() -> new IOException("it has a change that is not understood"))
+        .number(LEASE_FIELD);
+  }
+
+  public static long revisionOf(ByteBuffer entry) throws IOException {
     if (entry.limit() < REVISION_BYTES) {
       throw new IOException("it has an entry without a revision");
     }
     return entry.duplicate().order(ByteOrder.BIG_ENDIAN).getLong(0);
   }
 
-  static boolean deletes(ByteBuffer entry) {
+  public static boolean deletes(ByteBuffer entry) {
     return entry.limit() > REVISION_BYTES;
   }
 
@@ -141,7 +176,7 @@ public final class SnapshotData {
    * The first field of a {@code KeyValue} of protobuf: a tag, a length, and the key. The change
    * with which a restore raises the revision is empty, and counts as the value of an empty key.
    */
-  private static ByteBuffer keyOf(ByteBuffer value) throws IOException {
+  public static ByteBuffer keyOf(ByteBuffer value) throws IOException {
     if (value.limit() == 0) {
       return value.duplicate();
     }

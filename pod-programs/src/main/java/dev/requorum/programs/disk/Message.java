@@ -21,7 +21,7 @@ public final class Message {
   private Message() {}
 
   /** Empty if this is no such message. */
-  static Optional<Message> parse(ByteBuffer encoded) {
+  public static Optional<Message> parse(ByteBuffer encoded) {
     ByteBuffer in = encoded.duplicate();
     Message message = new Message();
     while (in.hasRemaining()) {
@@ -76,7 +76,7 @@ public final class Message {
   }
 
   /** 0 if the field is missing. */
-  long number(int field) {
+  public long number(int field) {
     return last(field).map(Field::value).orElse(0L);
   }
 

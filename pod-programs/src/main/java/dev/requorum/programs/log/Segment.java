@@ -1,7 +1,9 @@
 package dev.requorum.programs.log;
 
+import static dev.requorum.jetcd.ChangeCollector.OVERHEAD;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import dev.requorum.jetcd.ChangeCollector;
 import dev.requorum.jetcd.Revision;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -29,11 +31,8 @@ import java.util.TreeMap;
  * @param revisions at least one
  */
 public record Segment(String timeline, SortedMap<Long, Long> leases, List<Revision> revisions) {
-  /** The most that the changes of a segment take. One that is read has to fit into the heap. */
+  /** The most that a segment may take of the heap when it is read. */
   public static final int MOST_BYTES = 48 << 20;
-
-  /** What a change or a lease takes in the heap, beside its content. */
-  static final int OVERHEAD = 128;
 
   private static final byte[] FORMAT = "requorum-log/1\n".getBytes(US_ASCII);
 
@@ -113,15 +112,18 @@ public record Segment(String timeline, SortedMap<Long, Long> leases, List<Revisi
 
     private Revision revision(long number) throws IOException {
       Instant receivedAt = Instant.ofEpochMilli(in.readLong());
-      List<Revision.Change> changes = new ArrayList<>();
-      for (int left = count(1, OVERHEAD); left > 0; left--) {
-        boolean deletes = in.readBoolean();
-        long lease = in.readLong();
-        byte[] stored = new byte[count(1, 1)];
-        in.readFully(stored);
-        changes.add(new Revision.Change(deletes, ByteBuffer.wrap(stored), lease));
+      long before = room;
+      try (ChangeCollector changes = new ChangeCollector()) {
+        for (int left = count(1, 0); left > 0; left--) {
+          boolean deletes = in.readBoolean();
+          long lease = in.readLong();
+          byte[] stored = new byte[count(1, 1)];
+          in.readFully(stored);
+          changes.add(new Revision.Change(deletes, ByteBuffer.wrap(stored), lease));
+          room = Math.max(room - OVERHEAD, before - ChangeCollector.MOST_IN_HEAP);
+        }
+        return new Revision(number, receivedAt, changes.toList());
       }
-      return new Revision(number, receivedAt, changes);
     }
 
     /** Reads a number of things, each of which takes so many bytes of the room that is left. */

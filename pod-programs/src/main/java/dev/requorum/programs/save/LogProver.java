@@ -138,7 +138,7 @@ record LogProver(
   }
 
   private ChangeHash hash(long compacted) throws IOException {
-    return new ChangeHash(compacted, place.scratch().resolve("changes"));
+    return new ChangeHash(compacted, place.scratch());
   }
 
   /** Just as a restore does. The termination message must stay as it is. */

@@ -1,21 +1,14 @@
 package dev.requorum.programs.topup;
 
-import com.google.common.collect.ArrayListMultimap;
-import com.google.common.collect.ListMultimap;
-import com.google.common.hash.HashCode;
-import com.google.common.hash.Hashing;
 import dev.requorum.jetcd.Revision;
 import dev.requorum.programs.bolt.BoltFile;
 import dev.requorum.programs.compare.SnapshotData;
 import dev.requorum.programs.log.Segments;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.OptionalLong;
-import java.util.Set;
 
 /**
  * Compares a member's database with a log, in the revisions that both have.
@@ -25,38 +18,26 @@ import java.util.Set;
  */
 record CommonRevisions(long lastOfDatabase, long lastOfLog, OptionalLong differsAt) {
 
-  /**
-   * Compares from this revision on. It keeps a digest of each later change of the database in
-   * memory.
-   */
+  /** Compares from this revision on. */
   static CommonRevisions of(Path database, Segments log, long from) throws IOException {
-    ListMultimap<Long, HashCode> stored = ArrayListMultimap.create();
-    long last;
-    long compacted;
     try (BoltFile file = BoltFile.open(database)) {
-      SnapshotData data = new SnapshotData(file);
-      last = data.revision();
-      compacted = data.compacted();
-      file.forEach(
-          "key",
-          (position, change) -> {
-            long revision = position.duplicate().order(ByteOrder.BIG_ENDIAN).getLong(0);
-            // A restore raises the revision with an empty change.
-            if (revision >= from && change.hasRemaining()) {
-              stored.put(revision, digest(change));
-            }
-          });
+      return of(new SnapshotData(file), log, from);
     }
+  }
+
+  private static CommonRevisions of(SnapshotData data, Segments log, long from) throws IOException {
+    long last = data.revision();
     LongSummaryStatistics logged = new LongSummaryStatistics();
     LongSummaryStatistics differing = new LongSummaryStatistics();
     log.readFrom(
         from,
         segment -> {
           logged.accept(segment.last().number());
-          segment.revisions().stream()
-              .filter(one -> one.number() >= from && one.number() <= last)
-              .filter(one -> !isSame(one, stored.get(one.number()), one.number() <= compacted))
-              .forEach(one -> differing.accept(one.number()));
+          for (Revision one : segment.revisions()) {
+            if (one.number() >= from && one.number() <= last && !isSame(one, data)) {
+              differing.accept(one.number());
+            }
+          }
           return true;
         });
     return new CommonRevisions(
@@ -65,13 +46,9 @@ record CommonRevisions(long lastOfDatabase, long lastOfLog, OptionalLong differs
         differing.getCount() == 0 ? OptionalLong.empty() : OptionalLong.of(differing.getMin()));
   }
 
-  /** A compaction removes changes, but adds none. */
-  private static boolean isSame(Revision logged, List<HashCode> stored, boolean compacted) {
-    List<HashCode> changes = logged.changes().stream().map(one -> digest(one.stored())).toList();
-    return compacted ? Set.copyOf(changes).containsAll(stored) : changes.equals(stored);
-  }
-
-  private static HashCode digest(ByteBuffer change) {
-    return Hashing.murmur3_128().hashBytes(change.duplicate());
+  private static boolean isSame(Revision logged, SnapshotData data) throws IOException {
+    List<Revision.Change> stored = data.changesOf(logged.number());
+    return logged.includes(stored)
+        && (logged.number() <= data.compacted() || stored.size() == logged.changes().size());
   }
 }

@@ -84,13 +84,14 @@ public record TopUpCommand(TopUpOrder order, Duration patience) {
   }
 
   /**
-   * How much of the log fits. The node gets the segments and the result, in at most half of its
-   * free space: if its disk fills up, it evicts pods. The member's volume gets the result.
+   * How much of the log fits. The node gets the segments, their changes and the result, in at most
+   * half of its free space: if its disk fills up, it evicts pods. The member's volume gets the
+   * result.
    */
   private static long room(Path own, Path whole, Path scratch) throws IOException {
     long database = Files.size(whole);
     return Math.min(
-        (free(scratch) / 2 - database) / (GROWTH + 1), (free(own) - WAL_BYTES - database) / GROWTH);
+        (free(scratch) / 2 - database) / (GROWTH + 2), (free(own) - WAL_BYTES - database) / GROWTH);
   }
 
   private static long free(Path path) throws IOException {

@@ -3,6 +3,7 @@ package dev.requorum.programs.log;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import dev.requorum.fabric8.controlplane.Await;
 import dev.requorum.fabric8.controlplane.Binaries;
 import dev.requorum.jetcd.EtcdChannels;
@@ -12,6 +13,11 @@ import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.etcd.DataHash;
 import dev.requorum.ports.etcd.MemberEndpoint;
+import dev.requorum.programs.bolt.BoltFile;
+import dev.requorum.programs.compare.SnapshotData;
+import io.etcd.jetcd.api.KVGrpc;
+import io.etcd.jetcd.api.KeyValue;
+import io.etcd.jetcd.api.RangeRequest;
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
 import java.io.IOException;
@@ -22,6 +28,8 @@ import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -119,6 +127,31 @@ public final class LoneEtcd implements AutoCloseable {
 
   public DataHash hash(long revision) {
     return new MemberContent(channels).hash(endpoint, revision);
+  }
+
+  /**
+   * All keys of this revision with their values, revisions, versions and leases, in their order.
+   */
+  public List<KeyValue> keysAt(long revision) {
+    ByteString all = ByteString.copyFrom(new byte[1]);
+    return KVGrpc.newBlockingStub(channel)
+        .withWaitForReady()
+        .withMaxInboundMessageSize(Integer.MAX_VALUE)
+        .range(RangeRequest.newBuilder().setKey(all).setRangeEnd(all).setRevision(revision).build())
+        .getKvsList();
+  }
+
+  /** All changes in a snapshot. Without history, they are what {@link #keysAt} gives. */
+  public static List<KeyValue> changesIn(Path snapshot) throws IOException {
+    List<KeyValue> changes = new ArrayList<>();
+    try (BoltFile file = BoltFile.open(snapshot)) {
+      file.forEach(
+          SnapshotData.CHANGES, (position, stored) -> changes.add(KeyValue.parseFrom(stored)));
+    }
+    changes.removeIf(one -> one.getKey().isEmpty());
+    changes.sort(
+        Comparator.comparing(KeyValue::getKey, ByteString.unsignedLexicographicalComparator()));
+    return changes;
   }
 
   public Path snapshot(Path file) throws IOException {

@@ -12,10 +12,8 @@ import dev.requorum.ports.record.Replayed;
 import dev.requorum.ports.task.Compression;
 import dev.requorum.ports.task.Destination;
 import dev.requorum.ports.task.ShipOrder;
-import dev.requorum.programs.bolt.BoltFile;
 import dev.requorum.programs.bucket.Bucket;
 import dev.requorum.programs.bucket.SilentServerTest;
-import dev.requorum.programs.compare.SnapshotData;
 import dev.requorum.programs.log.LoneEtcd;
 import dev.requorum.programs.log.Replay;
 import dev.requorum.programs.log.StoredLog;
@@ -91,8 +89,8 @@ class ContinuousLogTest {
   @ParameterizedTest(name = "etcd {0}")
   @ValueSource(strings = {"3.5.36", "3.6.16"})
   @DisplayName(
-      "gives the hash of the source at 100 random revisions, after restarts of etcd and of its pod")
-  void sameHash(String version) throws IOException, InterruptedException {
+      "gives the keys of the source at 100 random revisions, after restarts of etcd and of its pod")
+  void sameKeys(String version) throws IOException, InterruptedException {
     start(version);
     work(150);
     etcd.stop();
@@ -109,12 +107,10 @@ class ContinuousLogTest {
     long last = awaitStored();
 
     for (long revision : random.longs(100, base, small + 1).toArray()) {
-      try (BoltFile file = BoltFile.open(replay(revision, revision))) {
-        assertThat(new SnapshotData(file).hash()).isEqualTo(etcd.hash(revision));
-      }
+      assertThat(LoneEtcd.changesIn(replay(revision, revision))).isEqualTo(etcd.keysAt(revision));
     }
     try (LoneEtcd restored = LoneEtcd.restoring(version, replay(last, last))) {
-      assertThat(restored.hash(last)).isEqualTo(etcd.hash(last));
+      assertThat(restored.keysAt(last)).isEqualTo(etcd.keysAt(last));
       assertThat(new MemberRevisions(restored.channels, restored.endpoint).grantedTtl(lease))
           .isEqualTo(3600);
       assertThat(new MemberRevisions(restored.channels, restored.endpoint).grantedTtl(keyless))
@@ -140,9 +136,7 @@ class ContinuousLogTest {
 
     long last = awaitStored();
 
-    try (BoltFile file = BoltFile.open(replay(last, last))) {
-      assertThat(new SnapshotData(file).hash()).isEqualTo(etcd.hash(last));
-    }
+    assertThat(LoneEtcd.changesIn(replay(last, last))).isEqualTo(etcd.keysAt(last));
   }
 
   @Test
@@ -196,9 +190,7 @@ class ContinuousLogTest {
 
     long last = etcd.confirmed().revision();
     assertThat(awaitStored()).isEqualTo(last);
-    try (BoltFile file = BoltFile.open(replay(last, last))) {
-      assertThat(new SnapshotData(file).hash()).isEqualTo(etcd.hash(last));
-    }
+    assertThat(LoneEtcd.changesIn(replay(last, last))).isEqualTo(etcd.keysAt(last));
   }
 
   @Test

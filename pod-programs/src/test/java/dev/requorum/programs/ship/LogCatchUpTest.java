@@ -8,9 +8,7 @@ import dev.requorum.fabric8.controlplane.Await;
 import dev.requorum.ports.task.Compression;
 import dev.requorum.ports.task.Destination;
 import dev.requorum.ports.task.ShipOrder;
-import dev.requorum.programs.bolt.BoltFile;
 import dev.requorum.programs.bucket.Bucket;
-import dev.requorum.programs.compare.SnapshotData;
 import dev.requorum.programs.log.LoneEtcd;
 import dev.requorum.programs.log.Replay;
 import dev.requorum.programs.log.StoredLog;
@@ -199,8 +197,6 @@ class LogCatchUpTest {
     try (Bucket bucket = new Bucket(destination)) {
       Replay.onto(snapshot, new StoredLog(bucket, TIMELINE, AgeKeys.none()), any -> true, target);
     }
-    try (BoltFile file = BoltFile.open(target)) {
-      assertThat(new SnapshotData(file).hash()).isEqualTo(etcd.hash(last));
-    }
+    assertThat(LoneEtcd.changesIn(target)).isEqualTo(etcd.keysAt(last));
   }
 }

@@ -6,16 +6,13 @@ import com.google.protobuf.ByteString;
 import dev.requorum.core.backup.SegmentName;
 import dev.requorum.jetcd.Revision;
 import dev.requorum.jetcd.RevisionStream;
-import dev.requorum.ports.etcd.DataHash;
 import dev.requorum.ports.record.Replayed;
 import dev.requorum.ports.task.Compression;
 import dev.requorum.ports.task.Destination;
 import dev.requorum.ports.task.FetchResult;
 import dev.requorum.ports.task.SnapshotFormat;
 import dev.requorum.ports.task.TopUpOrder;
-import dev.requorum.programs.bolt.BoltFile;
 import dev.requorum.programs.bucket.Bucket;
-import dev.requorum.programs.compare.SnapshotData;
 import dev.requorum.programs.log.LoneEtcd;
 import dev.requorum.programs.log.Segment;
 import dev.requorum.programs.log.StoredLog;
@@ -24,6 +21,7 @@ import dev.requorum.programs.pod.Json;
 import dev.requorum.programs.pod.PodFiles;
 import io.etcd.jetcd.api.CompactionRequest;
 import io.etcd.jetcd.api.KVGrpc;
+import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.PutRequest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -66,7 +64,7 @@ class TopUpCommandTest {
 
   private final Map<Long, Path> databases = new HashMap<>();
   private final List<Revision> revisions = new ArrayList<>();
-  private DataHash hash;
+  private List<KeyValue> keys;
 
   /** It has another revision 5 than the cluster, and the same revision 6. */
   private Path deposed;
@@ -83,7 +81,7 @@ class TopUpCommandTest {
         put(etcd, "key-" + revision);
         databases.put(revision, etcd.snapshot(directory.resolve(revision + ".db")));
       }
-      hash = etcd.hash(LAST);
+      keys = etcd.keysAt(LAST);
       try (var stream =
           new RevisionStream(etcd.channels, etcd.endpoint, 2, 1 << 20, InstantSource.system())) {
         for (int answers = 0; answers < LAST && revisions.size() < LAST - 1; answers++) {
@@ -115,7 +113,7 @@ class TopUpCommandTest {
 
   @Test
   @DisplayName(
-      "gets the revisions that it lacks, and etcd starts on it with the hash of the cluster")
+      "gets the revisions that it lacks, and etcd starts on it with the keys of the cluster")
   void behind() throws IOException, InterruptedException {
     store(2, 4, 6, 8);
 
@@ -124,7 +122,7 @@ class TopUpCommandTest {
     assertThat(result)
         .isEqualTo(new Replayed(LAST, Optional.of(receivedAt(LAST)), Optional.empty()));
     try (LoneEtcd restored = LoneEtcd.restoring(VERSION, place.snapshot())) {
-      assertThat(restored.hash(LAST)).isEqualTo(hash);
+      assertThat(restored.keysAt(LAST)).isEqualTo(keys);
     }
   }
 
@@ -135,9 +133,7 @@ class TopUpCommandTest {
 
     for (Path drained : List.of(deposed, deposedAndCompacted)) {
       assertThat(topUp(databases.get(3L), drained).replacedFrom()).hasValue(5);
-      try (BoltFile file = BoltFile.open(place.snapshot())) {
-        assertThat(new SnapshotData(file).hash()).isEqualTo(hash);
-      }
+      assertThat(LoneEtcd.changesIn(place.snapshot())).isEqualTo(keys);
     }
   }
 
