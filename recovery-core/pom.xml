@@ -14,6 +14,8 @@
 
   <properties>
     <module.name>dev.requorum.core</module.name>
+    <!-- Stories run four times as fast with the optimizing compiler. With less inlining, it is done sooner. -->
+    <argLine>-XX:FreqInlineSize=60 -XX:InlineSmallCode=500 -XX:TypeProfileLevel=0 -XX:+UseSerialGC -XX:MetaspaceSize=256m</argLine>
   </properties>
 
   <dependencies>
@@ -72,7 +74,7 @@
                   <excludes>
                     <exclude>dev.requorum.core.sim.*</exclude>
                   </excludes>
-                  <!-- Each planted bug loads the core again. -->
+                  <!-- The planted bugs load the core again. -->
                   <exclClassLoaders>dev.requorum.core.sim.*</exclClassLoaders>
                 </configuration>
               </execution>

@@ -114,12 +114,13 @@ public final class RecoveryEngine {
   private Optional<Turn> turn(Observation look, Versioned stored, RecoveryPolicy policy) {
     ClusterRef cluster = look.goal().cluster();
     RecoveryRecord before = stored.record();
-    Recovery recovery = withRemains(withEvidence(look, before), before, policy);
-    Observation seen = recovery.seen();
+    Assessment assessment = QuorumAssessor.assess(look, before.lastKnown());
+    Observation seen = withRemains(withEvidence(look, assessment, before), assessment, before);
+    Recovery recovery = new Recovery(seen, assessment, before, policy, health);
     Decision decision = recovery.decide();
     if (needsNewPods(before, decision)) {
       Observation rehearsed = seen.rehearsed(rehearse(seen, decision));
-      recovery = new Recovery(withLog(rehearsed, decision), before, policy, health);
+      recovery = new Recovery(withLog(rehearsed, decision), assessment, before, policy, health);
       decision = decideRehearsing(recovery);
     }
     listener.decided(seen, before, decision);
@@ -154,8 +155,7 @@ public final class RecoveryEngine {
   }
 
   /** Has disks read and voters compared, as far as that is due. Both take longer than a turn. */
-  private Observation withEvidence(Observation look, RecoveryRecord record) {
-    Assessment assessment = QuorumAssessor.assess(look, record.lastKnown());
+  private Observation withEvidence(Observation look, Assessment assessment, RecoveryRecord record) {
     boolean compares = new HashChecks(look, assessment, record).isDue();
     return readers
         .update(look, record, assessment)
@@ -234,9 +234,10 @@ public final class RecoveryEngine {
    * does nothing and announces nothing.
    */
   public Turn paused(ClusterGoal goal, RecoveryPolicy policy, RecoveryRecord record) {
-    Recovery recovery = withRemains(observe(goal, record, policy), record, policy);
-    Observation seen = recovery.seen();
-    Decision otherwise = recovery.decide();
+    Observation look = observe(goal, record, policy);
+    Assessment assessment = QuorumAssessor.assess(look, record.lastKnown());
+    Observation seen = withRemains(look, assessment, record);
+    Decision otherwise = new Recovery(seen, assessment, record, policy, health).decide();
     boolean needed = otherwise.blocked() || otherwise.next().ongoing().isPresent();
     String message = Messages.paused(otherwise.message());
     return standBy(seen, record, NextStep.hold(Reason.PAUSED, message).blockedIf(needed), policy);
@@ -289,13 +290,10 @@ public final class RecoveryEngine {
   }
 
   /** Looks for what is left of the cluster only if no member has its data. */
-  private Recovery withRemains(Observation look, RecoveryRecord record, RecoveryPolicy policy) {
-    Recovery recovery = new Recovery(look, record, policy, health);
-    if (!new MemberDisks(look, record).noneHasData(recovery.assessment())) {
-      return recovery;
-    }
-    Observation seen = look.with(ports.restoration().remains(look.goal().cluster()));
-    return new Recovery(seen, record, policy, health);
+  private Observation withRemains(Observation look, Assessment assessment, RecoveryRecord record) {
+    return new MemberDisks(look, record).noneHasData(assessment)
+        ? look.with(ports.restoration().remains(look.goal().cluster()))
+        : look;
   }
 
   private EtcdView probe(ClusterRef cluster, WorkloadView workload, RecoveryPolicy policy) {

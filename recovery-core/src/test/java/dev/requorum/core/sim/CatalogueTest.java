@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -13,6 +14,13 @@ class CatalogueTest {
 
   private static final Path ROOT = Path.of("..");
 
+  private static MutantLoader mutants;
+
+  @BeforeAll
+  static void plant() throws IOException {
+    mutants = new MutantLoader(ROOT, Catalogue.bugs());
+  }
+
   @ParameterizedTest(name = "{0}")
   @MethodSource("dev.requorum.core.sim.Catalogue#bugs")
   @DisplayName("Each planted bug has a story that goes wrong with the bug, and well without it")
@@ -20,6 +28,6 @@ class CatalogueTest {
     Story story = Story.read(Files.readAllLines(bug.story(ROOT)));
 
     assertThat(Simulator.firstWrong(story)).isEmpty();
-    assertThat(new MutantLoader(ROOT, bug).firstWrong(story)).as(bug.mistake()).isNotEmpty();
+    assertThat(mutants.firstWrong(bug, story)).as(bug.mistake()).isNotEmpty();
   }
 }

@@ -1,60 +1,63 @@
 package dev.requorum.core.sim;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.Map;
+import java.util.TreeMap;
+import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
 
-/** Loads the core and the simulator a second time, with one bug planted in the sources. */
-final class MutantLoader extends ClassLoader {
+/** Loads the core and the simulator a second time, with bugs of which a story activates one. */
+public final class MutantLoader extends ClassLoader {
 
   private static final String BASE = "dev.requorum.core.";
+  private static final ThreadLocal<String> ACTIVE = new ThreadLocal<>();
 
   /** Has the changed sources and their classes. */
   private final Path directory;
 
-  MutantLoader(Path repository, PlantedBug bug) throws IOException {
+  MutantLoader(Path repository, List<PlantedBug> bugs) throws IOException {
     super(MutantLoader.class.getClassLoader());
     Path module = repository.resolve("recovery-core");
     directory =
         Files.createTempDirectory(Files.createDirectories(module.resolve("target/planted")), "");
-    List<String> javac = new ArrayList<>(List.of("-proc:none", "-d", directory.toString()));
-    for (PlantedBug.Edit edit : bug.edits()) {
-      Path source =
-          module.resolve("src/main/java/" + (BASE + edit.type()).replace('.', '/') + ".java");
-      Path copy = directory.resolve(source.getFileName());
-      Files.writeString(copy, edited(Files.readString(Files.exists(copy) ? copy : source), edit));
-      javac.add(copy.toString());
+    JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
+    Map<String, MutantSource> sources = new TreeMap<>();
+    try (var files = compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8)) {
+      for (PlantedBug bug : bugs) {
+        for (PlantedBug.Edit edit : bug.edits()) {
+          String file = (BASE + edit.type()).replace('.', '/') + ".java";
+          if (!sources.containsKey(file)) {
+            sources.put(file, new MutantSource(module.resolve("src/main/java/" + file), files));
+          }
+          sources.get(file).plant(bug.name(), edit);
+        }
+      }
     }
-    if (ToolProvider.getSystemJavaCompiler().run(null, null, null, javac.toArray(String[]::new))
-        != 0) {
-      throw new IllegalStateException(bug.name() + " does not compile");
+    List<String> javac =
+        new ArrayList<>(List.of("-proc:none", "-encoding", "UTF-8", "-d", directory.toString()));
+    for (var source : sources.entrySet()) {
+      Path copy = directory.resolve(source.getKey());
+      Files.createDirectories(copy.getParent());
+      javac.add(Files.writeString(copy, source.getValue().withAllBugs()).toString());
+    }
+    if (compiler.run(null, null, null, javac.toArray(String[]::new)) != 0) {
+      throw new IllegalStateException("a planted bug does not compile");
     }
   }
 
-  /** Ignores white space, so that it does not matter how the source is formatted. */
-  private static String edited(String source, PlantedBug.Edit edit) {
-    String[] tokens = edit.old().strip().split("\\s+|\\b|(?=\\W)");
-    String pattern =
-        Stream.of(tokens)
-            .filter(one -> !one.isEmpty())
-            .map(Pattern::quote)
-            .collect(Collectors.joining("\\s*"));
-    Matcher places = Pattern.compile(pattern).matcher(source);
-    if (places.results().count() != 1) {
-      throw new IllegalStateException("not exactly once in " + edit.type() + ": " + edit.old());
-    }
-    return places.replaceFirst(Matcher.quoteReplacement(edit.with()));
+  /** Whether this thread plays a story with this bug. The changed sources call it. */
+  public static boolean isActive(String bug) {
+    return bug.equals(ACTIVE.get());
   }
 
   /** Plays a story with the bug. Returns what goes wrong first, or an empty text. */
-  String firstWrong(Story story) {
+  String firstWrong(PlantedBug bug, Story story) {
+    ACTIVE.set(bug.name());
     try {
       var play = loadClass(Simulator.class.getName()).getDeclaredMethod("firstWrong", List.class);
       play.setAccessible(true);
@@ -67,7 +70,9 @@ final class MutantLoader extends ClassLoader {
   @Override
   protected synchronized Class<?> loadClass(String name, boolean resolve)
       throws ClassNotFoundException {
-    if (!name.startsWith(BASE) || findLoadedClass(name) != null) {
+    if (!name.startsWith(BASE)
+        || name.equals(MutantLoader.class.getName())
+        || findLoadedClass(name) != null) {
       return super.loadClass(name, resolve);
     }
     String file = name.replace('.', '/') + ".class";

@@ -21,7 +21,7 @@ public final class MutantSearch {
   private MutantSearch() {}
 
   /** Takes the root of the repository. The property {@code sim.only} can name bugs, with commas. */
-  public static void main(String[] arguments) {
+  public static void main(String[] arguments) throws IOException {
     String only = System.getProperty("sim.only", "").strip();
     List<String> known = Catalogue.bugs().stream().map(PlantedBug::name).toList();
     List<String> names = only.isEmpty() ? known : List.of(only.split(" *, *"));
@@ -29,22 +29,23 @@ public final class MutantSearch {
       throw new IllegalArgumentException(
           "sim.only is %s, but the bugs are %s".formatted(names, known));
     }
+    Path root = Path.of(arguments[0]);
+    MutantLoader mutants = new MutantLoader(root, Catalogue.bugs());
     long missed =
         Catalogue.bugs().parallelStream()
-            .filter(bug -> names.contains(bug.name()) && !hunt(Path.of(arguments[0]), bug))
+            .filter(bug -> names.contains(bug.name()) && !hunt(root, mutants, bug))
             .count();
     System.out.printf("sim: %d planted bugs, %d not found%n", names.size(), missed);
     System.exit(missed == 0 ? 0 : 1);
   }
 
-  private static boolean hunt(Path root, PlantedBug bug) {
+  private static boolean hunt(Path root, MutantLoader mutants, PlantedBug bug) {
     try {
-      MutantLoader mutation = new MutantLoader(root, bug);
       for (int played = 1; played <= 2 * SEEDS_AT_MOST; played++) {
         Story story = StoryGenerator.of(played <= SEEDS_AT_MOST ? played : SEEDS_AT_MOST - played);
-        String what = causedBy(mutation, story);
+        String what = causedBy(mutants, bug, story);
         if (!what.isEmpty()) {
-          Story shortest = story.shortened(shorter -> causedBy(mutation, shorter));
+          Story shortest = story.shortened(shorter -> causedBy(mutants, bug, shorter));
           Files.write(bug.story(root), shortest.lines());
           String after = played == 1 ? "1 story" : "%,d stories".formatted(played);
           enter(root, bug, after + " | " + what.split(": ")[0].replace("|", "/"));
@@ -58,8 +59,8 @@ public final class MutantSearch {
     }
   }
 
-  private static String causedBy(MutantLoader mutation, Story story) {
-    String what = mutation.firstWrong(story);
+  private static String causedBy(MutantLoader mutants, PlantedBug bug, Story story) {
+    String what = mutants.firstWrong(bug, story);
     return what.isEmpty() || Simulator.firstWrong(story).isEmpty() ? what : "";
   }
 

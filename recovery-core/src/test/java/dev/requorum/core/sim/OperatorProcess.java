@@ -20,7 +20,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -56,6 +58,10 @@ final class OperatorProcess implements TurnListener, Interceptor {
   private final World world;
   private final int number;
   private final String name;
+
+  /** By whether it reads disks. An engine keeps nothing between turns. */
+  private final Map<Boolean, RecoveryEngine> engines = new HashMap<>();
+
   private Upkeep upkeep;
   private int staleLooks;
   private int staleSeconds;
@@ -181,8 +187,10 @@ final class OperatorProcess implements TurnListener, Interceptor {
     leads = true;
     other().leads = false;
     busy = true;
-    Ports ports = ports(this::now);
-    RecoveryEngine engine = new RecoveryEngine(Interceptor.around(ports, this), this);
+    RecoveryEngine engine =
+        engines.computeIfAbsent(
+            world.readsDisks,
+            any -> new RecoveryEngine(Interceptor.around(ports(this::now), this), this));
     try {
       if (before.isEmpty()) {
         upkeep.beforeTurn();

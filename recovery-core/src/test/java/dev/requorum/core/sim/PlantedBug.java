@@ -15,7 +15,7 @@ record PlantedBug(String name, String mistake, List<Edit> edits) {
    * One place of it.
    *
    * @param type the class, below {@code dev.requorum.core}
-   * @param old text that is there exactly once
+   * @param old text that is exactly once in its methods
    * @param with what stands there instead
    */
   record Edit(String type, String old, String with) {}

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * etcd's view of a cluster in one observation.
@@ -55,10 +54,12 @@ public record EtcdView(Map<String, MemberAnswer> answers, Fact<List<Member>> lin
    * then.
    */
   public Optional<String> refusal(String name) {
-    return answer(name).stream()
-        .flatMap(answer -> Stream.of(answer.status(), answer.membersAsKnown()))
-        .flatMap(fact -> fact.why().flatMap(Denial::in).stream())
-        .findFirst();
+    return answer(name)
+        .flatMap(answer -> denial(answer.status()).or(() -> denial(answer.membersAsKnown())));
+  }
+
+  private static Optional<String> denial(Fact<?> fact) {
+    return fact.why().flatMap(Denial::in);
   }
 
   /** Returns this member's status; empty if it reported none. */

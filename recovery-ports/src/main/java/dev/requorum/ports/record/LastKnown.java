@@ -56,6 +56,11 @@ public record LastKnown(
 
   /** The member of this id; empty if none is known. */
   public Optional<KnownMember> member(MemberId id) {
-    return members.stream().filter(member -> member.id().equals(id)).findFirst();
+    for (KnownMember member : members) {
+      if (member.id().equals(id)) {
+        return Optional.of(member);
+      }
+    }
+    return Optional.empty();
   }
 }

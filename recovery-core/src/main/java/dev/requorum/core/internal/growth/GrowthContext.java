@@ -97,7 +97,7 @@ final class GrowthContext {
     return member.peerUrls().stream()
         .findFirst()
         .map(URI::getHost)
-        .map(host -> URI.create("%s://%s:%d".formatted(own.getScheme(), host, own.getPort())))
+        .map(host -> URI.create(own.getScheme() + "://" + host + ":" + own.getPort()))
         .orElse(own);
   }
 

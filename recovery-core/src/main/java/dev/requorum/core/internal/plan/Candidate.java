@@ -19,13 +19,14 @@ import java.util.OptionalInt;
  */
 record Candidate(Voter voter, Survivor survivor, LogPosition last, boolean suspect) {
   /** The best comes last. Of equal logs, that of an etcd which runs is known to start. */
-  static final Comparator<Candidate> RANK =
-      Comparator.comparing((Candidate one) -> !one.suspect)
-          .thenComparing(Candidate::last)
-          .thenComparing(one -> one.voter.isUp())
-          .thenComparing(one -> one.voter.awaitsLeader())
-          .thenComparingLong(one -> one.survivor.revision())
-          .thenComparingInt(one -> -one.survivor.ordinal());
+  static Comparator<Candidate> rank() {
+    return Comparator.comparing((Candidate one) -> !one.suspect)
+        .thenComparing(Candidate::last)
+        .thenComparing(one -> one.voter.isUp())
+        .thenComparing(one -> one.voter.awaitsLeader())
+        .thenComparingLong(one -> one.survivor.revision())
+        .thenComparingInt(one -> -one.survivor.ordinal());
+  }
 
   /**
    * Empty if the voter has no data that is known to be usable, or runs in no pod of the cluster.

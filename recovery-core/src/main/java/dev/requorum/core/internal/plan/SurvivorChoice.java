@@ -53,7 +53,7 @@ public final class SurvivorChoice {
     }
     return voters(now)
         .flatMap(voter -> Candidate.of(voter, now).stream())
-        .max(Candidate.RANK)
+        .max(Candidate.rank())
         .map(Candidate::survivor)
         .filter(best -> !onlyFailsToStart(now))
         .or(() -> onlyWaiting(now));

@@ -36,11 +36,16 @@ public final class QuorumAssessor {
   private final Observation observation;
   private final EtcdView etcd;
   private final LastKnown known;
+  private final boolean leaderKnown;
 
   private QuorumAssessor(Observation observation, LastKnown known) {
     this.observation = observation;
     this.etcd = observation.etcd();
     this.known = known;
+    this.leaderKnown =
+        etcd.answers().values().stream()
+            .flatMap(answer -> answer.status().value().stream())
+            .anyMatch(status -> isOurs(status) && status.leader().isPresent());
   }
 
   public static Assessment assess(Observation observation, LastKnown known) {
@@ -91,7 +96,7 @@ public final class QuorumAssessor {
    */
   private boolean agrees(List<Voter> account, List<Voter> voters) {
     return lost(account)
-        || (!leaderKnown()
+        || (!leaderKnown
             && account.stream().allMatch(this::cannotElect)
             && voters.stream()
                 .allMatch(
@@ -124,7 +129,7 @@ public final class QuorumAssessor {
       if (!member.hasUrlOfItsPod()
           && !isOutside(member.podName())
           && !member.peerUrls().isEmpty()
-          && !leaderKnown()) {
+          && !leaderKnown) {
         return "the voters elect no leader, and %s is listed under %s"
             .formatted(member.podName(), Words.quote(member.peerUrls().get(0).toString()));
       }
@@ -190,7 +195,7 @@ public final class QuorumAssessor {
    */
   private boolean outsidersCannotLead(List<Voter> voters) {
     List<Voter> inside = voters.stream().filter(voter -> !isOutside(voter.name())).toList();
-    return !leaderKnown()
+    return !leaderKnown
         && !etcd.linearizableMembers().isKnown()
         && voters.size() - inside.size() < QuorumRule.majority(voters.size())
         && inside.stream().noneMatch(voter -> voter.isMissing(Missing.UNREACHABLE));
@@ -234,7 +239,7 @@ public final class QuorumAssessor {
     }
     Optional<KnownMember> last = known.member(member.id());
     boolean peersOnly = etcd.servesPeersOnly(name, known.clusterId());
-    WhyMissing why = WhyMissing.of(name, last, observation.workload(), peersOnly, leaderKnown());
+    WhyMissing why = WhyMissing.of(name, last, observation.workload(), peersOnly, leaderKnown);
     Optional<String> tlsFailure = etcd.tlsFailure(name).map(Words::quote);
     if (tlsFailure.isPresent()) {
       return why.kind() == Missing.GONE
@@ -248,12 +253,6 @@ public final class QuorumAssessor {
 
   private static WhyMissing unreachable(String detail) {
     return new WhyMissing(Missing.UNREACHABLE, false, detail);
-  }
-
-  private boolean leaderKnown() {
-    return etcd.answers().values().stream()
-        .flatMap(answer -> answer.status().value().stream())
-        .anyMatch(status -> isOurs(status) && status.leader().isPresent());
   }
 
   /**

@@ -68,8 +68,18 @@ public final class Recovery {
 
   public Recovery(
       Observation seen, RecoveryRecord stored, RecoveryPolicy policy, SurvivorHealth health) {
+    this(seen, QuorumAssessor.assess(seen, stored.lastKnown()), stored, policy, health);
+  }
+
+  /** For a caller that has assessed this observation already. */
+  public Recovery(
+      Observation seen,
+      Assessment assessment,
+      RecoveryRecord stored,
+      RecoveryPolicy policy,
+      SurvivorHealth health) {
     this.seen = seen;
-    this.assessment = QuorumAssessor.assess(seen, stored.lastKnown());
+    this.assessment = assessment;
     this.policy = policy;
     this.health = health;
     RecoveryRecord record =
