@@ -81,7 +81,18 @@ lay_out_jars() {
   { cat "$options"; printf -- '-cp %s\n' "$classpath"; } >"$out/app/jvm.options"
 }
 
-# Records what the operator loads until it has looked at a cluster, and archives that in place of the few classes of Java's own.
+record_classes_of_pods() {
+  local data=$scratch/data
+  mkdir "$data"
+  tar -xzf "$here/../../pod-programs/src/test/resources/dev/requorum/programs/disk/3.6.16.tar.gz" -C "$data"
+  "$jdk/bin/javac" -proc:none -cp "$out/app/libs/*" -d "$data" "$here/DiskRehearsal.java"
+  "${emulator[@]}" "$scratch/java/bin/java" -Xshare:off "-XX:DumpLoadedClassList=$scratch/of-pods" "@$options" \
+    -cp "$out/app/libs/*:$data" DiskRehearsal "$data" >"$scratch/pods.log" 2>&1 ||
+    die "a command of the pods failed in its rehearsal: $(tail -n 3 "$scratch/pods.log")"
+}
+
+# Records what the operator loads until it has looked at a cluster, and what the pods of a rebuild load. Archives that in place of the
+# few classes of Java's own.
 archive_classes() {
   local archive=$scratch/java/lib/server/classes.jsa
   "$jdk/bin/keytool" -genkeypair -alias server -keyalg EC -dname CN=localhost -storetype PKCS12 -storepass rehearsal \
@@ -89,9 +100,12 @@ archive_classes() {
   (
     cd "$out/app"
     "$jdk/bin/java" -cp 'classpath/*:libs/*' "$here/Rehearsal.java" "$scratch/keys" \
-      "${emulator[@]}" "$scratch/java/bin/java" -Xshare:off "-XX:DumpLoadedClassList=$scratch/classes" \
+      "${emulator[@]}" "$scratch/java/bin/java" -Xshare:off "-XX:DumpLoadedClassList=$scratch/of-operator" \
       @jvm.options dev.requorum.operator.OperatorMain
   ) >"$scratch/rehearsal.log" 2>&1 || die "the operator did not look at the cluster of its rehearsal: $(tail -n 3 "$scratch/rehearsal.log")"
+  record_classes_of_pods
+  # Each list numbers its classes from 0.
+  sed -E '/ source: /d; s/ id: [0-9]+$//' "$scratch/of-operator" "$scratch/of-pods" | awk '!seen[$0]++' >"$scratch/classes"
   (cd "$out/app" && "${emulator[@]}" "$scratch/java/bin/java" @jvm.options -Xshare:dump "-XX:SharedClassListFile=$scratch/classes" \
     "-XX:SharedArchiveFile=$archive") >"$scratch/dump.log" 2>&1 || die "the class data archive could not be made: $(tail -n 3 "$scratch/dump.log")"
 }
