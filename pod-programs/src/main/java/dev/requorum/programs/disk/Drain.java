@@ -119,14 +119,14 @@ public final class Drain {
    * disk fills up evicts its pods.
    */
   private static void copy(Wal wal, Path from, Path to) throws IOException {
-    List<Path> walFiles = wal.neededFiles(from);
+
     List<Path> files =
         MoreFiles.listFiles(from.resolve("snap")).stream()
             .filter(file -> file.getFileName().toString().matches("db|.*\\.snap(\\.db)?"))
             .toList();
     long bytes =
         Files.size(from.resolve("snap/db"))
-            + Stream.concat(walFiles.stream(), files.stream())
+            + Stream.concat(wal.neededFiles().stream(), files.stream())
                 .mapToLong(file -> file.toFile().length())
                 .sum();
     DiskContent.Space space = DataDirectory.space(Files.createDirectories(to));
@@ -135,7 +135,7 @@ public final class Drain {
           "draining takes %d MiB, and the node has %d MiB free"
               .formatted(bytes >> 20, space.free() >> 20));
     }
-    wal.continueIn(to, walFiles);
+    wal.continueIn(to);
     for (Path file : files) {
       Path target = to.resolve(from.relativize(file));
       MoreFiles.createParentDirectories(target);

@@ -41,6 +41,7 @@ final class Wal {
 
   private static final LogPosition START = new LogPosition(0, 0);
 
+  private final List<Path> files;
   private final Map<LogPosition, ByteBuffer> configurations = new LinkedHashMap<>();
   private final NavigableMap<Long, Membership.Change> changes = new TreeMap<>();
   private List<SnapshotFile> snapshotFiles = List.of();
@@ -55,7 +56,9 @@ final class Wal {
   private long lastChangeOfMembership;
   private long reachesBackTo;
 
-  private Wal() {}
+  private Wal(List<Path> files) {
+    this.files = files;
+  }
 
   /** The files in this member's directory, in their order. */
   static List<Path> files(Path member) throws IOException {
@@ -78,7 +81,7 @@ final class Wal {
     if (files.isEmpty()) {
       return Optional.empty();
     }
-    Wal wal = new Wal();
+    Wal wal = new Wal(files);
     wal.reachesBackTo = firstIndex(files.get(0));
     try {
       wal.end = Optional.of(WalRecords.read(files, wal::accept));
@@ -95,8 +98,7 @@ final class Wal {
   }
 
   /** Leaves out the files before the last snapshot. etcd keeps some, but does not need them. */
-  List<Path> neededFiles(Path member) throws IOException {
-    List<Path> files = files(member);
+  List<Path> neededFiles() {
     long start = Math.min(start(true), start(false));
     int first = files.size() - 1;
     while (first > 0 && firstIndex(files.get(first)) > start) {
@@ -241,10 +243,10 @@ final class Wal {
   }
 
   /** Copies a whole WAL into another member's directory. Later entries are added to that copy. */
-  void continueIn(Path member, List<Path> files) throws IOException {
+  void continueIn(Path member) throws IOException {
     WalRecords.End at = end.orElseThrow();
     Path directory = Files.createDirectories(member.resolve("wal"));
-    for (Path file : files) {
+    for (Path file : neededFiles()) {
       Path copy = directory.resolve(file.getFileName());
       if (file.equals(at.file())) {
         // etcd allocates 64 MB in advance
