@@ -91,7 +91,8 @@ public final class TaskPod {
   public PodSpecBuilder onClaim(String image, String member, String path, List<String> command) {
     VolumeMount data = claim(ClusterReader.CLAIM_TEMPLATE, ClusterReader.claimName(member), path);
     data.setSubPath(member);
-    return spec.withContainers(operator(image, command).withVolumeMounts(data).build());
+    return spec.withPriorityClassName(members.getPriorityClassName())
+        .withContainers(operator(image, command).withVolumeMounts(data).build());
   }
 
   /** A container that runs a program of the members' image, such as etcdutl. */
