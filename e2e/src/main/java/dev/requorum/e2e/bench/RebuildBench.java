@@ -1,6 +1,5 @@
 package dev.requorum.e2e.bench;
 
-import com.google.common.collect.Iterables;
 import dev.requorum.e2e.clients.Member;
 import dev.requorum.e2e.fixture.BackupOnDemand;
 import dev.requorum.e2e.fixture.ClusterSite;
@@ -76,7 +75,7 @@ public final class RebuildBench {
     Figure ours = new Figure("s");
     for (int i = 0; i < RUNS; i++) {
       TestCluster cluster = start(SHORT_GRACE_SECONDS);
-      TestMember leader = leader(cluster);
+      TestMember leader = cluster.leader();
       String address = leader.pod().require().getStatus().getPodIP();
       Filling.KUBERNETES_TEXT.write(new Member(leader, () -> address), MEBIBYTES);
       new BackupOnDemand(cluster).makeOnClaim();
@@ -95,15 +94,10 @@ public final class RebuildBench {
     return cluster;
   }
 
-  private static TestMember leader(TestCluster cluster) {
-    return Iterables.find(cluster.members(), member -> member.status().leads());
-  }
-
   /** Returns the seconds from the end of the grace period to the first write. */
   private double loseFollowers(TestCluster cluster, int graceSeconds) {
-    TestMember survivor = leader(cluster);
-    List<TestMember> lost =
-        cluster.members().stream().filter(one -> !one.equals(survivor)).toList();
+    TestMember survivor = cluster.leader();
+    List<TestMember> lost = cluster.membersExcept(survivor);
     List<Integer> ordinals = lost.stream().map(TestMember::ordinal).toList();
     try (RebuildProfile profile = new RebuildProfile(cluster)) {
       Member client = new Member(survivor, () -> profile.address(survivor.name()));

@@ -57,6 +57,7 @@ class BrokenBucketTest {
   }
 
   @Test
+  @Tag("assurance")
   @DisplayName(
       "the server of a bucket dies during an upload, there is no backup, and the next one succeeds")
   void diesInUpload() throws IOException {
@@ -87,6 +88,7 @@ class BrokenBucketTest {
 
   /** The process of the tests has a mount namespace of its own. */
   @Test
+  @Tag("assurance")
   @DisplayName("a bucket has no room, there is no backup. Nothing is left on a full volume")
   void isFull() throws Exception {
     backups.prepare(20);

@@ -107,6 +107,7 @@ class S3SettingsTest {
 
   @ParameterizedTest(name = "{0} MB")
   @ValueSource(ints = {1, 6})
+  @Tag("assurance")
   @DisplayName("with Object Lock gets the checksums that it demands, in one part and in several")
   void objectLock(int megabytes) throws IOException {
     String bucket = "locked-" + megabytes;

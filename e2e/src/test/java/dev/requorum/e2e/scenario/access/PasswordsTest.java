@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 
 @InOrder
 @Tag("A03")
+@Tag(Scenario.ASSURANCE)
 @DisplayName("A cluster in plain text that is in use")
 class PasswordsTest extends Scenario {
 
@@ -43,7 +44,6 @@ class PasswordsTest extends Scenario {
 
   @Test
   @Order(1)
-  @Tag(PREREQUISITE)
   @DisplayName("restarts its members before it turns authentication on")
   void turnsOn() {
     List<String> pods = cluster.each(TestMember::podUid);
@@ -83,7 +83,6 @@ class PasswordsTest extends Scenario {
 
   @Test
   @Order(3)
-  @Tag(ASSURANCE)
   @Tag("A01")
   @DisplayName(
       "ends the sessions with ForceNewCluster, too, unless the manifest says that all leases stay")
@@ -105,7 +104,6 @@ class PasswordsTest extends Scenario {
 
   @Test
   @Order(4)
-  @Tag(ASSURANCE)
   @DisplayName("moves to TLS with its users")
   void movesToTls() {
     cluster.change(TLS);
@@ -135,7 +133,6 @@ class PasswordsTest extends Scenario {
 
   @Test
   @Order(5)
-  @Tag(ASSURANCE)
   @DisplayName("turns authentication off")
   void turnsOff() {
     cluster.change("auth: {enabled: false}");

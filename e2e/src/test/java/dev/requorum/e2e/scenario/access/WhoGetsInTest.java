@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("A03")
+@Tag(Scenario.ASSURANCE)
 @DisplayName("The table of who gets in, in docs/security.md,")
 class WhoGetsInTest extends Scenario {
   private static final String HEAD =
@@ -153,7 +154,6 @@ class WhoGetsInTest extends Scenario {
   }
 
   @Test
-  @Tag(ASSURANCE)
   @DisplayName("is what etcd 3.5 does")
   void older() throws IOException {
     assertAsOnThePage("version: 3.5.36");

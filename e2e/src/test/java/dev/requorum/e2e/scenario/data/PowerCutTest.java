@@ -6,9 +6,9 @@ import com.google.common.collect.Maps;
 import dev.requorum.e2e.fixture.BackupOnDemand;
 import dev.requorum.e2e.fixture.Baseline;
 import dev.requorum.e2e.fixture.Damage;
+import dev.requorum.e2e.fixture.DiskLoss;
 import dev.requorum.e2e.fixture.TestMember;
 import dev.requorum.e2e.stage.Scenario;
-import dev.requorum.e2e.world.WorldPod;
 import dev.requorum.ports.RecoveryWish;
 import java.nio.file.Path;
 import java.util.List;
@@ -47,9 +47,10 @@ class PowerCutTest extends Scenario {
 
   private void assertRebuiltWithoutLoss(String strategy) {
     // The leader has the longest log.
-    TestMember whole = leader();
+    TestMember whole = cluster.leader();
     Baseline before = Baseline.of(cluster, whole.ordinal());
-    Damage.powerCut(cluster.members(), Maps.toMap(others(whole), any -> Damage.ZEROED_PAGES));
+    Damage.powerCut(
+        cluster.members(), Maps.toMap(cluster.membersExcept(whole), any -> Damage.ZEROED_PAGES));
 
     before.assertRecoveredBy(strategy);
     assertThat(cluster.recovery().plan.survivor.name).isEqualTo(whole.name());
@@ -64,14 +65,10 @@ class PowerCutTest extends Scenario {
   @DisplayName("a write that only the log of the survivor has is kept")
   void wholeLog(String version, String strategy) {
     start(PLAIN_TEXT, "version: " + version, "recovery: {strategy: %s}".formatted(strategy));
-    TestMember leader = leader();
+    TestMember leader = cluster.leader();
     Baseline before = Baseline.of(cluster, leader.ordinal());
-    List<TestMember> others = others(leader);
-    WorldPod.pauseTogether(others.stream().map(TestMember::local).toList());
-    assertThat(leader.tryPut("only/in-the-log", "kept")).isFalse();
-    others.forEach(member -> member.local().hold());
-    cluster.loseDisks(others.stream().map(TestMember::ordinal).toList());
-    others.forEach(member -> member.local().release());
+
+    DiskLoss.ofFollowersDuringWrite(leader, "only/in-the-log", "kept");
 
     before.assertRecoveredBy(strategy);
     assertThat(cluster.members()).allMatch(member -> member.has(Map.of("only/in-the-log", "kept")));
@@ -119,16 +116,5 @@ class PowerCutTest extends Scenario {
     cluster.release(List.of(0, 2));
     before.assertRecoveredBy("Restore");
     assertThat(cluster.recovery().spentChoice).isEqualTo(1);
-  }
-
-  private TestMember leader() {
-    return cluster.members().stream()
-        .filter(member -> member.status().leads())
-        .findAny()
-        .orElseThrow();
-  }
-
-  private List<TestMember> others(TestMember one) {
-    return cluster.members().stream().filter(member -> !member.equals(one)).toList();
   }
 }

@@ -45,6 +45,7 @@ class SilentNodeTest extends Scenario {
 
   @Test
   @Tag("S01")
+  @Tag(ASSURANCE)
   @DisplayName(
       "lose their power: nothing is touched until a human taints one and deletes the other")
   void waitsForAHuman() {

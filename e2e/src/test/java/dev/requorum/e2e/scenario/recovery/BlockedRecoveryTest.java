@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 
 @InOrder
 @Order(1)
+@Tag(Scenario.ASSURANCE)
 @DisplayName("A recovery waits, and says why,")
 class BlockedRecoveryTest extends Scenario {
   private Baseline before;

@@ -2,12 +2,9 @@ package dev.requorum.e2e.scenario.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.common.collect.Iterables;
 import dev.requorum.e2e.fixture.AdmissionPolicy;
-import dev.requorum.e2e.fixture.TestMember;
+import dev.requorum.e2e.fixture.DiskLoss;
 import dev.requorum.e2e.stage.Scenario;
-import dev.requorum.e2e.world.WorldPod;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -32,15 +29,7 @@ class RefusedRestoreTest extends Scenario {
         "!has(object.spec.initContainers) || object.spec.initContainers.all(one, !has(one.restartPolicy))");
     afterTest(noSidecars::remove);
     start(PLAIN_TEXT);
-    TestMember leader = Iterables.find(cluster.members(), member -> member.status().leads());
-    List<TestMember> followers =
-        cluster.members().stream().filter(one -> !one.equals(leader)).toList();
-    List<WorldPod> pods = followers.stream().map(TestMember::local).toList();
-    WorldPod.pauseTogether(pods);
-    assertThat(leader.tryPut(ONLY_IN_WAL, "kept")).isFalse();
-    pods.forEach(WorldPod::hold);
-    cluster.loseDisks(followers.stream().map(TestMember::ordinal).toList());
-    pods.forEach(WorldPod::release);
+    DiskLoss.ofFollowersDuringWrite(cluster.leader(), ONLY_IN_WAL, "kept");
 
     cluster.awaitReason("ActRefused");
     assertThat(cluster.recovery().message).contains(noSidecars.name());

@@ -24,8 +24,17 @@ class ConsentTest extends Scenario {
   private static final List<Integer> LOST = List.of(0, 2);
 
   @Test
+  @DisplayName("a rebuild waits for the hash of its plan")
+  void approved() {
+    start(PLAIN_TEXT, WISH);
+
+    approveARebuild();
+  }
+
+  @Test
   @Tag("S07")
   @Tag("S22")
+  @Tag(ASSURANCE)
   @DisplayName("only the approved plan is carried out. Before and after it, members can come back")
   void ownerDecides() {
     // So long that the wait for the fresher volume can be seen.

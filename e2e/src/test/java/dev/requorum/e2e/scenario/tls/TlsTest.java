@@ -110,6 +110,7 @@ class TlsTest extends Scenario {
   @Test
   @Order(5)
   @Tag("S01")
+  @Tag(ASSURANCE)
   @DisplayName("with users, as docs/certificates.md sets them up, is rebuilt")
   void withUsers() {
     // etcdctl uses the certificate of the members, which is that of the user demo.
@@ -127,6 +128,7 @@ class TlsTest extends Scenario {
 
   @Test
   @Order(6)
+  @Tag(ASSURANCE)
   @DisplayName("keeps its last member running if the operator's user may not add members")
   void denied() {
     int attempts = cluster.attempts();

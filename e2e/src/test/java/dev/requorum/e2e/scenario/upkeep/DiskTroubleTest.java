@@ -55,11 +55,7 @@ class DiskTroubleTest extends Scenario {
     useOperator(Map.of("DISK_INTERVAL", "5s"));
     start();
     cluster.awaitCondition("DisksFast", "True");
-    TestMember leader =
-        cluster.members().stream()
-            .filter(member -> member.status().leads())
-            .findAny()
-            .orElseThrow();
+    TestMember leader = cluster.leader();
 
     Runnable mend = leader.local().slowDisk(Duration.ofMillis(150));
     afterTest(mend::run);
