@@ -12,6 +12,7 @@ import dev.requorum.ports.kubernetes.OrdinalWindow;
 import dev.requorum.ports.kubernetes.StatefulSetView;
 import dev.requorum.ports.record.Phase;
 import dev.requorum.ports.record.Step;
+import java.util.List;
 import java.util.Optional;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Label;
@@ -28,7 +29,7 @@ class ForceProperties extends OperatedCluster {
   @Tag("S16")
   @Tag("S22")
   @Label(
-      "A rebuild with --force-new-cluster counts its attempt, runs only the survivor, stops it, copies its data, marks the volumes, names the survivor alone in the initial cluster, starts it with the flag, removes the flag, seals, restarts, and only then adds members")
+      "A rebuild with --force-new-cluster counts its attempt, runs only the survivor if another member may still have its data, stops it, copies its data, marks the volumes, names the survivor alone in the initial cluster, starts it with the flag, removes the flag, seals, restarts, and only then adds members")
   void inThisOrder(@ForAll("losses") Loss loss) {
     int before = given(loss).acts().size();
     operator.until("an attempt", () -> world.record().attempts() == 1);
@@ -36,9 +37,14 @@ class ForceProperties extends OperatedCluster {
     endsWellAfterAttempts(1);
 
     String name = survivor().name();
-    assertThat(world.acts().stream().skip(before).takeWhile(act -> !act.startsWith("AddLearner")))
+    List<String> acts =
+        world.acts().stream().skip(before).takeWhile(act -> !act.startsWith("AddLearner")).toList();
+    boolean fences = loss.gone().size() < loss.size() - 1;
+    if (fences) {
+      assertThat(acts).startsWith("Resize " + OrdinalWindow.only(survivor().ordinal()));
+    }
+    assertThat(acts.stream().skip(fences ? 1 : 0))
         .containsExactly(
-            "Resize " + new OrdinalWindow(survivor().ordinal(), 1),
             "Resize " + new OrdinalWindow(survivor().ordinal(), 0),
             "Restore " + name,
             "Mark",

@@ -4,6 +4,7 @@ import static dev.requorum.core.internal.NextStep.first;
 
 import dev.requorum.core.Action;
 import dev.requorum.core.Decision;
+import dev.requorum.core.internal.MemberVolume;
 import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.internal.incident.IncidentDraft;
 import dev.requorum.core.internal.plan.Plan;
@@ -31,8 +32,8 @@ record Fence(RebuildContext context) {
 
   /**
    * Scales the StatefulSet down to the survivor, and waits until no other member can run. If none
-   * has a pod on a node, or the restore was requested, all are stopped at once instead ({@link
-   * #stopSurvivor}). Once the survivor was started again, the wait would prevent nothing.
+   * can vote again in its pod, or the restore was requested, all are stopped at once instead
+   * ({@link #stopSurvivor}). Once the survivor was started again, the wait would prevent nothing.
    */
   Optional<Decision> cutOthersOff() {
     String survivor = context.survivor.name();
@@ -86,9 +87,20 @@ record Fence(RebuildContext context) {
     return stopping.source().stop();
   }
 
+  /** A new claim is an empty disk, on which the seal lets no member start. */
   boolean hasNobodyToCutOff() {
     return !context.isPastNoReturn()
-        && pods(Optional.of(context.survivor.name())).allMatch(pod -> pod.node().isEmpty());
+        && pods(Optional.of(context.survivor.name()))
+            .allMatch(pod -> pod.node().isEmpty() || hasNewClaim(pod));
+  }
+
+  private boolean hasNewClaim(PodView pod) {
+    return context.workload.volume(pod.name()).isPresent()
+        && context.known.members().stream()
+            .filter(member -> member.name().equals(pod.name()))
+            .anyMatch(
+                member ->
+                    MemberVolume.claimIsGone(pod.name(), Optional.of(member), context.workload));
   }
 
   Optional<Decision> mustNotBeRefused() {

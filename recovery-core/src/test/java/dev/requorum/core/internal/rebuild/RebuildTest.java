@@ -57,6 +57,8 @@ class RebuildTest {
       3 voters; no leader; 0 gone; 1 silent | FENCE    | both | block   | FENCE   | QUORUM_UNDETERMINED
       fenced; 1 pod waits                   | FENCE    | both | wait    | FENCE   | FENCING
       fenced; 1 pod waits; NODES hidden     | FENCE    | both | wait    | FENCE   | FENCING
+      lost; 1 pod waits; 1 new volume       | FENCE    | both | Resize  | STOP    | STOPPING
+      lost; 1 down; 1 volume bound again    | FENCE    | both | Resize  | FENCE   | FENCING
       fenced; 1 pod waits; 1 pod unbound    | FENCE    | both | Resize  | STOP    | STOPPING
       fenced; 1 pod waits; 1 node off       | FENCE    | both | Resize  | STOP    | STOPPING
       fenced; 1 pod waits; 1 no node        | FENCE    | both | Resize  | STOP    | STOPPING
