@@ -41,7 +41,12 @@ public record RestoreStart(
     }
     PersistentVolumeClaim claim = objects.claimOf(order.survivor()).orElse(null);
     if (claim == null && order.backup().isPresent() && order.volumeUid().isEmpty()) {
-      objects.makeClaim(set, order.survivor());
+      try {
+        objects.makeClaim(set, order.survivor());
+      } catch (PortRefusal refusal) {
+        // The engine would take it for a refusal of the pod, and order a smaller one.
+        return Outcome.refused(refusal.getMessage());
+      }
     } else if (claim == null
         || claim.isMarkedForDeletion()
         || !claim.getMetadata().getUid().equals(order.volumeUid())) {

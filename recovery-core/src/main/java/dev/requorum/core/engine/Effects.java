@@ -17,13 +17,22 @@ import java.util.Optional;
 /** Carries out what a turn decided, through the ports. */
 record Effects(Ports ports) {
 
-  Optional<Turn.Trouble> act(Observation seen, Assessment quorum, Action action) {
+  /** {@code refusal} is that of a server, and not of a precondition. */
+  record Result(Optional<Turn.Trouble> trouble, Optional<PortRefusal> refusal) {}
+
+  Result act(Observation seen, Assessment quorum, Action action) {
     try {
-      return perform(seen, quorum, action) instanceof Outcome.Refused refused
-          ? Optional.of(new Turn.Trouble(true, refused.why()))
-          : Optional.empty();
+      return new Result(
+          perform(seen, quorum, action) instanceof Outcome.Refused refused
+              ? Optional.of(new Turn.Trouble(true, refused.why()))
+              : Optional.empty(),
+          Optional.empty());
+    } catch (PortRefusal refusal) {
+      return new Result(
+          Optional.of(new Turn.Trouble(true, refusal.getMessage())), Optional.of(refusal));
     } catch (PortFailure failure) {
-      return Optional.of(new Turn.Trouble(failure instanceof PortRefusal, failure.getMessage()));
+      return new Result(
+          Optional.of(new Turn.Trouble(false, failure.getMessage())), Optional.empty());
     }
   }
 

@@ -21,6 +21,7 @@ import dev.requorum.ports.ClusterGoal;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Fact;
 import dev.requorum.ports.PortFailure;
+import dev.requorum.ports.PortRefusal;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.etcd.EtcdView;
 import dev.requorum.ports.kubernetes.RestoreOrder;
@@ -112,16 +113,29 @@ public final class RecoveryEngine {
   }
 
   private Optional<Turn> turn(Observation look, Versioned stored, RecoveryPolicy policy) {
+    return turn(look, stored, policy, new Basis(stored.record(), Rehearsals.none()));
+  }
+
+  /** The record on which a turn decides, and the orders whose pods it has failed to create. */
+  private record Basis(RecoveryRecord record, Rehearsals refused) {
+    Basis refusing(RestoreOrder order, PortRefusal refusal) {
+      return new Basis(record, refused.with(order, Fact.known(Optional.of(refusal.getMessage()))));
+    }
+  }
+
+  private Optional<Turn> turn(
+      Observation look, Versioned stored, RecoveryPolicy policy, Basis basis) {
     ClusterRef cluster = look.goal().cluster();
     RecoveryRecord before = stored.record();
-    Assessment assessment = QuorumAssessor.assess(look, before.lastKnown());
-    Observation seen = withRemains(withEvidence(look, assessment, before), assessment, before);
-    Recovery recovery = new Recovery(seen, assessment, before, policy, health);
+    RecoveryRecord record = basis.record();
+    Assessment assessment = QuorumAssessor.assess(look, record.lastKnown());
+    Observation seen = withRemains(withEvidence(look, assessment, record), assessment, record);
+    Recovery recovery = new Recovery(seen, assessment, record, policy, health);
     Decision decision = recovery.decide();
     if (needsNewPods(before, decision)) {
       Observation rehearsed = seen.rehearsed(rehearse(seen, decision));
-      recovery = new Recovery(withLog(rehearsed, decision), assessment, before, policy, health);
-      decision = decideRehearsing(recovery);
+      recovery = new Recovery(withLog(rehearsed, decision), assessment, record, policy, health);
+      decision = decideRehearsing(recovery, basis.refused());
     }
     listener.decided(seen, before, decision);
     if (!decision.next().equals(before)
@@ -132,8 +146,17 @@ public final class RecoveryEngine {
       return Optional.empty();
     }
     listener.recorded(seen, before, decision);
-    Optional<Turn.Trouble> trouble = effects.act(seen, recovery.assessment(), decision.action());
+    Effects.Result result = effects.act(seen, recovery.assessment(), decision.action());
     listener.acted(seen, before, decision);
+    if (decision.action() instanceof Action.Restore restore && result.refusal().isPresent()) {
+      // The rehearsal was wrong, or the adapter has none.
+      Basis corrected = basis.refusing(restore.order(), result.refusal().get());
+      Versioned now = ports.records().load(cluster);
+      return now.record().equals(decision.next())
+          ? turn(seen, now, policy, corrected)
+          : Optional.empty();
+    }
+    Optional<Turn.Trouble> trouble = result.trouble();
     Optional<Turn.Trouble> unannounced =
         effects.announce(cluster, Announcements.ofTurn(seen, decision, trouble.isEmpty()));
     Optional<Turn.Trouble> any = trouble.or(() -> unannounced);
@@ -181,9 +204,9 @@ public final class RecoveryEngine {
   }
 
   /** Decides again until it orders no pod that was not rehearsed. A try has at most six orders. */
-  private Decision decideRehearsing(Recovery recovery) {
+  private Decision decideRehearsing(Recovery recovery, Rehearsals known) {
     ClusterRef cluster = recovery.seen().goal().cluster();
-    Rehearsals answers = Rehearsals.none();
+    Rehearsals answers = known;
     Decision decision = recovery.decide(answers);
     while (decision.action() instanceof Action.Restore restore && !answers.has(restore.order())) {
       RestoreOrder order = restore.order();

@@ -16,11 +16,11 @@ final class Catalogue {
                 new PlantedBug.Edit(
                     "engine.RecoveryEngine",
                     "if (!decision.next().equals(before) ",
-                    "Optional<Turn.Trouble> trouble = effects.act(seen, recovery.assessment(), decision.action()); "
+                    "Effects.Result result = effects.act(seen, recovery.assessment(), decision.action()); "
                         + "if (!decision.next().equals(before) "),
                 new PlantedBug.Edit(
                     "engine.RecoveryEngine",
-                    "Optional<Turn.Trouble> trouble = effects.act(seen, recovery.assessment(), decision.action()); "
+                    "Effects.Result result = effects.act(seen, recovery.assessment(), decision.action()); "
                         + "listener.acted",
                     "listener.acted"))),
         new PlantedBug(

@@ -7,6 +7,7 @@ import dev.requorum.core.backup.ContinuousLog;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Fact;
 import dev.requorum.ports.Outcome;
+import dev.requorum.ports.PortRefusal;
 import dev.requorum.ports.backup.LogRecord;
 import dev.requorum.ports.backup.StoredBackup;
 import dev.requorum.ports.kubernetes.InitialCluster;
@@ -243,7 +244,7 @@ record KubePorts(World world, ControlPlane kube, OperatorProcess operator)
 
   @Override
   public Fact<Optional<String>> rehearseRestore(ClusterRef cluster, RestoreOrder order) {
-    return Fact.known(world.quota.refusal(order));
+    return Fact.known(world.quota.answersDryRuns ? world.quota.refusal(order) : Optional.empty());
   }
 
   @Override
@@ -265,7 +266,7 @@ record KubePorts(World world, ControlPlane kube, OperatorProcess operator)
     }
     Optional<String> refusal = world.quota.refusal(order);
     if (refusal.isPresent()) {
-      return refused(refusal.get());
+      throw new PortRefusal("create the restore pod", refusal.get());
     }
     world.quota.created(order);
     world.rebuildChecks.restores(operator, order.survivor());

@@ -34,8 +34,8 @@ class RefusedRestoreProperties {
   @Tag("A01")
   @Label(
       "If a quota makes room for the restore pod within a minute, the rebuild leaves nothing out")
-  void roomInTime(@ForAll @IntRange(max = 55) int seconds) {
-    givenRefusal(RestoreQuota.ALL);
+  void roomInTime(@ForAll @IntRange(max = 55) int seconds, @ForAll boolean answersDryRuns) {
+    givenRefusal(RestoreQuota.ALL, answersDryRuns);
     long raised = world.kube.second + seconds;
     until(() -> world.kube.second >= raised);
 
@@ -49,17 +49,18 @@ class RefusedRestoreProperties {
   @Tag("A01")
   @Label(
       "If a quota refuses the restore pod for a minute, a smaller pod rebuilds the cluster, and the report names what was left out")
-  void noRoom(@ForAll boolean refusesSessions) {
-    givenRefusal(refusesSessions ? RestoreQuota.ALL : RestoreQuota.TOP_UP);
+  void noRoom(@ForAll boolean refusesSessions, @ForAll boolean answersDryRuns) {
+    givenRefusal(refusesSessions ? RestoreQuota.ALL : RestoreQuota.TOP_UP, answersDryRuns);
 
     assertThat(report())
         .containsPattern("without (the continuous|either) log")
         .endsWith(refusesSessions ? "sessions could not be ended" : "2 sessions were ended");
-    assertThat(incident().restore().flatMap(RestoreTry::topUp).flatMap(TopUp::whyNot))
-        .contains("its pod was refused: " + RestoreQuota.REFUSAL);
+    assertThat(incident().restore().flatMap(RestoreTry::topUp).flatMap(TopUp::whyNot).orElseThrow())
+        .startsWith("its pod was refused: ")
+        .endsWith(RestoreQuota.REFUSAL);
   }
 
-  private void givenRefusal(int parts) {
+  private void givenRefusal(int parts, boolean answersDryRuns) {
     world = new World(Setup.quiet(3, Volume.Kind.LOCAL), 1, new Report(false));
     world.strategy = Strategy.RESTORE;
     world.readsDisks = true;
@@ -68,6 +69,7 @@ class RefusedRestoreProperties {
     world.write();
     until(() -> world.shippers.follows() && world.logs.chain().isPresent());
     world.quota.refusedParts = parts;
+    world.quota.answersDryRuns = answersDryRuns;
     world.member(0).loseVolume();
     world.member(1).loseVolume();
     until(() -> world.operator(0).last.reason() == Reason.ACT_REFUSED);

@@ -27,6 +27,8 @@ final class RestoreQuota {
   /** A pod with one of these parts is refused. */
   int refusedParts;
 
+  boolean answersDryRuns = true;
+
   // By directory.
   private final Map<String, Integer> wanted = new HashMap<>();
   private final Map<String, Integer> leftOut = new HashMap<>();
