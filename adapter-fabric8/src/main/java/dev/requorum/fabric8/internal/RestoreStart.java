@@ -63,7 +63,11 @@ public record RestoreStart(
   /** Returns why the pod of this order is refused; empty if it is not. Creates nothing. */
   public Optional<String> rehearse(StatefulSet set, RestoreOrder order) {
     try {
-      return new DryRun(api, cluster, set).creation(pod(set, order));
+      // A message has little room, and must still name the quota or the policy.
+      String preamble = "pods \"%s\" is forbidden: ".formatted(RestorePod.name(cluster));
+      return new DryRun(api, cluster, set)
+          .creation(pod(set, order))
+          .map(why -> why.replace(preamble, ""));
     } catch (PortRefusal refusal) {
       return Optional.of(refusal.getMessage());
     }
