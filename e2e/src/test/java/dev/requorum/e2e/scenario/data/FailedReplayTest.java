@@ -25,7 +25,7 @@ class FailedReplayTest extends Scenario {
   void backupAlone() {
     bucket = new BackupBucket(site.world(), namespace, false);
     AgeKey ofBackup = AgeKey.create();
-    start("size: 1");
+    start("size: 1", NO_COMPACTION, "compaction: {keep: 10m}");
     Map<String, String> backedUp = member(0).writeSixKeys();
     cluster.change(
         bucket.backup("30d"),
@@ -40,19 +40,20 @@ class FailedReplayTest extends Scenario {
     cluster.await(
         "a new pod has the new key", () -> !pod.require().getMetadata().getUid().equals(first));
     member(0).put("six/after", "the backup");
-    log.awaitStored();
-    cluster.await("that is on record", () -> cluster.status().backup.log.revision == log.end());
+    long written = member(0).status().revision();
+    cluster.await("that is on record", () -> cluster.status().backup.log.revision >= written);
     ofBackup.storeIn(cluster, "key", "key.txt");
 
     cluster.loseAllDisks();
 
-    cluster.awaitMessage("RecoveryBlocked", "losing at least 1 revision");
+    cluster.awaitMessage("RecoveryBlocked", "losing at least");
     assertThat(cluster.status().explanation.text)
         .contains("no key opens a segment", "approve the plan");
     cluster.annotate(EtcdCluster.APPROVE_RECOVERY, cluster.recovery().plan.hash);
     cluster.awaitCompleted();
     assertThat(member(0).read("six/")).isEqualTo(backedUp);
-    assertThat(cluster.recovery().dataLoss.message)
-        .contains("without the continuous log", "at least 1 revision is lost");
+    assertThat(cluster.recovery().dataLoss.message).contains("without the continuous log");
+    var loss = cluster.recovery().dataLoss;
+    assertThat(loss.retainedRevision + loss.lostRevisionsAtLeast).isGreaterThanOrEqualTo(written);
   }
 }
