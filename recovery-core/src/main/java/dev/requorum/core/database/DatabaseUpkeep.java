@@ -30,6 +30,7 @@ public final class DatabaseUpkeep {
   private final Defragmenter defragmenter;
   private UpkeepRecord record = UpkeepRecord.empty();
   private Optional<Running> running = Optional.empty();
+  private Optional<String> dataDirectory = Optional.empty();
 
   public DatabaseUpkeep(MemberProbe probe, Membership membership, Defragmenter defragmenter) {
     this.probe = probe;
@@ -39,11 +40,13 @@ public final class DatabaseUpkeep {
 
   /** Whether {@link #advance} would begin a step. */
   public boolean isDue(UpkeepGoal goal, Turn turn) {
+    forgetFormerDatabases(turn);
     return Defragmentation.decide(goal, turn, record).isPresent();
   }
 
   /** The member that is being defragmented, or with which {@link #advance} would begin. */
   public Optional<String> resting(UpkeepGoal goal, Turn turn, boolean mayBegin) {
+    forgetFormerDatabases(turn);
     return running
         .map(Running::step)
         .or(() -> Defragmentation.decide(goal, turn, record).filter(any -> mayBegin))
@@ -69,6 +72,7 @@ public final class DatabaseUpkeep {
    * @param mayBegin false while something else needs the members, such as a backup
    */
   public Optional<UpkeepStep> advance(UpkeepGoal goal, Turn turn, boolean mayBegin) {
+    forgetFormerDatabases(turn);
     if (running.isPresent()) {
       Running last = running.get();
       // This turn may be older than the end, so the next one decides.
@@ -81,6 +85,16 @@ public final class DatabaseUpkeep {
             : Optional.empty();
     running = step.map(next -> new Running(next, begin(next)));
     return step;
+  }
+
+  /** A rebuild replaces all databases, so no earlier step says anything about them. */
+  private void forgetFormerDatabases(Turn turn) {
+    Optional<String> current = turn.record().lastKnown().dataDirectory();
+    if (!current.equals(dataDirectory)) {
+      dataDirectory = current;
+      record = UpkeepRecord.empty();
+      running = Optional.empty();
+    }
   }
 
   private void end(UpkeepStep step, Outcome outcome, Instant now) {

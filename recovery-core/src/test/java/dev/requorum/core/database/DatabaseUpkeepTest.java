@@ -8,12 +8,15 @@ import static dev.requorum.core.database.Databases.allOf;
 import static dev.requorum.core.database.Databases.withAlarm;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.requorum.core.engine.Turn;
 import dev.requorum.core.model.Look;
 import dev.requorum.core.sim.Interceptor;
 import dev.requorum.core.sim.Sandbox;
+import dev.requorum.ports.Copy;
 import dev.requorum.ports.Outcome;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.etcd.Membership;
+import dev.requorum.ports.record.RecoveryRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,6 +25,8 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("The upkeep of a cluster")
 class DatabaseUpkeepTest {
@@ -97,6 +102,29 @@ class DatabaseUpkeepTest {
         .contains("Defragmenting demo-1 failed: no space left on device");
     assertThat(upkeep.isDue(GOAL, look.but("after 600 s").turn())).isFalse();
     assertThat(upkeep.isDue(GOAL, look.but("after 601 s").turn())).isTrue();
+  }
+
+  @ParameterizedTest(name = "the failure was seen before the rebuild: {0}")
+  @ValueSource(booleans = {true, false})
+  @DisplayName("does not wait after a rebuild because a defragmentation failed before it")
+  void rebuilt(boolean seenBefore) {
+    end = Optional.of(Outcome.refused("the member is gone"));
+    advance();
+    if (seenBefore) {
+      advance();
+    }
+    Turn before = look.turn();
+    RecoveryRecord record =
+        before
+            .record()
+            .withLastKnown(
+                Copy.with(before.record().lastKnown(), "dataDirectory", Optional.of("new")));
+
+    upkeep.advance(
+        GOAL, Copy.with(before, "decision", Copy.with(before.decision(), "next", record)), true);
+
+    assertThat(upkeep.trouble(Look.AT)).isEmpty();
+    assertThat(calls).containsExactly("defragment demo-1", "defragment demo-1");
   }
 
   @Test
