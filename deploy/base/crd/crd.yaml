@@ -12,12 +12,12 @@ spec:
   scope: "Namespaced"
   versions:
   - additionalPrinterColumns:
+    - jsonPath: ".metadata.creationTimestamp"
+      name: "Age"
+      priority: 0
+      type: "date"
     - jsonPath: ".spec.size"
       name: "Size"
-      priority: 0
-      type: "integer"
-    - jsonPath: ".status.readyReplicas"
-      name: "Ready"
       priority: 0
       type: "integer"
     - jsonPath: ".status.conditions[?(@.type==\"Available\")].status"
@@ -32,10 +32,10 @@ spec:
       name: "Version"
       priority: 0
       type: "string"
-    - jsonPath: ".metadata.creationTimestamp"
-      name: "Age"
+    - jsonPath: ".status.readyReplicas"
+      name: "Ready"
       priority: 0
-      type: "date"
+      type: "integer"
     name: "v1alpha1"
     schema:
       openAPIV3Schema:
@@ -343,25 +343,47 @@ spec:
                       at:
                         description: "A time such as 2026-12-23T09:14:07Z. The continuous\
                           \ log is replayed up to it."
-                        maxLength: 40
+                        maxLength: 64
                         type: "string"
                         x-kubernetes-validations:
                         - message: "spec.bootstrap.backup.at must be a time such as\
-                            \ 2026-12-23T09:14:07Z"
+                            \ 2026-12-23T09:14:07Z. CST, CDT, IST and PST name several\
+                            \ zones: use an offset such as -06:00"
                           optionalOldSelf: true
                           rule: "oldSelf.hasValue() && self == oldSelf.value() ||\
-                            \ self.matches('(?i)^[+-]?[0-9]{4,}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])T([01][0-9]|2[0-4]):[0-5][0-9]:([0-5][0-9]|60)([.][0-9]{0,9})?(Z|[+-][0-9:]+)$')"
+                            \ self.matches('(?i)^([+-]?[0-9]{4,}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])[T\
+                            \ ]([01][0-9]|2[0-4])(:[0-5][0-9](:([0-5][0-9]|60)([.,][0-9]{0,9})?)?)?\
+                            \ ?(([+-](0[0-9]|1[0-8])(:?[0-5][0-9]){0,2}|ACDT|ACST|ADT|AEDT|AEST|AKDT|AKST|AST|AWST|BST|CAT|CEST|CET|CHST|EAT|EDT|EEST|EET|EST|GMT|HDT|HKT|HST|IDT|JST|KST|MDT|MSK|MST|NDT|NST|NZDT|NZST|PDT|PKT|SAST|SST|UTC|WAT|WEST|WET|WIB|WIT|WITA|Z)|[+-](0[0-9]|1[0-8])(:?[0-5][0-9]){0,2}\
+                            \ ([A-Z]{3,5}|[+-](0[0-9]|1[0-8])(:?[0-5][0-9]){0,2}))|((MON|TUE|WED|THU|FRI|SAT|SUN),?\
+                            \ +)?((JAN|FEB|MAR|APR|MAY|JUN|JUL|AUG|SEP|OCT|NOV|DEC)\
+                            \ +(0?[1-9]|[12][0-9]|3[01])|(0?[1-9]|[12][0-9]|3[01])\
+                            \ (JAN|FEB|MAR|APR|MAY|JUN|JUL|AUG|SEP|OCT|NOV|DEC)) +([0-9]{4}\
+                            \ +(([01]?[0-9]|2[0-3]):[0-5][0-9](:([0-5][0-9]|60)([.,][0-9]{0,9})?)?|(0?[1-9]|1[0-2]):[0-5][0-9](:([0-5][0-9]|60)([.,][0-9]{0,9})?)?\
+                            \ [AP]M) ([+-](0[0-9]|1[0-8])(:?[0-5][0-9]){0,2}|ACDT|ACST|ADT|AEDT|AEST|AKDT|AKST|AST|AWST|BST|CAT|CEST|CET|CHST|EAT|EDT|EEST|EET|EST|GMT|HDT|HKT|HST|IDT|JST|KST|MDT|MSK|MST|NDT|NST|NZDT|NZST|PDT|PKT|SAST|SST|UTC|WAT|WEST|WET|WIB|WIT|WITA|Z)|(([01]?[0-9]|2[0-3]):[0-5][0-9](:([0-5][0-9]|60)([.,][0-9]{0,9})?)?|(0?[1-9]|1[0-2]):[0-5][0-9](:([0-5][0-9]|60)([.,][0-9]{0,9})?)?\
+                            \ [AP]M) ([+-](0[0-9]|1[0-8])(:?[0-5][0-9]){0,2}|ACDT|ACST|ADT|AEDT|AEST|AKDT|AKST|AST|AWST|BST|CAT|CEST|CET|CHST|EAT|EDT|EEST|EET|EST|GMT|HDT|HKT|HST|IDT|JST|KST|MDT|MSK|MST|NDT|NST|NZDT|NZST|PDT|PKT|SAST|SST|UTC|WAT|WEST|WET|WIB|WIT|WITA|Z)\
+                            \ [0-9]{4}))$')"
                       before:
                         description: "A time such as 2026-12-23T09:00:00Z. Backups\
                           \ that were taken later do not count."
-                        maxLength: 40
+                        maxLength: 64
                         type: "string"
                         x-kubernetes-validations:
                         - message: "spec.bootstrap.backup.before must be a time such\
-                            \ as 2026-12-23T09:00:00Z"
+                            \ as 2026-12-23T09:00:00Z. CST, CDT, IST and PST name\
+                            \ several zones: use an offset such as -06:00"
                           optionalOldSelf: true
                           rule: "oldSelf.hasValue() && self == oldSelf.value() ||\
-                            \ self.matches('(?i)^[+-]?[0-9]{4,}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])T([01][0-9]|2[0-4]):[0-5][0-9]:([0-5][0-9]|60)([.][0-9]{0,9})?(Z|[+-][0-9:]+)$')"
+                            \ self.matches('(?i)^([+-]?[0-9]{4,}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])[T\
+                            \ ]([01][0-9]|2[0-4])(:[0-5][0-9](:([0-5][0-9]|60)([.,][0-9]{0,9})?)?)?\
+                            \ ?(([+-](0[0-9]|1[0-8])(:?[0-5][0-9]){0,2}|ACDT|ACST|ADT|AEDT|AEST|AKDT|AKST|AST|AWST|BST|CAT|CEST|CET|CHST|EAT|EDT|EEST|EET|EST|GMT|HDT|HKT|HST|IDT|JST|KST|MDT|MSK|MST|NDT|NST|NZDT|NZST|PDT|PKT|SAST|SST|UTC|WAT|WEST|WET|WIB|WIT|WITA|Z)|[+-](0[0-9]|1[0-8])(:?[0-5][0-9]){0,2}\
+                            \ ([A-Z]{3,5}|[+-](0[0-9]|1[0-8])(:?[0-5][0-9]){0,2}))|((MON|TUE|WED|THU|FRI|SAT|SUN),?\
+                            \ +)?((JAN|FEB|MAR|APR|MAY|JUN|JUL|AUG|SEP|OCT|NOV|DEC)\
+                            \ +(0?[1-9]|[12][0-9]|3[01])|(0?[1-9]|[12][0-9]|3[01])\
+                            \ (JAN|FEB|MAR|APR|MAY|JUN|JUL|AUG|SEP|OCT|NOV|DEC)) +([0-9]{4}\
+                            \ +(([01]?[0-9]|2[0-3]):[0-5][0-9](:([0-5][0-9]|60)([.,][0-9]{0,9})?)?|(0?[1-9]|1[0-2]):[0-5][0-9](:([0-5][0-9]|60)([.,][0-9]{0,9})?)?\
+                            \ [AP]M) ([+-](0[0-9]|1[0-8])(:?[0-5][0-9]){0,2}|ACDT|ACST|ADT|AEDT|AEST|AKDT|AKST|AST|AWST|BST|CAT|CEST|CET|CHST|EAT|EDT|EEST|EET|EST|GMT|HDT|HKT|HST|IDT|JST|KST|MDT|MSK|MST|NDT|NST|NZDT|NZST|PDT|PKT|SAST|SST|UTC|WAT|WEST|WET|WIB|WIT|WITA|Z)|(([01]?[0-9]|2[0-3]):[0-5][0-9](:([0-5][0-9]|60)([.,][0-9]{0,9})?)?|(0?[1-9]|1[0-2]):[0-5][0-9](:([0-5][0-9]|60)([.,][0-9]{0,9})?)?\
+                            \ [AP]M) ([+-](0[0-9]|1[0-8])(:?[0-5][0-9]){0,2}|ACDT|ACST|ADT|AEDT|AEST|AKDT|AKST|AST|AWST|BST|CAT|CEST|CET|CHST|EAT|EDT|EEST|EET|EST|GMT|HDT|HKT|HST|IDT|JST|KST|MDT|MSK|MST|NDT|NST|NZDT|NZST|PDT|PKT|SAST|SST|UTC|WAT|WEST|WET|WIB|WIT|WITA|Z)\
+                            \ [0-9]{4}))$')"
                       cluster:
                         description: "The name of the cluster that was backed up."
                         maxLength: 50
@@ -2796,6 +2818,10 @@ spec:
                                             type: "integer"
                                           signerName:
                                             type: "string"
+                                          userAnnotations:
+                                            additionalProperties:
+                                              type: "string"
+                                            type: "object"
                                         type: "object"
                                       secret:
                                         properties:

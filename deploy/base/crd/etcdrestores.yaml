@@ -41,12 +41,22 @@ spec:
               at:
                 description: "A time such as 2026-12-23T09:14:07Z. All that was written\
                   \ later is discarded."
-                maxLength: 40
+                maxLength: 64
                 type: "string"
                 x-kubernetes-validations:
                 - message: "spec.at must be a time with a zone, such as 2026-12-23T09:14:07Z\
-                    \ or 2026-12-23T10:14:07+01:00"
-                  rule: "self.matches('(?i)^[+-]?[0-9]{4,}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])T([01][0-9]|2[0-4]):[0-5][0-9]:([0-5][0-9]|60)([.][0-9]{0,9})?(Z|[+-][0-9:]+)$')"
+                    \ or 2026-12-23T10:14:07+01:00, on a day that exists. CST, CDT,\
+                    \ IST and PST name several zones: use an offset such as -06:00"
+                  rule: "self.matches('(?i)^([+-]?[0-9]{4,}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])[T\
+                    \ ]([01][0-9]|2[0-4])(:[0-5][0-9](:([0-5][0-9]|60)([.,][0-9]{0,9})?)?)?\
+                    \ ?(([+-](0[0-9]|1[0-8])(:?[0-5][0-9]){0,2}|ACDT|ACST|ADT|AEDT|AEST|AKDT|AKST|AST|AWST|BST|CAT|CEST|CET|CHST|EAT|EDT|EEST|EET|EST|GMT|HDT|HKT|HST|IDT|JST|KST|MDT|MSK|MST|NDT|NST|NZDT|NZST|PDT|PKT|SAST|SST|UTC|WAT|WEST|WET|WIB|WIT|WITA|Z)|[+-](0[0-9]|1[0-8])(:?[0-5][0-9]){0,2}\
+                    \ ([A-Z]{3,5}|[+-](0[0-9]|1[0-8])(:?[0-5][0-9]){0,2}))|((MON|TUE|WED|THU|FRI|SAT|SUN),?\
+                    \ +)?((JAN|FEB|MAR|APR|MAY|JUN|JUL|AUG|SEP|OCT|NOV|DEC) +(0?[1-9]|[12][0-9]|3[01])|(0?[1-9]|[12][0-9]|3[01])\
+                    \ (JAN|FEB|MAR|APR|MAY|JUN|JUL|AUG|SEP|OCT|NOV|DEC)) +([0-9]{4}\
+                    \ +(([01]?[0-9]|2[0-3]):[0-5][0-9](:([0-5][0-9]|60)([.,][0-9]{0,9})?)?|(0?[1-9]|1[0-2]):[0-5][0-9](:([0-5][0-9]|60)([.,][0-9]{0,9})?)?\
+                    \ [AP]M) ([+-](0[0-9]|1[0-8])(:?[0-5][0-9]){0,2}|ACDT|ACST|ADT|AEDT|AEST|AKDT|AKST|AST|AWST|BST|CAT|CEST|CET|CHST|EAT|EDT|EEST|EET|EST|GMT|HDT|HKT|HST|IDT|JST|KST|MDT|MSK|MST|NDT|NST|NZDT|NZST|PDT|PKT|SAST|SST|UTC|WAT|WEST|WET|WIB|WIT|WITA|Z)|(([01]?[0-9]|2[0-3]):[0-5][0-9](:([0-5][0-9]|60)([.,][0-9]{0,9})?)?|(0?[1-9]|1[0-2]):[0-5][0-9](:([0-5][0-9]|60)([.,][0-9]{0,9})?)?\
+                    \ [AP]M) ([+-](0[0-9]|1[0-8])(:?[0-5][0-9]){0,2}|ACDT|ACST|ADT|AEDT|AEST|AKDT|AKST|AST|AWST|BST|CAT|CEST|CET|CHST|EAT|EDT|EEST|EET|EST|GMT|HDT|HKT|HST|IDT|JST|KST|MDT|MSK|MST|NDT|NST|NZDT|NZST|PDT|PKT|SAST|SST|UTC|WAT|WEST|WET|WIB|WIT|WITA|Z)\
+                    \ [0-9]{4}))$')"
               clusterRef:
                 description: "The name of an EtcdCluster in the same namespace."
                 maxLength: 50

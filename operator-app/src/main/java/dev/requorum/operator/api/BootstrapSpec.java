@@ -42,10 +42,6 @@ public class BootstrapSpec implements SparseJson {
     public static final String INVALID_REVISION =
         "spec.bootstrap.backup.revision must be 1 or more, such as 4711";
 
-    static final String TIME =
-        "(?i)^[+-]?[0-9]{4,}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])"
-            + "T([01][0-9]|2[0-4]):[0-5][0-9]:([0-5][0-9]|60)([.][0-9]{0,9})?(Z|[+-][0-9:]+)$";
-
     @JsonPropertyDescription("The name of the cluster that was backed up.")
     @Required
     @Size(min = 1, max = 50)
@@ -57,20 +53,23 @@ public class BootstrapSpec implements SparseJson {
 
     @JsonPropertyDescription(
         "A time such as 2026-12-23T09:00:00Z. Backups that were taken later do not count.")
-    @Size(max = 40)
+    @Size(max = 64)
     @ValidationRule(
-        value = ValidationRules.UNCHANGED + "self.matches('" + TIME + "')",
+        value = ValidationRules.UNCHANGED + "self.matches('" + TimeForms.PATTERN + "')",
         optionalOldSelf = true,
-        message = "spec.bootstrap.backup.before must be a time such as 2026-12-23T09:00:00Z")
+        message =
+            "spec.bootstrap.backup.before must be a time such as 2026-12-23T09:00:00Z"
+                + TimeForms.HINT)
     public String before;
 
     @JsonPropertyDescription(
         "A time such as 2026-12-23T09:14:07Z. The continuous log is replayed up to it.")
-    @Size(max = 40)
+    @Size(max = 64)
     @ValidationRule(
-        value = ValidationRules.UNCHANGED + "self.matches('" + TIME + "')",
+        value = ValidationRules.UNCHANGED + "self.matches('" + TimeForms.PATTERN + "')",
         optionalOldSelf = true,
-        message = "spec.bootstrap.backup.at must be a time such as 2026-12-23T09:14:07Z")
+        message =
+            "spec.bootstrap.backup.at must be a time such as 2026-12-23T09:14:07Z" + TimeForms.HINT)
     public String at;
 
     @JsonPropertyDescription("The continuous log is replayed up to this revision.")

@@ -34,7 +34,8 @@ public class EtcdRestore extends CustomResource<EtcdRestore.Spec, EtcdRestore.St
   private static final long serialVersionUID = 1L;
 
   public static final String INVALID_TIME =
-      "spec.at must be a time with a zone, such as 2026-12-23T09:14:07Z or 2026-12-23T10:14:07+01:00";
+      "spec.at must be a time with a zone, such as 2026-12-23T09:14:07Z or 2026-12-23T10:14:07+01:00, on a day that exists"
+          + TimeForms.HINT;
 
   @ValidationRule(
       value = "has(self.at) != has(self.revision)",
@@ -51,10 +52,8 @@ public class EtcdRestore extends CustomResource<EtcdRestore.Spec, EtcdRestore.St
 
     @JsonPropertyDescription(
         "A time such as 2026-12-23T09:14:07Z. All that was written later is discarded.")
-    @Size(max = 40)
-    @ValidationRule(
-        value = "self.matches('" + BootstrapSpec.FromBackup.TIME + "')",
-        message = INVALID_TIME)
+    @Size(max = 64)
+    @ValidationRule(value = "self.matches('" + TimeForms.PATTERN + "')", message = INVALID_TIME)
     public String at;
 
     @JsonPropertyDescription("The last revision that is kept.")

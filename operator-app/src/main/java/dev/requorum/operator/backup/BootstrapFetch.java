@@ -19,7 +19,6 @@ import dev.requorum.ports.task.ClaimRoom;
 import dev.requorum.ports.task.Moment;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.PodSpec;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -84,7 +83,7 @@ public record BootstrapFetch(ApiServer api, String image) implements OperatorIma
       return fetch.ofBackup(
           orOwn(from.destination, cluster),
           new ClusterRef(namespace, from.cluster),
-          Optional.ofNullable(from.before).map(Instant::parse));
+          Optional.ofNullable(from.before).flatMap(Times::instant));
     }
     return source.etcd == null
         ? fetch.restore()

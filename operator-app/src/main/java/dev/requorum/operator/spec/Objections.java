@@ -1,5 +1,6 @@
 package dev.requorum.operator.spec;
 
+import dev.requorum.operator.api.TimeForms;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -41,7 +42,7 @@ final class Objections {
   Optional<Instant> time(String field, String text, String example) {
     Optional<Instant> asked = Times.instant(text);
     String why = "%s must be a time such as %s, not \"%s\"";
-    require(asked.isPresent(), why.formatted(field, example, text));
+    require(asked.isPresent(), why.formatted(field, example, text) + TimeForms.HINT);
     return asked;
   }
 

@@ -4,14 +4,13 @@ import com.google.common.collect.Comparators;
 import com.google.common.collect.Range;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Parses times and durations as Kubernetes writes them. Any other text gives an empty result. */
+/** Parses times and durations. Any other text gives an empty result. */
 public final class Times {
 
   private static final Pattern FORM = Pattern.compile("([0-9]{1,3}h)?([0-9]{1,4}m)?([0-9]{1,5}s)?");
@@ -21,13 +20,9 @@ public final class Times {
 
   private Times() {}
 
-  /** A time such as {@code 2026-01-31T12:00:00Z}. */
+  /** A time such as {@code 2026-01-31T12:00:00Z}, or any other {@link TypedTime}. */
   public static Optional<Instant> instant(@Nullable String text) {
-    try {
-      return Optional.ofNullable(text).map(Instant::parse);
-    } catch (DateTimeParseException e) {
-      return Optional.empty();
-    }
+    return Optional.ofNullable(text).flatMap(TypedTime::parse);
   }
 
   /** Whole hours, minutes and seconds, such as {@code 1h30m}. */

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.requorum.operator.spec.SampleClusters;
+import dev.requorum.operator.spec.Times;
 import dev.requorum.operator.world.OperatorWorld;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
@@ -17,6 +18,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -24,6 +26,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvFileSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 @Tag("O01")
@@ -63,6 +66,30 @@ class SameRulesTest {
       assertThat(byOperator).isEmpty();
       assertThatCode(cluster::create).doesNotThrowAnyException();
     }
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvFileSource(resources = "/typed-times.txt", delimiter = '|')
+  @DisplayName("takes the times that the operator and the plugin take")
+  void times(String typed, Instant meant) {
+    assertThat(Times.instant(typed)).isEqualTo(Optional.ofNullable(meant));
+    Optional<String> refusal = Optional.of(TimeForms.HINT).filter(any -> meant == null);
+    String from =
+        "storageSpec: {volumeSizeRequest: 1Gi}, bootstrap: {backup: {cluster: a, %s: '%s', destination: {provider: volume, volume: {claimName: b}}}}";
+    alike(new Manifest(from.formatted("at", typed), refusal));
+    alike(new Manifest(from.formatted("before", typed), refusal));
+
+    String yaml =
+        "apiVersion: operator.etcd.io/v1alpha1\nkind: EtcdRestore\nmetadata: {name: a}\nspec: {clusterRef: a, at: '%s'}";
+    var restore =
+        world
+            .admin()
+            .resource(Serialization.unmarshal(yaml.formatted(typed), EtcdRestore.class))
+            .inNamespace("default")
+            .dryRun();
+    refusal.ifPresentOrElse(
+        why -> assertThatThrownBy(restore::create).hasMessageContaining(why),
+        () -> assertThatCode(restore::create).doesNotThrowAnyException());
   }
 
   @Test

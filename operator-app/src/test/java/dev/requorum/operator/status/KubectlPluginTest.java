@@ -12,11 +12,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvFileSource;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -129,19 +133,21 @@ class KubectlPluginTest {
         .filteredOn(call -> call.startsWith("annotate"))
         .hasSize(approvals)
         .allMatch(call -> call.endsWith(" demo operator.etcd.io/approve-recovery=0a1b -n etcd"));
-    String created = Files.readString(directory.resolve("created"));
-    assertThat(Serialization.unmarshal(created, EtcdRestore.class).getSpec().at)
-        .isEqualTo("2026-12-23T10:14:07+01:00");
+    assertThat(askedTime()).isEqualTo("2026-12-23T10:14:07+01:00");
   }
 
   @ParameterizedTest(name = "{0}")
   @CsvSource(
       delimiter = '|',
       value = {
-        "-n etcd | needs one of --at and --revision",
-        "--revision=7 --at 2026-12-23T09:14:07Z | needs one of --at and --revision",
+        "-n etcd | needs one of --at, --ago and --revision",
+        "--revision=7 --at 2026-12-23T09:14:07Z | needs one of --at, --ago and --revision",
         "--at yesterday | --at must be a time with a zone",
         "-n etcd --at | --at must be a time with a zone",
+        "--ago 10 | --ago must be a duration",
+        "--ago -5m | --ago must be a duration",
+        "--ago | --ago must be a duration",
+        "--ago 5m --revision 7 | needs one of",
         "--revision 0 | --revision must be 1 or more"
       })
   @DisplayName("restore creates nothing without exactly one valid moment")
@@ -192,6 +198,41 @@ class KubectlPluginTest {
   @DisplayName("says how to call it")
   void misused(String arguments) throws Exception {
     assertThat(run(arguments)).startsWith("usage: ").endsWith("exit code 2");
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvFileSource(resources = "/typed-times.txt", delimiter = '|')
+  @DisplayName("restore takes the times that the definition and the operator take")
+  void times(String typed, Instant meant) throws Exception {
+    kubectl("cat >created; exit 1");
+
+    String said = run("restore demo --at '%s'".formatted(typed));
+
+    if (meant == null) {
+      assertThat(said).contains("name several zones").endsWith("exit code 2");
+    } else {
+      assertThat(askedTime()).isEqualTo(typed);
+    }
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({"10m, PT10M", "1d2h08m09s, P1DT2H8M9S"})
+  @DisplayName("restore shows the time that it makes of --ago, and asks for that")
+  void ago(String typed, Duration meant) throws Exception {
+    kubectl("cat >created; exit 1");
+    Instant before = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+
+    String said = run("restore demo --ago " + typed);
+
+    assertThat(said).startsWith(typed + " ago was " + askedTime());
+    assertThat(Instant.parse(askedTime()).plus(meant)).isBetween(before, Instant.now());
+  }
+
+  private String askedTime() throws IOException {
+    return Serialization.unmarshal(
+            Files.readString(directory.resolve("created")), EtcdRestore.class)
+        .getSpec()
+        .at;
   }
 
   private void kubectl(String script) throws IOException {
