@@ -51,5 +51,7 @@ monitoring:
   enabled: false
   # Adds a ServiceMonitor for etcd's own metrics, of the members of all clusters. Needs Prometheus Operator.
   etcd: false
+  # The alert RequorumLogBehind fires if a continuous log is late by more than this. At least 60.
+  logBehindSeconds: 300
   # Labels by which your Prometheus and Grafana select all these, such as {release: kube-prometheus-stack}.
   labels: {}

@@ -52,8 +52,8 @@ spec:
             summary: etcd cluster {{ $labels.namespace }}/{{ $labels.name }} has no recent backup.
             runbook_url: https://github.com/requorum/requorum/blob/main/docs/quorum-lost.md#a-backup-is-overdue
         - alert: RequorumLogBehind
-          expr: time() - max by (namespace, name) (requorum_log_complete_timestamp_seconds) > 420
-          for: 10m
+          expr: max by (namespace, name) (requorum_log_overdue_seconds) > 300
+          for: 30s
           labels: {severity: warning}
           annotations:
             summary: The continuous log of etcd cluster {{ $labels.namespace }}/{{ $labels.name }} lacks the latest writes.

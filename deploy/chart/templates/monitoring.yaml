@@ -5,8 +5,9 @@
   {{- $objects := list (dict "apiVersion" "v1" "kind" "ConfigMap"
         "metadata" (dict "name" $dashboard.name "labels" $dashboard.options.labels)
         "data" (dict "requorum.json" (.Files.Get "monitoring/dashboard.json"))) }}
+  {{- $logBehind := printf "log_overdue_seconds) > %d" (.Values.monitoring.logBehindSeconds | default 300 | int) }}
   {{- range $kustomization.resources }}
-    {{- $objects = append $objects (print "monitoring/" . | $.Files.Get | fromYaml) }}
+    {{- $objects = append $objects (print "monitoring/" . | $.Files.Get | replace "log_overdue_seconds) > 300" $logBehind | fromYaml) }}
   {{- end }}
   {{- range $objects }}
     {{- $_ := set .metadata "namespace" $.Release.Namespace }}

@@ -79,10 +79,10 @@ tests:
       - {expr: *OperatorAbsent, eval_time: 26m, exp_samples: [{labels: '{}', value: 1}]}
   - interval: 1m
     input_series:
-      - {series: 'requorum_log_complete_timestamp_seconds{namespace="etcd", name="demo", pod="a"}', values: 0+60x20 1200+0x20}
+      - {series: 'requorum_log_overdue_seconds{namespace="etcd", name="demo", pod="a"}', values: 30+0x20 90+60x10}
     promql_expr_test:
-      - {expr: &LogBehind 'count by (namespace, name) (ALERTS{alertname="RequorumLogBehind", alertstate="firing"})', eval_time: 37m}
-      - {expr: *LogBehind, eval_time: 38m, exp_samples: [{labels: '{namespace="etcd", name="demo"}', value: 1}]}
+      - {expr: &LogBehind 'count by (namespace, name) (ALERTS{alertname="RequorumLogBehind", alertstate="firing"})', eval_time: 25m}
+      - {expr: *LogBehind, eval_time: 26m, exp_samples: [{labels: '{namespace="etcd", name="demo"}', value: 1}]}
   - interval: 1m
     input_series:
       - {series: 'requorum_log_proof_failing{namespace="etcd", name="demo", pod="a"}', values: 0+0x20 1+0x5}

@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -131,7 +132,8 @@ class EtcdBackupTest {
     StatusReport report = Turns.healthy().report();
     new ClusterBackups(
             cluster.world().admin(), "no image", TlsIdentities.none(), Tokens.none(), () -> later)
-        .reconcile(cluster.get(), () -> Optional.of(Turns.healthy().turn()), report);
+        .reconcile(
+            cluster.get(), () -> Optional.of(Turns.healthy().turn()), report, Assertions::fail);
     assertThat(report.warnings().get(0).message()).contains("1 try failed: " + trouble);
 
     pod.delete();

@@ -251,5 +251,11 @@ public enum Reason implements Worded {
    */
   NEW_CA_NEEDED,
   /** The former secrets of the cluster have stopped working. */
-  SECRETS_ROTATED
+  SECRETS_ROTATED,
+  /** The continuous log stores writes in time. */
+  LOG_CURRENT,
+  /** It is not known yet whether the continuous log keeps up. */
+  LOG_UNCONFIRMED,
+  /** The continuous log has not kept up for more than a minute. */
+  LOG_BEHIND
 }

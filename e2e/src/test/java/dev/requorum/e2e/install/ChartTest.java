@@ -105,7 +105,7 @@ class ChartTest {
         resources: {limits: {memory: 1Gi}}
         watchNamespaces: [a, b]
         settings: {RECONCILE_THREADS: 8}
-        monitoring: {enabled: true, labels: {release: stack}}
+        monitoring: {enabled: true, logBehindSeconds: 120, labels: {release: stack}}
         """);
 
     Map<String, ObjectNode> made = objects(TEMPLATE + "-n ops -f values.yaml");
@@ -122,6 +122,8 @@ class ChartTest {
     assertThat(made.keySet())
         .contains("Role a/requorum-clusters", "RoleBinding b/requorum-clusters")
         .doesNotContain("PodDisruptionBudget ops/requorum");
+    assertThat(made.get("PrometheusRule ops/requorum").toString())
+        .contains("(requorum_log_overdue_seconds) > 120");
     assertThat(made.values())
         .noneMatch(object -> object.findValuesAsText("namespace").contains("requorum"))
         .filteredOn(object -> object.at("/metadata/labels/release").asText().equals("stack"))

@@ -2,21 +2,18 @@ package dev.requorum.operator.backup;
 
 import static dev.requorum.operator.status.Finding.Type.BACKED_UP;
 
-import com.google.common.cache.Cache;
-import com.google.common.cache.CacheBuilder;
 import dev.requorum.core.backup.BackupCondition;
 import dev.requorum.core.backup.BackupEngine;
 import dev.requorum.core.backup.BackupTurn;
 import dev.requorum.core.backup.ContinuousLog;
+import dev.requorum.core.backup.LogCondition;
 import dev.requorum.core.backup.LogDecision;
-import dev.requorum.core.backup.LogEngine;
 import dev.requorum.core.backup.LogProofs;
 import dev.requorum.core.engine.Turn;
 import dev.requorum.fabric8.BackupSource;
 import dev.requorum.fabric8.backup.BackupPodSettings;
 import dev.requorum.fabric8.backup.Fabric8BackupPods;
 import dev.requorum.fabric8.backup.Fabric8BackupSource;
-import dev.requorum.fabric8.backup.Fabric8LogPods;
 import dev.requorum.fabric8.objects.ApiServer;
 import dev.requorum.fabric8.spec.DestinationSpec;
 import dev.requorum.fabric8.status.BackupStatus;
@@ -47,7 +44,7 @@ import java.util.function.Supplier;
 
 /**
  * Connects the {@link BackupEngine} with the manifests of all clusters, their status and their
- * EtcdBackups. Methods throw {@link PortFailure} if a request failed.
+ * EtcdBackups.
  *
  * <p>RBAC: that of {@link Fabric8BackupPods} and {@link ListingTemplate}; {@code etcdclusters},
  * {@code etcdbackups} get; {@code etcdbackups/status} patch.
@@ -60,10 +57,7 @@ public final class ClusterBackups {
   private final Tokens tokens;
   private final InstantSource clock;
   private final BackupRequests requests;
-
-  /** The uids of the clusters whose log needs no look yet. */
-  private final Cache<String, Boolean> logsSeen =
-      CacheBuilder.newBuilder().expireAfterWrite(ContinuousLog.LOOK_EVERY).build();
+  private final ClusterLogs logs;
 
   /**
    * Pods run the operator's image, and speak to members with the operator's certificate and token.
@@ -80,11 +74,19 @@ public final class ClusterBackups {
     this.tokens = tokens;
     this.clock = clock;
     this.requests = new BackupRequests(api, clock);
+    this.logs = new ClusterLogs(client, image, clock);
   }
 
   /** By the stored record; empty if the manifest asks for no backups. */
   public static Optional<BackupCondition> condition(EtcdCluster cluster, Instant now) {
     return BackupAsked.by(cluster).map(asked -> new ManifestBackups(cluster, asked).condition(now));
+  }
+
+  /** See {@link LogCondition#overdue}. Empty if the manifest asks for no log. */
+  public static Optional<Duration> logOverdue(EtcdCluster cluster, LogRecord log, Instant now) {
+    return BackupAsked.by(cluster)
+        .flatMap(BackupAsked::logEvery)
+        .flatMap(every -> LogCondition.overdue(log, every, now));
   }
 
   /** Whether the newest backup did. False while backups are off, since none would correct it. */
@@ -134,52 +136,58 @@ public final class ClusterBackups {
     return reason.isPresent()
         && (requests.open.exist(cluster.ref())
             || cluster.backupRecord().isDue(now)
-            || (cluster.logRecord().isPresent() && logsSeen.getIfPresent(cluster.uid()) == null)
+            || logs.isDue(cluster)
             || !reason.equals(BACKED_UP.reasonIn(cluster)));
   }
 
   /**
-   * Takes a turn of the backups, and reports it. The report gets the age of the newest backup even
-   * if a request fails.
+   * Takes a turn of the backups and of the log, and reports both. The report gets their age even if
+   * a request fails.
    *
    * @param look asked only if the cluster has backups. Without a look, no backup begins
-   */
-  public void reconcile(EtcdCluster cluster, Supplier<Optional<Turn>> look, StatusReport report) {
-    reconcile(
-        cluster,
-        look,
-        report,
-        failure -> {
-          throw failure;
-        });
-  }
-
-  /**
-   * The same, and returns the turn; empty if backups are off.
-   *
-   * @param failed gets a failure in the turn or after it, so that the turn is still returned
+   * @param failed gets the failure of a request
+   * @return empty if backups are off, or a request failed before their turn
    */
   public Optional<BackupTurn> reconcile(
       EtcdCluster cluster,
       Supplier<Optional<Turn>> look,
       StatusReport report,
       Consumer<PortFailure> failed) {
-    BackupRecord stored = cluster.backupRecord();
-    ManifestBackups asked = ManifestBackups.of(cluster).orElse(null);
-    if (asked == null) {
-      BackupPodSettings none = BackupPodSettings.of(cluster, new DestinationSpec());
-      if (cluster.logRecord().isPresent()) {
-        logEngine(none, Optional.empty()).stop(cluster.ref());
+    Optional<BackupTurn> turn = Optional.empty();
+    try {
+      ManifestBackups asked = ManifestBackups.of(cluster).orElse(null);
+      if (asked == null) {
+        stop(cluster);
+        return turn;
       }
-      if (stored.nextAt().isPresent()) {
-        engine(none).stop(cluster.ref());
-      }
-      return Optional.empty();
+      BackupRecord stored = cluster.backupRecord();
+      stored.nextAt().ifPresent(planned -> report.set(finding(asked.condition(clock.instant()))));
+      Optional<Turn> members = look.get();
+      logs.describe(asked, stored, cluster.logRecord(), members, report);
+      new ListingTemplate(api, image).keep(cluster);
+      List<EtcdBackup> open = requests.open.of(cluster.ref());
+      turn = Optional.of(turn(asked, members, open, report));
+      requests.answer(open, turn.get().decision().answers());
+      afterTurn(asked, turn.get(), members, report);
+    } catch (PortFailure e) {
+      failed.accept(e);
     }
-    new ListingTemplate(api, image).keep(cluster);
-    stored.nextAt().ifPresent(planned -> report.set(finding(asked.condition(clock.instant()))));
-    Optional<Turn> members = look.get();
-    List<EtcdBackup> open = requests.open.of(cluster.ref());
+    ClusterLogs.warn(cluster, report);
+    return turn;
+  }
+
+  private void stop(EtcdCluster cluster) {
+    BackupPodSettings none = BackupPodSettings.of(cluster, new DestinationSpec());
+    logs.stop(cluster, none);
+    if (cluster.backupRecord().nextAt().isPresent()) {
+      engine(none).stop(cluster.ref());
+    }
+  }
+
+  private BackupTurn turn(
+      ManifestBackups asked, Optional<Turn> members, List<EtcdBackup> open, StatusReport report) {
+    EtcdCluster cluster = asked.cluster();
+    BackupRecord stored = cluster.backupRecord();
     BackupTurn turn =
         engine(asked.podSettings(identities, tokens))
             .turn(
@@ -190,13 +198,7 @@ public final class ClusterBackups {
                 LogProofs.next(stored, cluster.logRecord(), asked.asked().logEvery()));
     report.set(finding(turn.condition())).backup(status(turn, turn.record(), cluster.logRecord()));
     turn.decision().warnings().forEach(one -> report.warn(one.key(), one.reason(), one.message()));
-    try {
-      requests.answer(open, turn.decision().answers());
-      afterTurn(asked, turn, members, report);
-    } catch (PortFailure e) {
-      failed.accept(e);
-    }
-    return Optional.of(turn);
+    return turn;
   }
 
   private void afterTurn(
@@ -215,13 +217,10 @@ public final class ClusterBackups {
   private void log(
       ManifestBackups asked, BackupTurn turn, Optional<Turn> members, StatusReport report) {
     BackupRecord backups = turn.record();
-    EtcdCluster cluster = asked.cluster();
-    Optional<Duration> every = asked.asked().logEvery();
     LogDecision decision =
-        logEngine(asked.podSettings(identities, tokens), every)
-            .turn(asked.goal(), every, backups, cluster.logRecord(), members);
+        logs.turn(asked, asked.podSettings(identities, tokens), backups, members);
     report.backup(status(turn, decision.backups(), decision.next()));
-    logsSeen.put(cluster.uid(), true);
+    logs.describe(asked, decision.backups(), decision.next(), members, report);
     if (decision.discard().isPresent() || !decision.backups().equals(backups)) {
       report.busy();
     }
@@ -233,12 +232,6 @@ public final class ClusterBackups {
     status.progress = turn.decision().progress().orElse(null);
     status.log = log.map(LogStatus::of).orElse(null);
     return status;
-  }
-
-  private LogEngine logEngine(BackupPodSettings settings, Optional<Duration> every) {
-    return new LogEngine(
-        new Fabric8LogPods(api.client(), image, settings, every.orElse(Duration.ZERO), clock),
-        clock);
   }
 
   private BackupEngine engine(BackupPodSettings settings) {

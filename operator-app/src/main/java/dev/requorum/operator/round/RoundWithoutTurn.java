@@ -20,15 +20,17 @@ record RoundWithoutTurn(Wiring wiring, EtcdCluster cluster) {
 
   /** Adds the backups to the report, and writes it. The report keeps its cause. */
   void end(StatusReport report) {
+    wiring.backups.reconcile(cluster, this::look, report, this::log);
     try {
-      wiring.backups.reconcile(cluster, this::look, report);
       wiring.status.announce(cluster, report);
     } catch (PortFailure e) {
-      LOG.atWarn()
-          .addKeyValue("cluster", cluster.ref().toString())
-          .log("backup: {}", e.getMessage());
+      log(e);
     }
     wiring.status.write(cluster, report);
+  }
+
+  private void log(PortFailure e) {
+    LOG.atWarn().addKeyValue("cluster", cluster.ref().toString()).log("backup: {}", e.getMessage());
   }
 
   /** Members of another owner are not backed up. In an incident a look would only cost time. */

@@ -94,12 +94,7 @@ record Subjects(Wiring wiring, EtcdCluster cluster, Turn turn, StatusReport repo
 
   /** Empty if backups are off, or a request failed before their turn. */
   private Optional<BackupTurn> backups() {
-    try {
-      return wiring.backups.reconcile(cluster, () -> Optional.of(turn), report, report::failing);
-    } catch (PortFailure e) {
-      report.failing(e);
-      return Optional.empty();
-    }
+    return wiring.backups.reconcile(cluster, () -> Optional.of(turn), report, report::failing);
   }
 
   /**

@@ -87,6 +87,12 @@ final class Explanation {
     if (hasBackupToTell()) {
       warning("Backup", "BackedUp", Reason.BACKED_UP);
     }
+    if (cluster
+        .condition("LogCurrent")
+        .filter(one -> "False".equals(one.getStatus()))
+        .isPresent()) {
+      warning("Log", "LogCurrent", Reason.LOG_CURRENT);
+    }
     warning("Space", "SpaceLeft", Reason.DATABASE_HAS_ROOM);
     warning("Speed", "DisksFast", Reason.DISKS_FAST);
     warning("Access", "AccessEnforced", Reason.ACCESS_ENFORCED);

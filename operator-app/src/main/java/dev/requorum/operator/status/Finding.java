@@ -20,6 +20,7 @@ public record Finding(Type type, Truth truth, Reason reason, String message) {
     DATA_LOSS_POSSIBLE,
     CERTIFICATES_VALID,
     BACKED_UP,
+    LOG_CURRENT,
     SPACE_LEFT,
     BOOTSTRAPPED,
     DISKS_FAST,

@@ -39,6 +39,7 @@ record NextStatus(EtcdCluster cluster, StatusReport report, Instant now) {
   EtcdClusterStatus make() {
     EtcdClusterStatus before = requireNonNullElse(cluster.getStatus(), new EtcdClusterStatus());
     boolean hasBackups = cluster.getSpec() != null && cluster.getSpec().backup != null;
+    boolean hasLog = hasBackups && cluster.getSpec().backup.continuous != null;
     boolean hasBootstrap = cluster.getSpec() != null && cluster.getSpec().bootstrap != null;
     EtcdClusterStatus next = report.turn.map(NextStatus::observed).orElseGet(() -> unseen(before));
     next.observedGeneration = cluster.getMetadata().getGeneration();
@@ -49,6 +50,7 @@ record NextStatus(EtcdCluster cluster, StatusReport report, Instant now) {
     next.conditions =
         Stream.of(Finding.Type.values())
             .filter(type -> hasBackups || type != Finding.Type.BACKED_UP)
+            .filter(type -> hasLog || type != Finding.Type.LOG_CURRENT)
             .filter(type -> hasBootstrap || type != Finding.Type.BOOTSTRAPPED)
             .filter(type -> cluster.hasAuth() || type != Finding.Type.AUTHENTICATION_ON)
             .filter(

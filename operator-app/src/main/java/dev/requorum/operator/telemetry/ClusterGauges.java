@@ -122,7 +122,7 @@ final class ClusterGauges implements MultiCollector {
     long quota = UpkeepAsked.quota(cluster).bytes();
     add("requorum_database_quota_bytes", "The size at which etcd refuses writes", quota);
     ClusterBackups.condition(cluster, now).ifPresent(one -> backups(cluster.backupRecord(), one));
-    cluster.logRecord().ifPresent(log -> log(log, cluster.backupRecord()));
+    cluster.logRecord().ifPresent(log -> log(log, cluster));
   }
 
   private void backups(BackupRecord record, BackupCondition condition) {
@@ -137,7 +137,11 @@ final class ClusterGauges implements MultiCollector {
         condition.overdue() ? 1 : 0);
   }
 
-  private void log(LogRecord log, BackupRecord backups) {
+  private void log(LogRecord log, EtcdCluster cluster) {
+    add(
+        "requorum_log_overdue_seconds",
+        "For how long a write may have waited for the log, beyond continuous.every",
+        ClusterBackups.logOverdue(cluster, log, now).map(Duration::toSeconds));
     add(
         "requorum_log_complete_timestamp_seconds",
         "All writes before this time are proven to be stored, in seconds since 1970; 0 before the log has begun",
@@ -157,7 +161,7 @@ final class ClusterGauges implements MultiCollector {
     add(
         "requorum_log_proof_failing",
         "1 if the newest backup found the log broken, or the last two could not prove it, else 0",
-        LogProofs.areFailing(backups) ? 1 : 0);
+        LogProofs.areFailing(cluster.backupRecord()) ? 1 : 0);
   }
 
   private void corruption(EtcdCluster cluster, Optional<Look> look) {

@@ -28,6 +28,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -163,7 +164,8 @@ class BackupPodsTest extends ObjectsFixture {
     eventually(() -> assertThat(world.get(Pod.class, namespace, "demo-1")).isNotNull());
     Turns healthy = cluster.getSpec().tls == null ? Turns.healthy() : Turns.healthy().overTls();
     healthy.database(2, 100 << 20, 1 << 20);
-    backups.reconcile(cluster, () -> Optional.of(healthy.turn()), healthy.report());
+    backups.reconcile(
+        cluster, () -> Optional.of(healthy.turn()), healthy.report(), Assertions::fail);
     return world.get(Pod.class, namespace, "demo-backup");
   }
 

@@ -34,6 +34,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -243,7 +244,8 @@ class BackupsGoOnTest {
     StatusReport report = Turns.healthy().report();
     new ClusterBackups(
             client, "operator", TlsIdentities.none(), Tokens.none(), () -> Instant.now().plus(time))
-        .reconcile(cluster.get(), () -> Optional.of(Turns.healthy().turn()), report);
+        .reconcile(
+            cluster.get(), () -> Optional.of(Turns.healthy().turn()), report, Assertions::fail);
     return report.warnings();
   }
 

@@ -149,6 +149,26 @@ class PluginExplainTest {
         .formatted(form.format(Instant.now().minus(ago)));
   }
 
+  @Test
+  @DisplayName(
+      "says what a log that is behind would lose, and status says it before a failed backup")
+  void logBehind(@TempDir Path home) throws Exception {
+    TestCluster logged = new TestCluster("logged");
+    logged.create(
+        "backup: {continuous: {}, destination: {provider: s3, secretRef: {name: s3}, s3: {bucket: etcd}}}");
+    StatusReport report =
+        Turns.healthy()
+            .report()
+            .set(Finding.Type.BACKED_UP.is(true, Reason.BACKUP_FAILED, "It failed"))
+            .set(Finding.Type.LOG_CURRENT.is(false, Reason.LOG_BEHIND, "90 seconds"));
+    new StatusWriter(client, (about, event) -> {}, () -> Turns.AT).write(logged.get(), report);
+    user = new OnCall(home, logged);
+    user.may("list", "etcdclusters");
+
+    assertThat(explain()).contains("Log        90 seconds", "goes on by itself");
+    assertThat(user.runs("status").result()).containsPattern("! .* LogBehind +90 seconds");
+  }
+
   private static RecoveryRecord twoLosses() {
     Incident last = SampleRecords.scalingOut().incident().orElseThrow();
     return SampleRecords.scalingOut().withHistory(List.of(Copy.with(last, "id", "i-before")));

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 @Tag("unit")
 class LogGaugesTest {
   @Test
-  @DisplayName("say when it was last proven, and that a backup has found it broken")
+  @DisplayName("say how late it is, when it was last proven, and that a backup has found it broken")
   void proof() {
     EtcdCluster cluster =
         Serialization.unmarshal(
@@ -24,10 +24,10 @@ class LogGaugesTest {
         apiVersion: operator.etcd.io/v1alpha1
         kind: EtcdCluster
         metadata: {namespace: etcd, name: demo}
-        spec: {size: 3}
+        spec: {size: 3, backup: {continuous: {every: 5s}, destination: {provider: s3}}}
         status:
           backup:
-            log: {provenAt: "1970-01-01T00:00:07Z", provenRevision: 5}
+            log: {provenAt: "1970-01-01T00:00:07Z", provenRevision: 5, snapshotDueAfter: "1969-12-31T23:59:00Z"}
             latest:
               file: a.db.gz
               takenAt: "1970-01-01T00:01:00Z"
@@ -40,6 +40,9 @@ class LogGaugesTest {
 
     assertThat(gauges.collect().stream().map(GaugeSnapshot.class::cast))
         .map(one -> one.getMetadata().getName() + " " + one.getDataPoints().get(0).getValue())
-        .contains("requorum_log_proven_timestamp_seconds 7.0", "requorum_log_proof_failing 1.0");
+        .contains(
+            "requorum_log_proven_timestamp_seconds 7.0",
+            "requorum_log_proof_failing 1.0",
+            "requorum_log_overdue_seconds 55.0");
   }
 }

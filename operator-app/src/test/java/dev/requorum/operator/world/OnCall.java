@@ -97,7 +97,7 @@ public final class OnCall {
         "REQUORUM_NAMESPACE=" + cluster.namespace(),
         repository("deploy/kubectl-requorum"),
         command,
-        cluster.name(),
+        (command.equals("status") ? "--field-selector=metadata.name=" : "") + cluster.name(),
         "-n",
         cluster.namespace(),
         "--as",

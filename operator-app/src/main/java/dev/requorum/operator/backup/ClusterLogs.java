@@ -1,0 +1,113 @@
+package dev.requorum.operator.backup;
+
+import static dev.requorum.operator.status.Finding.Type.LOG_CURRENT;
+
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
+import dev.requorum.core.backup.ContinuousLog;
+import dev.requorum.core.backup.LogCondition;
+import dev.requorum.core.backup.LogDecision;
+import dev.requorum.core.backup.LogEngine;
+import dev.requorum.core.backup.LogObservation;
+import dev.requorum.core.engine.Turn;
+import dev.requorum.fabric8.backup.BackupPodSettings;
+import dev.requorum.fabric8.backup.Fabric8LogPods;
+import dev.requorum.operator.api.EtcdCluster;
+import dev.requorum.operator.status.Finding;
+import dev.requorum.operator.status.StatusReport;
+import dev.requorum.ports.Reason;
+import dev.requorum.ports.backup.BackupRecord;
+import dev.requorum.ports.backup.LogRecord;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Optional;
+
+/** Connects the {@link LogEngine} with the manifests of all clusters, and with their status. */
+final class ClusterLogs {
+  private final KubernetesClient client;
+  private final String image;
+  private final InstantSource clock;
+
+  /** The uids of the clusters whose log needs no look yet. */
+  private final Cache<String, Boolean> seen =
+      CacheBuilder.newBuilder().expireAfterWrite(ContinuousLog.LOOK_EVERY).build();
+
+  ClusterLogs(KubernetesClient client, String image, InstantSource clock) {
+    this.client = client;
+    this.image = image;
+    this.clock = clock;
+  }
+
+  boolean isDue(EtcdCluster cluster) {
+    return cluster.logRecord().isPresent() && seen.getIfPresent(cluster.uid()) == null;
+  }
+
+  void stop(EtcdCluster cluster, BackupPodSettings settings) {
+    if (cluster.logRecord().isPresent()) {
+      engine(settings, Optional.empty()).stop(cluster.ref());
+    }
+  }
+
+  LogDecision turn(
+      ManifestBackups asked,
+      BackupPodSettings settings,
+      BackupRecord backups,
+      Optional<Turn> members) {
+    EtcdCluster cluster = asked.cluster();
+    Optional<Duration> every = asked.asked().logEvery();
+    LogDecision decision =
+        engine(settings, every).turn(asked.goal(), every, backups, cluster.logRecord(), members);
+    seen.put(cluster.uid(), true);
+    return decision;
+  }
+
+  /** Says whether the log keeps up, by these records. */
+  void describe(
+      ManifestBackups asked,
+      BackupRecord backups,
+      Optional<LogRecord> log,
+      Optional<Turn> members,
+      StatusReport report) {
+    Optional<Duration> every = asked.asked().logEvery();
+    if (every.isEmpty()) {
+      return;
+    }
+    var now =
+        new LogObservation(
+            clock.instant(),
+            asked.goal(),
+            every,
+            backups,
+            members,
+            Optional.empty(),
+            Optional.empty());
+    LogCondition condition = LogCondition.of(now, log.orElseGet(LogRecord::empty));
+    Reason reason = condition.reason();
+    report.set(
+        reason == Reason.LOG_UNCONFIRMED
+            ? LOG_CURRENT.is(Finding.Truth.UNKNOWN, reason, condition.message())
+            : LOG_CURRENT.is(reason == Reason.LOG_CURRENT, reason, condition.message()));
+  }
+
+  /** Makes one Event each time that the log falls behind. */
+  static void warn(EtcdCluster cluster, StatusReport report) {
+    report
+        .finding(LOG_CURRENT)
+        .filter(
+            now ->
+                now.reason() == Reason.LOG_BEHIND
+                    && !LOG_CURRENT.reasonIn(cluster).equals(Optional.of(Reason.LOG_BEHIND)))
+        .ifPresent(
+            now ->
+                report.warn(
+                    "log-behind-" + cluster.getMetadata().getResourceVersion(),
+                    now.reason(),
+                    now.message()));
+  }
+
+  private LogEngine engine(BackupPodSettings settings, Optional<Duration> every) {
+    return new LogEngine(
+        new Fabric8LogPods(client, image, settings, every.orElse(Duration.ZERO), clock), clock);
+  }
+}
