@@ -6,6 +6,7 @@ import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.task.BackupDescription;
 import dev.requorum.ports.task.Destination;
 import dev.requorum.ports.task.FetchOrder;
+import dev.requorum.ports.task.KnownStarts;
 import dev.requorum.ports.task.SaveOrder;
 import dev.requorum.ports.task.ShipOrder;
 import dev.requorum.ports.task.StoreOrder;
@@ -46,11 +47,15 @@ public record BackupCommands(PodFiles place, PrintStream out, PrintStream err) {
         case TaskCommands.MAKE_BACKUP ->
             new MakeBackupCommand(Json.read(json, StoreOrder.class)).run(place);
         case TaskCommands.FETCH_BACKUP ->
-            new FetchBackupCommand(Json.read(json, FetchOrder.class)).run(place);
+            new FetchBackupCommand(
+                    Json.read(json, FetchOrder.class), Json.read(json, KnownStarts.class))
+                .run(place);
         case TaskCommands.TOP_UP ->
             new TopUpCommand(Json.read(json, TopUpOrder.class), TopUpCommand.PATIENCE).run(place);
         case TaskCommands.SHIP_LOG ->
-            new ShipLogCommand(Json.read(json, ShipOrder.class)).run(place);
+            new ShipLogCommand(
+                    Json.read(json, ShipOrder.class), Json.read(json, KnownStarts.class).starts())
+                .run(place);
         default -> list(Json.read(json, Destination.class), words.get(2), words.get(3));
       }
       return 0;

@@ -4,6 +4,7 @@ import dev.requorum.fabric8.BackupSource;
 import dev.requorum.fabric8.objects.ApiServer;
 import dev.requorum.fabric8.spec.BackupPlaces;
 import dev.requorum.fabric8.spec.DestinationSpec;
+import dev.requorum.ports.Additions;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.backup.BackupRecord;
@@ -11,8 +12,10 @@ import dev.requorum.ports.backup.LogRecord;
 import dev.requorum.ports.backup.StoredBackup;
 import dev.requorum.ports.kubernetes.RestoreView;
 import dev.requorum.ports.record.Backup;
+import dev.requorum.ports.task.KnownStarts;
 import dev.requorum.ports.task.Moment;
 import dev.requorum.ports.task.TaskCommands;
+import dev.requorum.ports.task.TimelineStart;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
@@ -31,12 +34,25 @@ public final class Fabric8BackupSource implements BackupSource {
    *
    * @param offered those backups, each with the end of its log if it has one
    * @param log from which a survivor can be topped up
+   * @param additions holds {@link #starts}
    */
   public record Known(
       BackupRecord record,
       BackupPodSettings settings,
       List<Backup> offered,
-      Optional<LogRecord.Chain> log) {
+      Optional<LogRecord.Chain> log,
+      Additions additions) {
+    private static final Additions.Key<KnownStarts> STARTS =
+        new Additions.Key<>("starts", KnownStarts.class);
+
+    /** Without additions. */
+    public Known(
+        BackupRecord record,
+        BackupPodSettings settings,
+        List<Backup> offered,
+        Optional<LogRecord.Chain> log) {
+      this(record, settings, offered, log, Additions.none());
+    }
 
     /** For a log that only continues backups. */
     public Known(BackupRecord record, BackupPodSettings settings, List<Backup> offered) {
@@ -46,6 +62,16 @@ public final class Fabric8BackupSource implements BackupSource {
     /** For backups without a log. */
     public Known(BackupRecord record, BackupPodSettings settings) {
       this(record, settings, record.backups().stream().map(StoredBackup::backup).toList());
+    }
+
+    /** The rebuilds on record. Without them, a replay may bring back what a human has discarded. */
+    public KnownStarts starts() {
+      return additions.get(STARTS).orElse(KnownStarts.NONE);
+    }
+
+    public Known withStarts(List<TimelineStart> starts) {
+      var known = new KnownStarts(starts, settings.files().logged());
+      return new Known(record, settings, offered, log, additions.with(STARTS, Optional.of(known)));
     }
   }
 
@@ -124,20 +150,31 @@ public final class Fabric8BackupSource implements BackupSource {
             .place()
             .map(place -> BackupPlaces.reaching(place, settings.destination()))
             .orElse(settings.destination());
-    List<String> keys = settings.files().keySecretsWith(known.record().keySecret(backup).stream());
+    List<String> keys =
+        settings
+            .files()
+            .keySecretsWith(
+                known
+                    .record()
+                    .keySecret(backup)
+                    .map(Stream::of)
+                    .orElseGet(
+                        () ->
+                            known.record().backups().stream()
+                                .flatMap(one -> one.keySecret().stream())));
     long largest = settings.scratch().largestDatabase();
     boolean hasLog = !known.offered().equals(new Known(known.record(), settings).offered());
     return new ScratchSpace(api, cluster, settings.scratch(), settings.metadata())
         .provide(
             new SnapshotFetch(image, pod, Optional.empty(), keys, upTo)
-                .ofFile(destination, source.file()),
+                .ofFile(destination, source.file(), known.starts()),
             source.databaseBytes().orElse(largest) + (hasLog && upTo.isPresent() ? largest : 0));
   }
 
   @Override
   public PodSpec fetchingUpTo(ClusterRef cluster, String backup, long revision, PodSpec pod) {
     Known known = require(cluster, "fetch " + backup);
-    return new MomentFetch(api, image, cluster, known.settings(), known.record())
+    return new MomentFetch(api, image, cluster, known.settings(), known.record(), known.starts())
         .ofFile(backup, revision, pod);
   }
 

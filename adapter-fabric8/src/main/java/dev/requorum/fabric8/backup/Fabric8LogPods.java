@@ -21,6 +21,7 @@ import dev.requorum.ports.backup.LogPod;
 import dev.requorum.ports.backup.LogPods;
 import dev.requorum.ports.backup.LogProgress;
 import dev.requorum.ports.kubernetes.RestoreView.State;
+import dev.requorum.ports.task.KnownStarts;
 import dev.requorum.ports.task.LogReport;
 import dev.requorum.ports.task.ShipOrder;
 import dev.requorum.ports.task.TaskCommands;
@@ -202,7 +203,11 @@ public final class Fabric8LogPods implements LogPods {
             settings.files().compression(),
             key.stream().findAny());
     ContainerBuilder container =
-        bucket.container(pod, image, TaskCommands.SHIP_LOG, TaskJson.write(ship));
+        bucket.container(
+            pod,
+            image,
+            TaskCommands.SHIP_LOG,
+            TaskJson.writeBoth(ship, new KnownStarts(order.start().stream().toList(), true)));
     BackupFiles.mount(key, pod, container);
     container.removeFromEnv(BackupPod.FULL_COMPILER).addAllToEnv(LITTLE_MEMORY);
     if (!settings.clientFiles().isEmpty()) {

@@ -3,6 +3,7 @@ package dev.requorum.fabric8.backup;
 import dev.requorum.fabric8.objects.ApiServer;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.backup.BackupRecord;
+import dev.requorum.ports.task.KnownStarts;
 import dev.requorum.ports.task.Moment;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import java.util.List;
@@ -18,17 +19,18 @@ record MomentFetch(
     String image,
     ClusterRef cluster,
     BackupPodSettings settings,
-    BackupRecord record) {
+    BackupRecord record,
+    KnownStarts starts) {
 
   /** With the last backup before that moment. */
   PodSpec of(Moment moment, PodSpec pod) {
-    return withRoom(fetch(moment, pod).ofBackup(settings.destination(), cluster, Optional.empty()));
+    return withRoom(fetch(moment, pod).ofOwnBackup(settings.destination(), cluster, starts));
   }
 
   PodSpec ofFile(String file, long revision, PodSpec pod) {
     return withRoom(
         fetch(new Moment(Optional.empty(), OptionalLong.of(revision)), pod)
-            .ofFile(settings.destination(), file));
+            .ofFile(settings.destination(), file, starts));
   }
 
   private SnapshotFetch fetch(Moment moment, PodSpec pod) {

@@ -13,8 +13,10 @@ import dev.requorum.ports.record.Backup;
 import dev.requorum.ports.record.RestoreRequest;
 import dev.requorum.ports.restore.RestoreCheck;
 import dev.requorum.ports.task.BackupDescription;
+import dev.requorum.ports.task.KnownStarts;
 import dev.requorum.ports.task.Moment;
 import dev.requorum.ports.task.TaskPaths;
+import dev.requorum.ports.task.TimelineStart;
 import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.AffinityBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -23,6 +25,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -88,6 +91,12 @@ public record RestoreCheckPod(
    * @param backups the cluster's record, which names the Secrets of former keys
    */
   public Outcome start(RestoreRequest request, Moment moment, BackupRecord backups) {
+    return start(request, moment, backups, List.of());
+  }
+
+  /** The same for a cluster with these rebuilds on record. */
+  public Outcome start(
+      RestoreRequest request, Moment moment, BackupRecord backups, List<TimelineStart> starts) {
     StatefulSet members = new ClusterReader(api, cluster).statefulSet().orElse(null);
     if (members == null) {
       return Outcome.refused("StatefulSet %s does not exist".formatted(cluster));
@@ -102,7 +111,15 @@ public record RestoreCheckPod(
             .withActiveDeadlineSeconds(LIMIT.toSeconds())
             .withAffinity(beside(members))
             .build();
-    PodSpec spec = new MomentFetch(api, image, cluster, settings, backups).of(moment, opening);
+    PodSpec spec =
+        new MomentFetch(
+                api,
+                image,
+                cluster,
+                settings,
+                backups,
+                new KnownStarts(starts, settings.files().logged()))
+            .of(moment, opening);
     return owned().create(Map.of(REQUEST, request.id()), spec, settings);
   }
 

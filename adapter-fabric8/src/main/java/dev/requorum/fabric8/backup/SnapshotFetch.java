@@ -12,6 +12,7 @@ import dev.requorum.ports.task.BackupDescription;
 import dev.requorum.ports.task.ClaimRoom;
 import dev.requorum.ports.task.FetchOrder;
 import dev.requorum.ports.task.FetchResult;
+import dev.requorum.ports.task.KnownStarts;
 import dev.requorum.ports.task.Moment;
 import dev.requorum.ports.task.TaskCommands;
 import dev.requorum.ports.task.TaskPaths;
@@ -47,20 +48,29 @@ public record SnapshotFetch(
   }
 
   public PodSpec ofFile(DestinationSpec destination, String file) {
-    return ofBucket(destination, Optional.of(file), Optional.empty(), Optional.empty());
+    return ofFile(destination, file, KnownStarts.NONE);
+  }
+
+  PodSpec ofFile(DestinationSpec destination, String file, KnownStarts starts) {
+    return ofBucket(destination, Optional.of(file), Optional.empty(), Optional.empty(), starts);
   }
 
   /** The newest backup of a cluster, or the newest one from before a time. */
   public PodSpec ofBackup(
       DestinationSpec destination, ClusterRef original, Optional<Instant> before) {
-    return ofBucket(destination, Optional.empty(), Optional.of(original), before);
+    return ofBucket(destination, Optional.empty(), Optional.of(original), before, KnownStarts.NONE);
+  }
+
+  PodSpec ofOwnBackup(DestinationSpec destination, ClusterRef cluster, KnownStarts starts) {
+    return ofBucket(destination, Optional.empty(), Optional.of(cluster), Optional.empty(), starts);
   }
 
   private PodSpec ofBucket(
       DestinationSpec destination,
       Optional<String> file,
       Optional<ClusterRef> original,
-      Optional<Instant> before) {
+      Optional<Instant> before,
+      KnownStarts starts) {
     var bucket = new BucketAccess(destination);
     String version = EtcdContainer.of(restore.getContainers()).imageTag().orElse("");
     var keys = BackupFiles.mounted(keySecrets);
@@ -68,7 +78,7 @@ public record SnapshotFetch(
         new FetchOrder(bucket.destination(), file, original, before, version, room, keys, upTo);
     TaskPod pod = TaskPod.copyOf(restore);
     ContainerBuilder fetch =
-        bucket.container(pod, image, TaskCommands.FETCH_BACKUP, TaskJson.write(order));
+        bucket.container(pod, image, TaskCommands.FETCH_BACKUP, TaskJson.writeBoth(order, starts));
     BackupFiles.mount(keys, pod, fetch);
     return startingWith(fetch, pod);
   }

@@ -20,7 +20,7 @@ public class LogStatus {
   public String since;
 
   @JsonPropertyDescription(
-      "The revision of the backup with which it began, or which found it broken.")
+      "The revision with which it began, or of the backup that found it broken.")
   public Long after;
 
   @JsonPropertyDescription("All revisions up to this one are proven to be stored.")
@@ -48,6 +48,9 @@ public class LogStatus {
   @JsonPropertyDescription("Why it has ended, or does not get on.")
   public String trouble;
 
+  @JsonPropertyDescription("The rebuild with which it began.")
+  public LogStartStatus start;
+
   public static LogStatus of(LogRecord record) {
     LogStatus status = new LogStatus();
     record
@@ -58,6 +61,7 @@ public class LogStatus {
               status.location = chain.location();
               status.since = chain.since().toString();
               status.after = chain.after();
+              status.start = chain.start().map(LogStartStatus::of).orElse(null);
               status.revision = chain.revision();
               status.completeAt = chain.completeAt().toString();
               status.ended = chain.ended() ? true : null;
@@ -88,7 +92,8 @@ public class LogStatus {
                                     after,
                                     revision,
                                     last,
-                                    Boolean.TRUE.equals(ended))));
+                                    Boolean.TRUE.equals(ended))))
+            .map(one -> one.withStart(Optional.ofNullable(start).flatMap(LogStartStatus::toStart)));
     return new LogRecord(
         chain,
         BackupStatusMapper.instant(snapshotDueAfter),

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import java.io.IOException;
@@ -24,6 +25,12 @@ public final class TaskJson {
 
   public static String write(Object value) {
     return MAPPER.valueToTree(value).toString();
+  }
+
+  /** One object with the fields of both. */
+  public static String writeBoth(Object value, Object other) {
+    ObjectNode all = MAPPER.valueToTree(value);
+    return all.setAll(MAPPER.<ObjectNode>valueToTree(other)).toString();
   }
 
   /**

@@ -9,6 +9,8 @@ import dev.requorum.core.backup.ContinuousLog;
 import dev.requorum.core.backup.LogCondition;
 import dev.requorum.core.backup.LogDecision;
 import dev.requorum.core.backup.LogProofs;
+import dev.requorum.core.backup.RestorableBackups;
+import dev.requorum.core.backup.Timelines;
 import dev.requorum.core.engine.Turn;
 import dev.requorum.fabric8.BackupSource;
 import dev.requorum.fabric8.backup.BackupPodSettings;
@@ -31,6 +33,7 @@ import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.backup.BackupRecord;
 import dev.requorum.ports.backup.LogRecord;
+import dev.requorum.ports.record.RecoveryRecord;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
@@ -119,14 +122,17 @@ public final class ClusterBackups {
     EtcdCluster cluster =
         api.find(EtcdCluster.class, ref.namespace(), ref.name())
             .orElseThrow(() -> new PortFailure("read EtcdCluster " + ref, "it does not exist"));
+    // No rebuild acts while this record is unreadable.
+    RecoveryRecord recovery = cluster.recordOrEmpty();
     return ManifestBackups.of(cluster)
         .map(
             asked ->
                 new Fabric8BackupSource.Known(
-                    cluster.backupRecord(),
-                    asked.podSettings(identities, tokens),
-                    ContinuousLog.forRebuild(cluster.backupRecord(), cluster.logRecord()),
-                    cluster.logRecord().flatMap(LogRecord::chain)));
+                        cluster.backupRecord(),
+                        asked.podSettings(identities, tokens),
+                        RestorableBackups.of(cluster.backupRecord(), cluster.logRecord(), recovery),
+                        cluster.logRecord().flatMap(LogRecord::chain))
+                    .withStarts(Timelines.onRecord(ref, cluster.uid(), recovery)));
   }
 
   /** Whether {@link #reconcile} should be called, though no object of the cluster has changed. */

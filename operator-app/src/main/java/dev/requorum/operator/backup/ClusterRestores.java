@@ -1,5 +1,6 @@
 package dev.requorum.operator.backup;
 
+import dev.requorum.core.backup.Timelines;
 import dev.requorum.core.engine.Turn;
 import dev.requorum.core.restore.RestoreAnswer;
 import dev.requorum.core.restore.RestoreObservation;
@@ -138,7 +139,11 @@ public final class ClusterRestores implements Reconciler<EtcdRestore> {
       String message = answer.message();
       if (answer.needsCheck() && mayStart && ManifestBackups.obstacle(cluster).isEmpty()) {
         Outcome start =
-            pod.start(status.request(), status.moment().orElseThrow(), cluster.backupRecord());
+            pod.start(
+                status.request(),
+                status.moment().orElseThrow(),
+                cluster.backupRecord(),
+                Timelines.onRecord(cluster.ref(), cluster.uid(), turn.record()));
         message += start instanceof Outcome.Refused refused ? ": " + refused.why() : "";
       }
       boolean stored =

@@ -284,7 +284,11 @@ final class Explanation {
 
   private void unusableBackups(String label, Incident incident) {
     for (UnusableBackup one : incident.unusableBackups()) {
-      line(label, "The backup of %s could not be restored: %s", one.backup().takenAt(), one.why());
+      line(
+          label,
+          "The backup of %s could not be restored: %s",
+          one.backup().withoutLog().takenAt(),
+          one.why());
     }
     incident
         .omittedLog()

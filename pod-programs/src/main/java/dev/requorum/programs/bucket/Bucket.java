@@ -96,7 +96,7 @@ public final class Bucket implements AutoCloseable {
   }
 
   /** Empty if there is no such file. */
-  Optional<String> read(String path) {
+  public Optional<String> read(String path) {
     try {
       return Optional.of(
           new String(call("read " + path, limit, () -> client.repeating().read(path)), UTF_8));

@@ -5,6 +5,7 @@ import dev.requorum.core.backup.Retention;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.task.BackupDescription;
 import dev.requorum.ports.task.TaskCommands;
+import dev.requorum.ports.task.TimelineStart;
 import dev.requorum.programs.pod.BackupFailure;
 import dev.requorum.programs.pod.Json;
 import java.io.IOException;
@@ -69,9 +70,9 @@ public record Catalog(Bucket bucket) {
   }
 
   /** Deletes what {@link Retention} no longer keeps, now that this backup is stored. */
-  public void prune(BackupName stored, Duration retention) {
+  public void prune(BackupName stored, Duration retention, List<TimelineStart> starts) {
     new Retention(retention)
-        .expired(bucket.list(stored.directory()), stored)
+        .expired(bucket.list(stored.directory()), stored, starts)
         .forEach(bucket::delete);
   }
 }

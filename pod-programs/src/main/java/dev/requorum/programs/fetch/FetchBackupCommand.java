@@ -10,13 +10,14 @@ import dev.requorum.ports.task.BackupDescription;
 import dev.requorum.ports.task.Destination;
 import dev.requorum.ports.task.FetchOrder;
 import dev.requorum.ports.task.FetchResult;
+import dev.requorum.ports.task.KnownStarts;
 import dev.requorum.ports.task.Moment;
 import dev.requorum.ports.task.SnapshotFormat;
 import dev.requorum.ports.task.TaskCommands;
 import dev.requorum.programs.bucket.Bucket;
 import dev.requorum.programs.bucket.Catalog;
 import dev.requorum.programs.log.Replay;
-import dev.requorum.programs.log.StoredLog;
+import dev.requorum.programs.log.Segments;
 import dev.requorum.programs.packing.AgeKeys;
 import dev.requorum.programs.packing.SnapshotFile;
 import dev.requorum.programs.pod.BackupFailure;
@@ -42,10 +43,15 @@ import java.util.stream.Collectors;
  * description, any other file as a {@link ForeignSnapshot}. The first container of a restore's pod
  * runs it.
  */
-public record FetchBackupCommand(FetchOrder order) {
+public record FetchBackupCommand(FetchOrder order, KnownStarts known) {
 
   private static final byte[] AGE = "age-encryption.org/".getBytes(StandardCharsets.US_ASCII);
   private static final Pattern MINOR = Pattern.compile("v?3\\.([0-9]+)\\..*");
+
+  /** For a pod that has only the bucket to go by. */
+  public FetchBackupCommand(FetchOrder order) {
+    this(order, KnownStarts.NONE);
+  }
 
   public void run(PodFiles place) throws IOException {
     try (Bucket bucket = new Bucket(order.destination())) {
@@ -56,14 +62,10 @@ public record FetchBackupCommand(FetchOrder order) {
         new ForeignSnapshot(foreign.get(), place.snapshot(), order.room())
             .from(decrypted(bucket, foreign.get(), keys));
       } else {
-        BackupDescription backup =
-            order
-                .file()
-                .flatMap(BackupName::of)
-                .map(catalog::describe)
-                .orElseGet(new BackupSearch(order, catalog)::newest);
+        RestorePath path = RestorePath.of(order, known, catalog);
+        BackupDescription backup = path.backup();
         fetch(bucket, backup, keys, place);
-        place.say(Json.writeBoth(backup, new FetchResult(replay(bucket, backup, keys, place))));
+        place.say(Json.writeBoth(backup, new FetchResult(replay(bucket, path, keys, place))));
       }
     } catch (BackupFailure e) {
       throw Bucket.isMissingFile(e)
@@ -130,25 +132,15 @@ public record FetchBackupCommand(FetchOrder order) {
   }
 
   /** Replaces the snapshot with a later one. Empty if there is no log, or none is wanted. */
-  private Optional<Replayed> replay(
-      Bucket bucket, BackupDescription backup, AgeKeys keys, PodFiles place) throws IOException {
-    Optional<StoredLog> log =
-        order
-            .upTo()
-            .flatMap(any -> backup.timeline())
-            .map(timeline -> new StoredLog(bucket, timeline, keys))
-            .filter(StoredLog::exists);
-    Moment upTo = order.upTo().orElse(Moment.LATEST);
+  private Optional<Replayed> replay(Bucket bucket, RestorePath path, AgeKeys keys, PodFiles place)
+      throws IOException {
+    BackupDescription backup = path.backup();
+    Optional<Segments> log = order.upTo().flatMap(any -> path.log(bucket, keys));
+    Moment upTo = path.upTo();
     Optional<Replayed> replayed = Optional.empty();
     if (log.isPresent()) {
       Path later = place.scratch().resolve("replayed.db");
-      replayed =
-          Optional.of(
-              Replay.onto(
-                  place.snapshot(),
-                  log.get(),
-                  one -> upTo.includes(one.number(), one.receivedAt()),
-                  later));
+      replayed = Optional.of(Replay.onto(place.snapshot(), log.get(), path.wanted(), later));
       Files.move(later, place.snapshot(), StandardCopyOption.REPLACE_EXISTING);
       BackupFailure.requireRoom(order.room(), backup.file(), Files.size(place.snapshot()));
     }
@@ -162,7 +154,7 @@ public record FetchBackupCommand(FetchOrder order) {
                   has,
                   replayed.flatMap(Replayed::stoppedBy).map(": "::concat).orElse("")));
     }
-    return replayed;
+    return replayed.map(path::explained);
   }
 
   private static int minor(String version) {

@@ -119,7 +119,7 @@ public record StoredLog(Bucket bucket, String timeline, AgeKeys keys) implements
     return !bucket.directories(timeline).isEmpty();
   }
 
-  private static Supplier<Optional<String>> missing(long first, long last) {
+  static Supplier<Optional<String>> missing(long first, long last) {
     return () ->
         Optional.of("the revisions %d to %d are missing in the log".formatted(first, last));
   }

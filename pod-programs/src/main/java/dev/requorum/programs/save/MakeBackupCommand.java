@@ -16,11 +16,13 @@ import dev.requorum.ports.task.BackupReport.Work;
 import dev.requorum.ports.task.StoreOrder;
 import dev.requorum.ports.task.StoreResult;
 import dev.requorum.ports.task.TaskPaths;
+import dev.requorum.ports.task.TimelineStart;
 import dev.requorum.programs.bucket.Bucket;
 import dev.requorum.programs.bucket.Catalog;
 import dev.requorum.programs.compare.Proof;
 import dev.requorum.programs.compare.Voters;
 import dev.requorum.programs.log.StoredLog;
+import dev.requorum.programs.log.StoredStarts;
 import dev.requorum.programs.packing.AgeKeys;
 import dev.requorum.programs.packing.SnapshotFile;
 import dev.requorum.programs.pod.BackupFailure;
@@ -34,6 +36,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -100,20 +103,28 @@ public record MakeBackupCommand(StoreOrder order) {
         if (proof.mayBeWrong()) {
           notDeleted = "the new backup may have wrong data";
         } else if (voters.haveLeader()) {
-          catalog.prune(name, order.retention());
-          order
-              .timeline()
-              .flatMap(any -> Retention.logNeededFrom(bucket.list(directory)))
-              .ifPresent(
-                  from ->
-                      StoredLog.deleteBefore(
-                          from, bucket, SegmentName.timelines(order.cluster(), order.uid())));
+          prune(bucket, name);
         }
       } catch (BackupFailure | PortFailure e) {
         notDeleted = String.valueOf(e.getMessage()); // the new backup still counts
       }
       return new StoreResult(backup, notDeleted, proof.mayBeWrong());
     }
+  }
+
+  private void prune(Bucket bucket, BackupName stored) {
+    String timelines = SegmentName.timelines(order.cluster(), order.uid());
+    StoredStarts files = new StoredStarts(bucket);
+    List<TimelineStart> starts = order.timeline().isPresent() ? files.in(timelines) : List.of();
+    new Catalog(bucket).prune(stored, order.retention(), starts);
+    order
+        .timeline()
+        .flatMap(any -> Retention.logNeededFrom(bucket.list(stored.directory())))
+        .ifPresent(
+            from -> {
+              StoredLog.deleteBefore(from, bucket, timelines);
+              starts.stream().filter(one -> one.at().isBefore(from)).forEach(files::delete);
+            });
   }
 
   /** Waits until the etcd beside this container serves the restored snapshot. */

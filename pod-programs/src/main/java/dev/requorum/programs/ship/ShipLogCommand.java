@@ -6,19 +6,21 @@ import dev.requorum.ports.task.LogReport;
 import dev.requorum.ports.task.ShipOrder;
 import dev.requorum.ports.task.TaskCommands;
 import dev.requorum.ports.task.TaskPaths;
+import dev.requorum.ports.task.TimelineStart;
 import dev.requorum.programs.pod.BackupFailure;
 import dev.requorum.programs.pod.PodFiles;
 import dev.requorum.programs.pod.ReportServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 
 /**
  * {@code ship-log}: runs a {@link LogShipper}, and tells everybody who asks how far it is. That has
  * no keys and no values.
  */
-public record ShipLogCommand(ShipOrder order) {
+public record ShipLogCommand(ShipOrder order, List<TimelineStart> starts) {
   /**
    * @throws BackupFailure when the log has ended
    */
@@ -35,11 +37,15 @@ public record ShipLogCommand(ShipOrder order) {
                 }));
     try (EtcdChannels channels = place.channels()) {
       LogShipper shipper = new LogShipper(order, channels, LogShipper.Patience.USUAL);
+      StartShipper first = new StartShipper(order, channels);
       var server =
           new ReportServer(
               new InetSocketAddress(TaskPaths.LOG_PORT),
-              () -> new LogReport(Instant.now(), shipper.progress()));
+              () -> new LogReport(Instant.now(), first.progress().orElseGet(shipper::progress)));
       try (server) {
+        for (TimelineStart start : starts) {
+          first.store(start);
+        }
         throw new BackupFailure(TaskCommands.LOG_ENDED, shipper.run());
       }
     } catch (InterruptedException e) {

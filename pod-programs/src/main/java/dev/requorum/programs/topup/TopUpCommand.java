@@ -74,7 +74,9 @@ public record TopUpCommand(TopUpOrder order, Duration patience) {
       return nothing(Optional.of("log and member differ in revision " + committed));
     }
     if (common.differsAt().isEmpty() && common.lastOfLog() <= common.lastOfDatabase()) {
-      return nothing(log.stoppedBy());
+      return common.lastOfLog() == common.lastOfDatabase() && log.stoppedBy().isEmpty()
+          ? new Replayed(common.lastOfLog(), Optional.empty(), Optional.empty())
+          : nothing(log.stoppedBy());
     }
     Replayed added =
         Replay.onto(

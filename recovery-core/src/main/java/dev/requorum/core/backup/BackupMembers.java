@@ -5,6 +5,7 @@ import dev.requorum.core.quorum.Verdict;
 import dev.requorum.core.quorum.Voter;
 import dev.requorum.core.release.EtcdRelease;
 import dev.requorum.ports.etcd.MemberStatus;
+import dev.requorum.ports.record.Phase;
 import java.net.URI;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -28,7 +29,7 @@ record BackupMembers(List<String> voters, Map<String, URI> sources, long databas
           .thenComparing(MemberStatus::leadsItself)
           .thenComparing(MemberStatus.FRESHNESS.reversed());
 
-  /** Empty if the cluster has no quorum, or an incident is open. */
+  /** Empty if the cluster has no quorum, or its rebuild is not over. */
   static Optional<BackupMembers> of(Turn turn) {
     List<String> running =
         turn.assessment().up().stream()
@@ -36,7 +37,7 @@ record BackupMembers(List<String> voters, Map<String, URI> sources, long databas
             .map(Voter::name)
             .toList();
     if (turn.assessment().verdict() != Verdict.QUORATE
-        || turn.record().ongoing().isPresent()
+        || turn.record().ongoing().filter(one -> one.phase() != Phase.SCALING_OUT).isPresent()
         || running.isEmpty()) {
       return Optional.empty();
     }

@@ -41,7 +41,8 @@ import java.util.function.Predicate;
  * record has its result and its requests have theirs, so another operator can continue at any
  * moment.
  *
- * <p>No backup begins without a quorum or during an incident, and nothing here deletes one.
+ * <p>No backup begins without a quorum, or in an incident before the survivor serves, and nothing
+ * here deletes one.
  */
 public final class Backups {
 
@@ -98,15 +99,13 @@ public final class Backups {
     }
   }
 
-  /**
-   * Until there is a new backup, a loss of all disks would bring back what a human has discarded.
-   */
+  /** Until there is a new backup, the newest one in the bucket has what a human has discarded. */
   private boolean wentBack() {
     long newest = record.newest().map(one -> one.backup().revision()).orElse(0L);
     return record.failures() == 0
         && seen.cluster()
             .flatMap(turn -> turn.record().incident())
-            .filter(incident -> incident.request().isPresent())
+            .filter(incident -> incident.request().isPresent() && !incident.ongoing())
             .flatMap(Incident::dataLoss)
             .filter(loss -> newest < loss.retainedRevision() + loss.revisionBump())
             .isPresent();

@@ -13,6 +13,7 @@ import dev.requorum.ports.backup.LogRecord.Chain;
 import dev.requorum.ports.backup.StoredBackup;
 import dev.requorum.ports.record.Backup;
 import dev.requorum.ports.record.Incident;
+import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.Strategy;
 import java.net.URI;
 import java.time.Duration;
@@ -29,9 +30,10 @@ import java.util.OptionalLong;
 /**
  * Decides the next step of a cluster's continuous log.
  *
- * <p>A log begins with a backup that is taken for it. It ends with a rebuild, with another place
- * for backups, or if its pod finds a gap, and then begins again. Any number of pods may store it
- * one after the other or at once: each starts at the last revision that is on record.
+ * <p>A log begins with a backup that is taken for it. It ends with another place for backups, or if
+ * its pod finds a gap, and then begins again. After a rebuild it goes on at once, in another
+ * timeline ({@link ChainStart}). Any number of pods may store it one after the other or at once:
+ * each starts at the last revision that is on record.
  */
 public final class ContinuousLog {
   /** How often the pod is asked, and so how far the record may be behind while all is well. */
@@ -46,12 +48,15 @@ public final class ContinuousLog {
   /** A backup that the log needs waits so long after one has failed. */
   private static final Duration AFTER_FAILURE = Duration.ofMinutes(5);
 
+  private static final String WAITING = "waiting for a backup to begin with";
+
   private final LogObservation seen;
   private Optional<Chain> chain;
   private Optional<Instant> snapshotDueAfter;
   private OptionalLong revisionOfUsers;
   private Optional<String> trouble;
   private Optional<LogRecord.Proven> proven;
+  private boolean rebuilt;
 
   private ContinuousLog(LogObservation seen, LogRecord stored) {
     this.seen = seen;
@@ -71,25 +76,9 @@ public final class ContinuousLog {
     return new ContinuousLog(seen, stored.orElseGet(LogRecord::empty)).decide();
   }
 
-  /**
-   * The backups for a rebuild, the newest first. Each that the log continues counts as one of the
-   * end of the log.
-   */
+  /** {@link RestorableBackups#of} for a cluster that never went back. */
   public static List<Backup> forRebuild(BackupRecord backups, Optional<LogRecord> log) {
-    return backups.backups().stream()
-        .map(
-            one ->
-                log.flatMap(LogRecord::chain)
-                    .filter(
-                        chain ->
-                            continues(chain, one)
-                                && one.backup().revision() <= chain.revision()
-                                && one.backup().takenAt().isBefore(chain.completeAt()))
-                    .map(
-                        chain ->
-                            new Backup(one.backup().name(), chain.completeAt(), chain.revision()))
-                    .orElse(one.backup()))
-        .toList();
+    return RestorableBackups.of(backups, log, RecoveryRecord.empty());
   }
 
   static boolean continues(Chain chain, StoredBackup backup) {
@@ -107,6 +96,7 @@ public final class ContinuousLog {
     Optional<String> timeline = seen.cluster().map(seen.goal()::timeline);
     Optional<String> location = seen.goal().place().value().map(BackupPlace::location);
     if (timeline.isPresent() && location.isPresent()) {
+      followRebuild(timeline.get());
       review(timeline.get(), location.get());
     }
     Optional<LogOrder> start =
@@ -149,13 +139,13 @@ public final class ContinuousLog {
         progress
             .completeAt()
             .map(at -> at.truncatedTo(ChronoUnit.SECONDS))
-            .filter(before.completeAt()::isBefore)
+            .filter(at -> at.isAfter(before.completeAt()) && !lacksBackup())
             .orElse(before.completeAt());
-    boolean calm = seen.cluster().flatMap(turn -> turn.record().ongoing()).isEmpty();
+
     // A plan for a rebuild names the end of the log, so a second of another clock must not change
     // it.
     boolean isNews =
-        calm
+        isCalm()
             ? !completeAt.isBefore(before.completeAt().plus(LOOK_EVERY.dividedBy(2)))
             : progress.revision() > before.revision()
                 || completeAt.isAfter(before.completeAt().plusSeconds(2));
@@ -169,7 +159,8 @@ public final class ContinuousLog {
                   before.after(),
                   Math.max(before.revision(), progress.revision()),
                   completeAt,
-                  false));
+                  false,
+                  before.additions()));
     }
     if (progress.revisionOfUsers().isPresent()) {
       if (revisionOfUsers.isPresent() && !revisionOfUsers.equals(progress.revisionOfUsers())) {
@@ -192,6 +183,43 @@ public final class ContinuousLog {
     return Collections.max(List.of(of.since(), Collections.min(List.of(kept, newest))));
   }
 
+  private void followRebuild(String timeline) {
+    RecoveryRecord recovery = seen.cluster().orElseThrow().record();
+    BackupPlace place = seen.goal().place().value().orElseThrow();
+    Optional<Chain> next =
+        chain
+            .filter(former -> !former.timeline().equals(timeline))
+            .flatMap(
+                former -> new ChainStart(former, seen.backups(), recovery, place).in(timeline));
+    if (next.isPresent()) {
+      begin(next.get());
+      snapshotDueAfter = next.map(Chain::since);
+      rebuilt = true;
+    }
+  }
+
+  private void begin(Chain next) {
+    chain = Optional.of(next);
+    revisionOfUsers = OptionalLong.empty();
+    proven = Optional.empty();
+    trouble = Optional.empty();
+  }
+
+  /**
+   * Whether the log runs after a rebuild, but nothing is stored onto which it could be replayed.
+   */
+  private boolean lacksBackup() {
+    return running()
+        .filter(one -> one.start().filter(start -> !start.linked()).isPresent())
+        .filter(
+            one -> seen.backups().backups().stream().noneMatch(backup -> continues(one, backup)))
+        .isPresent();
+  }
+
+  private boolean isCalm() {
+    return seen.cluster().flatMap(turn -> turn.record().ongoing()).isEmpty();
+  }
+
   private void review(String timeline, String location) {
     running()
         .filter(one -> !one.timeline().equals(timeline))
@@ -201,7 +229,7 @@ public final class ContinuousLog {
         .ifPresent(any -> end("backups have another destination"));
     if (running().isEmpty() && snapshotDueAfter.isEmpty()) {
       snapshotDueAfter = Optional.of(seen.at());
-      trouble = Optional.of("waiting for a backup to begin with");
+      trouble = Optional.of(WAITING);
     }
     Optional<Backup> awaited =
         seen.backups()
@@ -210,24 +238,24 @@ public final class ContinuousLog {
             .map(StoredBackup::backup)
             .filter(
                 one -> snapshotDueAfter.filter(due -> !one.takenAt().isBefore(due)).isPresent());
-    if (awaited.isPresent() && running().isPresent()) {
+    if (lacksBackup()) {
+      trouble = trouble.or(() -> Optional.of(WAITING));
+    } else if (awaited.isPresent() && running().isPresent()) {
+      chain = chain.map(one -> ChainStart.withBackup(one, awaited.get()));
       snapshotDueAfter = Optional.empty();
+      trouble = trouble.filter(why -> !why.equals(WAITING));
     } else if (awaited.isPresent() && seen.pod().isEmpty()) {
       Backup first = awaited.get();
-      chain =
-          Optional.of(
-              new Chain(
-                  timeline,
-                  location,
-                  first.takenAt(),
-                  first.revision(),
-                  first.revision(),
-                  first.takenAt(),
-                  false));
+      begin(
+          new Chain(
+              timeline,
+              location,
+              first.takenAt(),
+              first.revision(),
+              first.revision(),
+              first.takenAt(),
+              false));
       snapshotDueAfter = Optional.empty();
-      revisionOfUsers = OptionalLong.empty();
-      proven = Optional.empty();
-      trouble = Optional.empty();
     }
   }
 
@@ -242,15 +270,21 @@ public final class ContinuousLog {
                     one.after(),
                     one.revision(),
                     one.completeAt(),
-                    true));
+                    true,
+                    one.additions()));
     snapshotDueAfter = Optional.of(seen.at());
     trouble = Optional.of("it begins again with a backup, because " + why);
   }
 
+  /** A linked log lets the members join first. After a rebuild, earlier failures cause no pause. */
   private BackupRecord backups() {
     BackupRecord backups = seen.backups();
-    Instant latest = seen.at().plus(backups.failures() == 0 ? Duration.ZERO : AFTER_FAILURE);
-    return snapshotDueAfter.isPresent() && !backups.isDue(latest) ? backups.dueAt(latest) : backups;
+    Instant latest =
+        seen.at().plus(backups.failures() == 0 || rebuilt ? Duration.ZERO : AFTER_FAILURE);
+    boolean canWait = !isCalm() && trouble.isEmpty() && running().flatMap(Chain::start).isPresent();
+    return snapshotDueAfter.isPresent() && !canWait && !backups.isDue(latest)
+        ? backups.dueAt(latest)
+        : backups;
   }
 
   /** Also during an incident: a cluster that grows back takes writes. */
@@ -274,12 +308,13 @@ public final class ContinuousLog {
                                 .map(
                                     id ->
                                         new LogOrder(
-                                            seen.at(),
-                                            of.timeline(),
-                                            id,
-                                            of.revision(),
-                                            seen.every().orElseThrow(),
-                                            members(turn)))));
+                                                seen.at(),
+                                                of.timeline(),
+                                                id,
+                                                of.revision(),
+                                                seen.every().orElseThrow(),
+                                                members(turn))
+                                            .withStart(ChainStart.toStore(of)))));
   }
 
   /** The leader first, which has each revision soonest. */

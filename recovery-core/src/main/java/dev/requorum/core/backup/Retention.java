@@ -1,6 +1,7 @@
 package dev.requorum.core.backup;
 
 import dev.requorum.ports.task.SnapshotFormat;
+import dev.requorum.ports.task.TimelineStart;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -10,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Decides which files a pod deletes after it has stored a backup. All backups of the last day stay,
@@ -31,6 +33,15 @@ public record Retention(Duration period) {
    * @param stored the backup that the pod has just stored
    */
   public List<String> expired(Collection<String> files, BackupName stored) {
+    return expired(files, stored, List.of());
+  }
+
+  /**
+   * The same for a cluster with a log. The backup that a timeline is linked to, and its first own
+   * one, stay for the whole period.
+   */
+  public List<String> expired(
+      Collection<String> files, BackupName stored, List<TimelineStart> starts) {
     Set<String> present = Set.copyOf(files);
     Instant now = stored.takenAt();
     List<BackupName> names =
@@ -48,6 +59,10 @@ public record Retention(Duration period) {
                 one -> SnapshotFormat.all().stream().map(one::snapshot).anyMatch(present::contains))
             .toList();
     Set<BackupName> kept = kept(whole, now);
+    starts.stream()
+        .flatMap(start -> neededBy(start, whole))
+        .filter(one -> one.takenAt().plus(period).isAfter(now))
+        .forEach(kept::add);
     return names.stream()
         .filter(one -> one.takenAt().isBefore(now) && !kept.contains(one))
         .flatMap(one -> one.possibleFiles().stream())
@@ -67,6 +82,15 @@ public record Retention(Duration period) {
         .map(BackupName::takenAt)
         .min(Comparator.naturalOrder())
         .map(oldest -> oldest.minus(Duration.ofHours(1)));
+  }
+
+  private static Stream<BackupName> neededBy(TimelineStart start, List<BackupName> backups) {
+    return Stream.concat(
+        start.link().flatMap(link -> BackupName.of(link.backup())).stream(),
+        backups.stream()
+            .filter(one -> !one.takenAt().isBefore(start.at()))
+            .max(BackupName.NEWEST_FIRST)
+            .stream());
   }
 
   Set<BackupName> kept(List<BackupName> newestFirst, Instant now) {

@@ -134,7 +134,7 @@ public final class Restores {
             : found
                 .replayed()
                 .flatMap(Replayed::stoppedBy)
-                .or(() -> logIsBehind() ? Optional.of("the log is behind") : Optional.empty());
+                .or(() -> logIsBehind() ? Optional.of("the log is behind") : endOfLog());
     return new RestorePoint(
         seen.request(),
         data,
@@ -142,6 +142,16 @@ public final class Restores {
         check.node(),
         check.uid(),
         at);
+  }
+
+  /** Empty unless the log has ended before the time that is asked for. */
+  private Optional<String> endOfLog() {
+    return seen.log()
+        .flatMap(LogRecord::chain)
+        .filter(LogRecord.Chain::ended)
+        .map(LogRecord.Chain::completeAt)
+        .filter(end -> seen.moment().at().filter(end::isBefore).isPresent())
+        .map(end -> "the log ended after " + end);
   }
 
   private RestoreAnswer offer(RestorePoint point) {

@@ -1,5 +1,7 @@
 package dev.requorum.ports.backup;
 
+import dev.requorum.ports.Additions;
+import dev.requorum.ports.record.Backup;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -33,14 +35,24 @@ public record LogRecord(
   public record Proven(Instant at, long revision) {}
 
   /**
-   * A backup, and all revisions after it.
+   * How a chain began with a rebuild.
+   *
+   * @param at as in {@link dev.requorum.ports.task.TimelineStart}
+   * @param former the newest data that can be restored without this chain
+   * @param linked whether the rebuild made exactly that data, so that the chain continues it
+   */
+  public record Start(Instant at, Optional<Backup> former, boolean linked) {}
+
+  /**
+   * A backup or the data of a rebuild, and all revisions after it.
    *
    * @param location of the place with both
    * @param since from this time on, one can go back to any moment
-   * @param after the revision of that backup, or of a later one that found the log broken
+   * @param after the revision of that data, or of a later backup that found the log broken
    * @param revision the last one that is proven to be stored
    * @param completeAt all writes that were acknowledged before this time are stored
    * @param ended whether no more revisions follow
+   * @param additions holds {@link #start}
    */
   public record Chain(
       String timeline,
@@ -49,7 +61,38 @@ public record LogRecord(
       long after,
       long revision,
       Instant completeAt,
-      boolean ended) {
+      boolean ended,
+      Additions additions) {
+    private static final Additions.Key<Start> START = new Additions.Key<>("start", Start.class);
+
+    /** Creates a chain without additions. */
+    public Chain(
+        String timeline,
+        String location,
+        Instant since,
+        long after,
+        long revision,
+        Instant completeAt,
+        boolean ended) {
+      this(timeline, location, since, after, revision, completeAt, ended, Additions.none());
+    }
+
+    /** Empty if it began with a backup. */
+    public Optional<Start> start() {
+      return additions.get(START);
+    }
+
+    public Chain withStart(Optional<Start> start) {
+      return new Chain(
+          timeline,
+          location,
+          since,
+          after,
+          revision,
+          completeAt,
+          ended,
+          additions.with(START, start));
+    }
 
     /** The end of the timeline of a data directory; empty stands for the first one. */
     public static String nameOf(Optional<String> directory) {

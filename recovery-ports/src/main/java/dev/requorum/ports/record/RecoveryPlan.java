@@ -149,9 +149,9 @@ public record RecoveryPlan(
     return backup
         .map(
             one ->
-                (request.isPresent() ? "revision " + one.revision() : "the backup")
-                    + " of "
-                    + one.takenAt())
+                request.isPresent()
+                    ? "revision %d of %s".formatted(one.revision(), one.takenAt())
+                    : one.inWords())
         .orElseGet(survivor::name);
   }
 

@@ -7,7 +7,8 @@ import java.util.OptionalLong;
 /**
  * How far a log was replayed onto a backup, or onto the survivor's data.
  *
- * @param revision the last one of the result; 0 if the survivor's data was left as it is
+ * @param revision the last one of the result; 0 if the survivor's data was left as it is, and the
+ *     log does not end with it
  * @param receivedAt when the log got that revision; empty if it added none
  * @param stoppedBy why later revisions could not be replayed; empty if nothing was in the way
  * @param replacedFrom the first revision in which the survivor differed from the log. That end of

@@ -66,7 +66,7 @@ public final class LossAccount {
         replayed
             .map(Replayed::revision)
             .orElse(Math.min(has, data.isExact() || drained ? data.revision() : notWrittenSince));
-    boolean exact = (data.isExact() && !drained) || isToppedUp(record);
+    boolean exact = (data.isExact() && !drained) || replayed.isPresent();
     long atMost = exact ? proven : has;
     long atLeast = Math.max(data.revision() - atMost, Revisions.lostAtLeast(record, plan, atMost));
     Optional<Kept> kept = tried.flatMap(RestoreTry::kept);
@@ -128,13 +128,22 @@ public final class LossAccount {
             proven,
             atMost > proven
                 ? ", perhaps up to " + atMost
-                : tried.flatMap(RestoreTry::replayed).map(log -> end("its", log)).orElse(""));
+                : tried
+                    .flatMap(RestoreTry::replayed)
+                    .filter(any -> plan.backup().isPresent())
+                    .map(log -> end("its", log))
+                    .orElse(""));
   }
 
   private static boolean isToppedUp(RecoveryRecord record) {
     Incident incident = record.incident().orElseThrow();
     return switch (Origin.of(incident.plan().orElseThrow())) {
-      case OWN_DISK -> incident.restore().flatMap(RestoreTry::replayed).isPresent();
+      case OWN_DISK ->
+          incident
+              .restore()
+              .flatMap(RestoreTry::replayed)
+              .flatMap(Replayed::receivedAt)
+              .isPresent();
       case LAST_BACKUP, REQUEST -> false;
     };
   }

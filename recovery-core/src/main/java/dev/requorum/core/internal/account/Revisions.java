@@ -115,9 +115,20 @@ public final class Revisions {
     return once * (1 + SameLoss.earlierIncidents(record).count());
   }
 
-  /** The same for a backup, which the members were ahead of. */
+  /** The revision with which a restore of this one begins. An empty database counts as 0. */
+  public static long raised(long revision, RecoveryPlan plan) {
+    return plan.revisionBump() + (revision > 1 ? revision : 0);
+  }
+
+  /**
+   * The same for a backup, which the members were ahead of. If its log leads through a rebuild, a
+   * gap may stop the replay before the bump of that one.
+   */
   public static long revisionBump(Backup backup, RecoveryRecord record, long once) {
-    return revisionBump(record, once) + lead(record, backup);
+    Backup file = backup.withoutLog();
+    boolean throughRebuild = raisedSince(file.revision(), record) > 0;
+    long uncertain = throughRebuild ? backup.revision() - file.revision() : 0;
+    return revisionBump(record, once) + lead(record, backup) + uncertain;
   }
 
   /** How far the highest revision that was seen is above that of the backup. */

@@ -57,8 +57,13 @@ record Clearance(RecoveryPlan plan, Situation now) {
     if (backup.takenAt().isAfter(loss)) {
       return Plan.blocked(
           Reason.MEMBER_UNREACHABLE,
-          "A backup was taken at %s, after the loss began, so a member may be alive, and a rebuild could split the cluster. If none is, %s"
-              .formatted(backup.takenAt().truncatedTo(ChronoUnit.SECONDS), howToApprove()));
+          "%s at %s, after the loss began, so a member may be alive, and a rebuild could split the cluster. If none is, %s"
+              .formatted(
+                  backup.withoutLog().takenAt().isBefore(backup.takenAt())
+                      ? "The log saw a quorum"
+                      : "A backup was taken",
+                  backup.takenAt().truncatedTo(ChronoUnit.SECONDS),
+                  howToApprove()));
     }
     Optional<String> volume = LastBackup.doubtfulVolume(now);
     if (volume.isPresent()) {

@@ -142,7 +142,7 @@ public final class LastBackup {
             : newest(now);
     return obstacle.isPresent() || best.equals(plan.backup())
         ? obstacle
-        : fresher("By now there is a newer backup, of " + newest(now).orElseThrow().takenAt());
+        : fresher("By now there is newer data: " + newest(now).orElseThrow().inWords());
   }
 
   /**

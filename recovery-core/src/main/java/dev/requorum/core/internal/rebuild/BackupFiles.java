@@ -83,7 +83,8 @@ record BackupFiles(RebuildContext context) {
     String state =
         "The backup of %s is %s"
             .formatted(
-                backup.takenAt(), pod.cause() == Cause.BACKUP_DAMAGED ? "damaged" : "missing");
+                backup.withoutLog().takenAt(),
+                pod.cause() == Cause.BACKUP_DAMAGED ? "damaged" : "missing");
     return LastBackup.isUsable(noted.now)
         ? new AbandonedSurvivor(noted)
             .abandon(

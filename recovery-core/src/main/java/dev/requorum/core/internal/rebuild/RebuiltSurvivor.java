@@ -5,6 +5,7 @@ import dev.requorum.core.Observation;
 import dev.requorum.core.internal.MemberVolume;
 import dev.requorum.core.internal.Recipient;
 import dev.requorum.core.internal.account.LossAccount;
+import dev.requorum.core.internal.account.Revisions;
 import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.internal.quorum.QuorumAssessor;
@@ -61,7 +62,7 @@ record RebuiltSurvivor(RebuildContext context) {
             .flatMap(RestoreTry::replayed)
             .map(Replayed::revision)
             .orElse(context.data.revision());
-    long bumped = context.plan.revisionBump() + (restored > 1 ? restored : 0);
+    long bumped = Revisions.raised(restored, context.plan);
     return switch (context.plan.strategy()) {
       case FORCE_NEW_CLUSTER -> context.data.survivor().orElseThrow();
       case RESTORE ->

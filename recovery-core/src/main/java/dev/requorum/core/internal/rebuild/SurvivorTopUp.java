@@ -117,7 +117,10 @@ record SurvivorTopUp(RebuildContext context) {
           : tried;
     }
     if (replayed.receivedAt().isEmpty()) {
-      return replayed.stoppedBy().map(why -> leavingOut(tried, why)).orElse(tried);
+      return replayed
+          .stoppedBy()
+          .map(why -> leavingOut(tried, why))
+          .orElseGet(() -> tried.replaying(pod.replayed().filter(same -> same.revision() > 0)));
     }
     RestoreTry later = tried.replaying(pod.replayed());
     return replayed.replacedFrom().isPresent()

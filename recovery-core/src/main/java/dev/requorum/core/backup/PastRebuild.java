@@ -1,0 +1,76 @@
+package dev.requorum.core.backup;
+
+import dev.requorum.core.internal.PlannedData;
+import dev.requorum.core.internal.account.Revisions;
+import dev.requorum.ports.record.Backup;
+import dev.requorum.ports.record.Incident;
+import dev.requorum.ports.record.RecoveryPlan;
+import dev.requorum.ports.record.RecoveryRecord;
+import dev.requorum.ports.record.Replayed;
+import dev.requorum.ports.record.RestoreTry;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** A rebuild whose data has taken the place of the former data. */
+record PastRebuild(Incident incident, RecoveryPlan plan) {
+  /** Those on record, the newest first. */
+  static List<PastRebuild> in(RecoveryRecord record) {
+    List<PastRebuild> all = new ArrayList<>();
+    record
+        .incidents()
+        .filter(one -> one.noReturnAt().isPresent() && one.restore().isPresent())
+        .filter(one -> one.dataLoss().isPresent() || wentBackUnseen(one, record))
+        .forEach(one -> all.add(0, new PastRebuild(one, one.plan().orElseThrow())));
+    return all;
+  }
+
+  /**
+   * A requested restore that lost all disks before the operator saw it serve still counts, unless a
+   * former disk came back.
+   */
+  private static boolean wentBackUnseen(Incident restore, RecoveryRecord record) {
+    return restore.request().isPresent()
+        && !restore.calledOff()
+        && record
+            .incidents()
+            .filter(one -> one.detectedAt().equals(restore.detectedAt()))
+            .anyMatch(
+                one ->
+                    one.dataLoss().isPresent()
+                        ? one.plan().flatMap(RecoveryPlan::backup).isPresent()
+                        : record.ongoing().equals(Optional.of(one)));
+  }
+
+  /** In whole seconds, as the times of backups are. */
+  Instant at() {
+    return incident.noReturnAt().orElseThrow().truncatedTo(ChronoUnit.SECONDS);
+  }
+
+  RestoreTry tried() {
+    return incident.restore().orElseThrow();
+  }
+
+  /** The last revision that it is proven to have kept. */
+  long revision() {
+    return tried().replayed().map(Replayed::revision).orElseGet(new PlannedData(plan)::revision);
+  }
+
+  /** The revision with which the cluster began, if it has kept no more than that. */
+  long raisedTo() {
+    return Revisions.raised(revision(), plan);
+  }
+
+  /** Its data, if that came from the bucket. What a human has discarded does not make it old. */
+  Optional<Backup> restored() {
+    return plan.backup()
+        .map(
+            one ->
+                new Backup(
+                    one.name(),
+                    plan.request().isPresent() ? incident.detectedAt() : one.takenAt(),
+                    revision()));
+  }
+}
