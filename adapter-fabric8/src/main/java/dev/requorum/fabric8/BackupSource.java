@@ -2,8 +2,8 @@ package dev.requorum.fabric8;
 
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.PortFailure;
+import dev.requorum.ports.backup.LogBase;
 import dev.requorum.ports.backup.LogRecord;
-import dev.requorum.ports.backup.StoredBackup;
 import dev.requorum.ports.kubernetes.RestoreView;
 import dev.requorum.ports.record.Backup;
 import dev.requorum.ports.task.TaskPaths;
@@ -79,12 +79,11 @@ public interface BackupSource {
   }
 
   /**
-   * The backups onto which {@link #fetching} replays a log, by their names. Each names its
-   * timeline.
+   * The backups onto which {@link #fetching} replays a log, by their names.
    *
    * @throws dev.requorum.ports.PortFailure if that is not known
    */
-  default Map<String, StoredBackup> basesOfLogs(ClusterRef cluster) {
+  default Map<String, LogBase> basesOfLogs(ClusterRef cluster) {
     return Map.of();
   }
 

@@ -15,8 +15,8 @@ import dev.requorum.fabric8.task.TaskResult;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Fact;
 import dev.requorum.ports.Outcome;
+import dev.requorum.ports.backup.LogBase;
 import dev.requorum.ports.backup.LogRecord;
-import dev.requorum.ports.backup.StoredBackup;
 import dev.requorum.ports.kubernetes.Remains;
 import dev.requorum.ports.kubernetes.Restoration;
 import dev.requorum.ports.kubernetes.RestoreOrder;
@@ -127,7 +127,7 @@ public final class Fabric8Restoration implements Restoration {
     var all = api.call("list PersistentVolumes", () -> api.client().persistentVolumes().list());
     Map<String, String> copies = backups.copies(cluster);
     Set<String> doubtful = backups.doubtful(cluster);
-    Map<String, StoredBackup> bases = backups.basesOfLogs(cluster);
+    Map<String, LogBase> bases = backups.basesOfLogs(cluster);
     Optional<Remains> earlier = Optional.empty();
     for (Backup backup : Lists.reverse(newestFirst)) {
       Remains left = Volumes.remaining(backup, cluster, all.getItems());

@@ -8,6 +8,7 @@ import dev.requorum.ports.Additions;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.backup.BackupRecord;
+import dev.requorum.ports.backup.LogBase;
 import dev.requorum.ports.backup.LogRecord;
 import dev.requorum.ports.backup.StoredBackup;
 import dev.requorum.ports.kubernetes.RestoreView;
@@ -127,8 +128,11 @@ public final class Fabric8BackupSource implements BackupSource {
   }
 
   @Override
-  public Map<String, StoredBackup> basesOfLogs(ClusterRef cluster) {
-    return clusters.apply(cluster).map(known -> known.record().basesOfLogs()).orElse(Map.of());
+  public Map<String, LogBase> basesOfLogs(ClusterRef cluster) {
+    return clusters
+        .apply(cluster)
+        .map(known -> known.record().basesOfLogs(known.log()))
+        .orElse(Map.of());
   }
 
   @Override

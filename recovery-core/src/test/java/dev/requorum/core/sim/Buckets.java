@@ -102,7 +102,8 @@ final class Buckets {
             store(backup, name.files(), snapshot, order.place()), "timeline", order.timeline());
     order.timeline().ifPresent(timeline -> timelines.put(backup.name(), timeline));
     Set<String> left = files(order.place());
-    for (String file : new Retention(order.retention()).expired(left, name)) {
+    for (String file :
+        new Retention(order.retention()).expired(left, name, world.logs.startsIn(order.place()))) {
       world.report.count("files of old backups deleted");
       world.forbid(OF_OTHERS.contains(file), "deleted %s, the backup of another cluster", file);
       left.remove(file);
@@ -152,13 +153,15 @@ final class Buckets {
     return damaged.contains(source.file()) ? Optional.of(Cause.BACKUP_DAMAGED) : Optional.empty();
   }
 
-  /**
-   * Replays the log that continues the backup or copy of this name; empty if it names no timeline.
-   */
+  /** Replays the log that continues the backup or copy of this name; empty if there is none. */
   Optional<Replayed> replay(String name, DataDir copy, long upTo) {
     BackupRecord.Source source = record.source(name);
-    return Optional.ofNullable(timelines.get(source.file()))
-        .map(timeline -> world.logs.replay(copy, source.place().orElse(current), timeline, upTo));
+    return world.logs.replay(
+        copy,
+        source.place().orElse(current),
+        source.file(),
+        Optional.ofNullable(timelines.get(source.file())),
+        upTo);
   }
 
   boolean namesTimeline(String name) {

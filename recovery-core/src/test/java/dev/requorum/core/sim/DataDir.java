@@ -100,6 +100,14 @@ final class DataDir {
     return copy;
   }
 
+  /** Drops its history, and goes on with this revision in another life, as after a restore. */
+  void raiseTo(long raised, Epoch life) {
+    BitSet kept = flushedWrites();
+    cutTo(0);
+    install(new Base(raised, members, kept));
+    epoch = life;
+  }
+
   private void install(Base from) {
     base = Optional.of(from);
     members = from.members();

@@ -148,7 +148,7 @@ final class Disks {
     pod.writes = copy.flushedWrites();
     long committed =
         pod.replayed
-            .filter(log -> log.receivedAt().isPresent())
+            .filter(log -> log.revision() > 0)
             .map(Replayed::revision)
             .orElse(order.drains() ? from.revision : from.flushedRevision);
     pod.claim.directories.put(
@@ -166,6 +166,7 @@ final class Disks {
     Epoch former = order.backup().isPresent() ? world.durability.newest : from.epoch;
     String incident = order.directory().replaceAll("-[0-9]+$", "");
     Epoch epoch = world.durability.rebuild(former, incident, order.survivor(), committed);
+    world.restores.made(epoch, order);
     epoch.raised = from.epoch.raised + cluster.revisionBump();
     long revision = (from.flushedRevision > 1 ? from.flushedRevision : 0) + cluster.revisionBump();
     world.durability.mustBeUnseen(epoch, revision);

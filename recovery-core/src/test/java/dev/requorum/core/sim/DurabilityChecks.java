@@ -88,6 +88,7 @@ final class DurabilityChecks {
     }
     if (!epoch.established) {
       epoch.origin.ifPresent(origin -> inherit(epoch, origin, winner.data));
+      world.restores.began(epoch, winner.data);
       epoch.established = true;
       newest = epoch.number > newest.number ? epoch : newest;
     }

@@ -3,13 +3,13 @@ package dev.requorum.core.sim;
 import static dev.requorum.ports.Outcome.done;
 import static dev.requorum.ports.Outcome.refused;
 
-import dev.requorum.core.backup.ContinuousLog;
+import dev.requorum.core.backup.RestorableBackups;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Fact;
 import dev.requorum.ports.Outcome;
 import dev.requorum.ports.PortRefusal;
+import dev.requorum.ports.backup.LogBase;
 import dev.requorum.ports.backup.LogRecord;
-import dev.requorum.ports.backup.StoredBackup;
 import dev.requorum.ports.kubernetes.InitialCluster;
 import dev.requorum.ports.kubernetes.OrdinalWindow;
 import dev.requorum.ports.kubernetes.PersistentVolumeView;
@@ -217,9 +217,10 @@ record KubePorts(World world, ControlPlane kube, OperatorProcess operator)
       used.add(volume.claimUid);
     }
     Optional<Remains> remains = Optional.empty();
-    List<Backup> backups = ContinuousLog.forRebuild(world.buckets.record, world.logs.record);
+    List<Backup> backups =
+        RestorableBackups.of(world.buckets.record, world.logs.record, world.record());
     Map<String, String> copies = world.buckets.record.copies(world.buckets.current);
-    Map<String, StoredBackup> bases = world.buckets.record.basesOfLogs();
+    Map<String, LogBase> bases = world.buckets.record.basesOfLogs(world.logs.chain());
     for (int i = backups.size() - 1; i >= 0; i--) {
       Optional<String> copy = Optional.ofNullable(copies.get(backups.get(i).name()));
       remains =

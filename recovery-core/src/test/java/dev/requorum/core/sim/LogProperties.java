@@ -6,10 +6,13 @@ import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.internal.incident.Incidents;
 import dev.requorum.core.sim.Event.Kind;
 import dev.requorum.ports.Reason;
+import dev.requorum.ports.backup.LogRecord;
 import dev.requorum.ports.record.DataLoss;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.Strategy;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -189,6 +192,108 @@ class LogProperties {
 
     assertThat(recovered(2).retainedRevision()).isEqualTo(latest);
     assertThat(Incidents.begunWithin(Duration.ofDays(1), world.record(), world.now())).hasSize(1);
+  }
+
+  @Property
+  @Tag("L02")
+  @Tag("S27")
+  @Label(
+      "The log goes on with the first write after a rebuild. Without a new backup, further losses of all volumes lose no stored write, wherever the operator dies")
+  void chain(
+      @ForAll @IntRange(min = -1, max = 2) int survivor,
+      @ForAll @Size(min = 1, max = 3) List<@IntRange(max = 3) Integer> writes,
+      @ForAll @IntRange(max = 40) int turn,
+      @ForAll Interruption.Point point) {
+    givenLastBackup();
+    loseAllBut(survivor);
+    IntStream.range(0, turn).forEach(any -> operator().step());
+    operator().interruption = Optional.of(new Interruption(point, true, Interruption.How.DIES, 1));
+    for (int link = 1; link <= writes.size(); link++) {
+      recovered(link);
+      long latest = logged(writes.get(link - 1));
+      loseAllBut(-1);
+
+      assertThat(recovered(link + 1).retainedRevision()).isEqualTo(latest);
+      assertThat(world.durability.newest.lostWrites).isZero();
+    }
+  }
+
+  @Property(tries = 1)
+  @Tag("L02")
+  @Label(
+      "If a gap stops a replay before an earlier rebuild, the cluster still begins above all revisions that clients have seen")
+  void gapBeforeLink() {
+    givenLastBackup();
+    long kept = revision();
+    Optional<LogRecord> first = world.logs.record;
+    loseAllBut(-1);
+    recovered(1);
+    long seen = logged(3);
+    world.logs.lose(first.flatMap(LogRecord::chain), 0);
+    loseAllBut(-1);
+
+    assertThat(recovered(2).retainedRevision()).isEqualTo(kept - 1);
+    assertThat(revision()).isGreaterThan(seen);
+  }
+
+  @Property
+  @Tag("L02")
+  @Label(
+      "If the survivor was ahead of the log, or was forced, a backup and the log begin before the other members have joined")
+  void ahead(@ForAll Strategy strategy) {
+    given(strategy, true);
+    happens(Kind.SILENCE_BUCKET);
+    world.write();
+    operator().step();
+    loseAllBut(2);
+    until(() -> world.record().incident().flatMap(Incident::dataLoss).isPresent());
+    happens(Kind.WAKE_BUCKET);
+    operator().step();
+    operator().step();
+
+    assertThat(world.record().ongoing()).isPresent();
+    assertThat(world.tries.find(World.CLUSTER)).isPresent();
+    assertThat(world.shippers.find(World.CLUSTER).orElseThrow().timeline())
+        .doesNotEndWith("/first/");
+    assertThat(world.logs.chain().flatMap(LogRecord.Chain::start).orElseThrow().linked()).isFalse();
+  }
+
+  @Property
+  @Tag("L02")
+  @Tag("S27")
+  @Label(
+      "A loss of all volumes after going back never brings the discarded writes back, even if nothing was stored since")
+  void afterGoingBack(
+      @ForAll @IntRange(max = 1) int revisions,
+      @ForAll @IntRange(max = 14) int turn,
+      @ForAll boolean stores) {
+    givenLastBackup();
+    world.restores.ask(0, revisions, world.now());
+    IntStream.range(0, 3).forEach(any -> happens(Kind.BACK_UP));
+    world.logs.silent = !stores;
+    world.restores.approve();
+    until(() -> world.durability.newest.number > 0);
+    BitSet kept = world.durability.newest.required;
+    IntStream.range(0, turn).forEach(any -> operator().step());
+    loseAllBut(-1);
+    until(() -> world.durability.newest.number > 1 && world.isWhole());
+
+    assertThat(world.leaders().get(0).data.writes).isEqualTo(kept);
+  }
+
+  /** The log has three writes after it. */
+  private void givenLastBackup() {
+    given(Strategy.RESTORE, true);
+    world.backsUp = false;
+    logged(3);
+  }
+
+  /** Returns the last revision. */
+  private long logged(int writes) {
+    IntStream.range(0, writes).forEach(any -> assertThat(world.write()).isTrue());
+    Instant written = world.now();
+    until(() -> world.logs.chain().orElseThrow().completeAt().isAfter(written));
+    return revision();
   }
 
   /** Returns the last revision of the log. */

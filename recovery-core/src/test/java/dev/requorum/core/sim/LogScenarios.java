@@ -22,11 +22,35 @@ record LogScenarios(StoryBuilder story) {
     for (int losses = story.setup().size() > 2 ? story.below(3) : 0; losses > 0; losses--) {
       leaveBehind();
     }
+    if (story.onceIn(3)) {
+      chain();
+    }
     for (Event event : later) {
       if (story.onceIn(50)) {
         trouble();
       }
       story.events().add(event);
+    }
+  }
+
+  /** Rebuilds follow each other, often before the next backup is stored. */
+  private void chain() {
+    for (int links = 2 + story.below(3); links > 0; links--) {
+      story.each(Kind.WRITE, Collections.nCopies(story.below(3), 0));
+      story.turns(story.below(4), 0);
+      if (story.onceIn(4)) {
+        trouble();
+      }
+      if (story.onceIn(3)) {
+        story.turns(story.below(20), 0);
+        story.event(Kind.ASK_RESTORE, story.below(3), story.below(4));
+        story.event(Kind.APPROVE_RESTORE);
+      } else {
+        story.each(Kind.LOSE_VOLUME, story.everybody());
+      }
+      story.event(Kind.UNTIL, 0, Step.ADOPT.ordinal(), 60);
+      story.event(Kind.UNTIL, 0, Step.values().length, 30);
+      story.turns(story.below(6), 0);
     }
   }
 

@@ -10,6 +10,7 @@ import dev.requorum.ports.backup.LogPod;
 import dev.requorum.ports.backup.LogPod.State;
 import dev.requorum.ports.backup.LogPods;
 import dev.requorum.ports.backup.LogProgress;
+import dev.requorum.ports.task.TimelineStart;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +31,7 @@ final class LogShippers implements LogPods {
     Optional<StoredLogs.Revision> last = Optional.empty();
     Optional<Instant> confirmedAt = Optional.empty();
     Optional<Instant> completeAt = Optional.empty();
+    Optional<TimelineStart> start;
     long stored;
     boolean runs;
     State actual = State.UNDER_WAY;
@@ -45,6 +47,7 @@ final class LogShippers implements LogPods {
       this.place = place;
       this.createdAt = createdAt;
       stored = order.after();
+      start = order.start();
     }
 
     long received() {
@@ -190,7 +193,7 @@ final class LogShippers implements LogPods {
             .filter(one -> one.cluster.equals(pod.order.clusterId()) && !world.etcd.expired)
             .findFirst()
             .orElse(null);
-    if (data == null) {
+    if (data == null || !storeStart(pod, data)) {
       return false;
     }
     NavigableMap<Long, StoredLogs.Revision> has = StoredLogs.revisionsOf(data);
@@ -210,6 +213,18 @@ final class LogShippers implements LogPods {
     }
     pod.confirmedAt = Optional.of(world.now());
     return true;
+  }
+
+  /** Returns whether the bucket has the start of its order. */
+  private boolean storeStart(Shipper pod, DataDir member) {
+    Optional<TimelineStart> stored =
+        pod.start.flatMap(one -> world.logs.addStart(pod.place, one, member));
+    if (stored.map(TimelineStart::link).equals(pod.start.map(TimelineStart::link))) {
+      pod.start = Optional.empty();
+    } else if (stored.isPresent()) {
+      pod.end(State.LOG_ENDED, "the cluster began with another revision");
+    }
+    return pod.start.isEmpty();
   }
 
   private void flush(Shipper pod) {

@@ -1,6 +1,7 @@
 package dev.requorum.core.sim;
 
 import dev.requorum.core.internal.plan.RestorePlan;
+import dev.requorum.ports.kubernetes.RestoreOrder;
 import dev.requorum.ports.record.Backup;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.RecoveryPlan;
@@ -24,6 +25,11 @@ final class RestoreRequests {
   private final Map<RestoreRequest, RestorePoint> all = new HashMap<>();
   private final Map<RestoreRequest, String> approvals = new HashMap<>();
   private final Set<RestoreRequest> begun = new HashSet<>();
+  private final Map<Epoch, RestoreOrder> orders = new HashMap<>();
+
+  /** The writes that a human has discarded, and has not asked for again. */
+  private final BitSet discarded = new BitSet();
+
   private final World world;
 
   RestoreRequests(World world) {
@@ -65,6 +71,24 @@ final class RestoreRequests {
       world.approved = Optional.of(hash);
       approvals.put(point.request(), hash);
     }
+  }
+
+  void made(Epoch life, RestoreOrder order) {
+    orders.put(life, order);
+  }
+
+  /** A life has its first leader. Only a request takes discarded writes from a bucket. */
+  void began(Epoch life, DataDir data) {
+    Optional<RestoreOrder> order =
+        Optional.ofNullable(orders.get(life)).filter(one -> one.backup().isPresent());
+    if (order.filter(one -> one.upToRevision().isPresent()).isPresent()) {
+      world.disks.all().forEach(any -> discarded.or(any.writes));
+    } else if (order.isPresent() && !discarded.isEmpty()) {
+      world.report.count("losses of all disks after going back");
+      world.forbid(
+          data.writes.intersects(discarded), "%s has writes that a human had discarded", life);
+    }
+    discarded.andNot(data.writes);
   }
 
   void committed(RecoveryPlan plan) {

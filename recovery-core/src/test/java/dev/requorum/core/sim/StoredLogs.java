@@ -1,11 +1,16 @@
 package dev.requorum.core.sim;
 
+import dev.requorum.core.backup.Timelines;
 import dev.requorum.ports.backup.BackupPlace;
 import dev.requorum.ports.backup.LogRecord;
 import dev.requorum.ports.record.Replayed;
+import dev.requorum.ports.task.Moment;
+import dev.requorum.ports.task.TimelineStart;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -14,6 +19,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The continuous logs in all buckets, and what the pod of a restore makes of them. */
 final class StoredLogs {
@@ -24,6 +30,9 @@ final class StoredLogs {
    * @param history stands for all writes up to and including this one
    */
   record Revision(long number, int write, long history, Epoch epoch) {}
+
+  /** The file with a start. For the checks: the life that its pod saw, and its first writes. */
+  private record Start(TimelineStart file, Epoch epoch, BitSet writes) {}
 
   private record Directory(String location, String timeline) {}
 
@@ -41,6 +50,7 @@ final class StoredLogs {
 
   private final Map<Directory, NavigableMap<Long, Revision>> files = new HashMap<>();
   private final Map<Directory, Set<Long>> everStored = new HashMap<>();
+  private final Map<Directory, Start> starts = new LinkedHashMap<>();
   private final World world;
 
   StoredLogs(World world) {
@@ -92,14 +102,43 @@ final class StoredLogs {
     return files.computeIfAbsent(directory, any -> new TreeMap<>());
   }
 
+  /**
+   * Stores a start unless it is there, as its pod does. Returns what the bucket has; empty if that
+   * fails.
+   */
+  Optional<TimelineStart> addStart(BackupPlace place, TimelineStart start, DataDir member) {
+    if (silent || world.buckets.vanished.contains(place)) {
+      return Optional.empty();
+    }
+    DataDir.Base base = member.base.orElseThrow();
+    boolean wrong = start.link().filter(link -> link.raisedTo() != base.revision()).isPresent();
+    Start checked = new Start(wrong ? start.withoutLink() : start, member.epoch, base.writes());
+    world.report.count(wrong ? "links that a pod refused" : "starts of timelines stored");
+    return Optional.of(
+        starts
+            .computeIfAbsent(new Directory(place.location(), start.timeline()), any -> checked)
+            .file());
+  }
+
+  List<TimelineStart> startsIn(BackupPlace place) {
+    return starts.entrySet().stream()
+        .filter(one -> one.getKey().location().equals(place.location()))
+        .map(one -> one.getValue().file())
+        .toList();
+  }
+
   void vanish(BackupPlace place) {
+    starts.keySet().removeIf(one -> one.location().equals(place.location()));
     files.keySet().removeIf(one -> one.location().equals(place.location()));
   }
 
   /** Deletes the revision that has so many later ones in the log on record. */
   void lose(int later) {
-    chain()
-        .map(chain -> filesIn(new Directory(chain.location(), chain.timeline())))
+    lose(chain(), later);
+  }
+
+  void lose(Optional<LogRecord.Chain> of, int later) {
+    of.map(chain -> filesIn(new Directory(chain.location(), chain.timeline())))
         .ifPresent(log -> log.remove(log.isEmpty() ? 0 : log.lastKey() - later));
   }
 
@@ -121,8 +160,45 @@ final class StoredLogs {
     }
   }
 
-  /** Replays the log of a backup onto a copy of it. */
-  Replayed replay(DataDir copy, BackupPlace place, String timeline, long upTo) {
+  /**
+   * Replays the log of a backup onto a copy of it, through all rebuilds; empty if there is none.
+   */
+  Optional<Replayed> replay(
+      DataDir copy, BackupPlace place, String backup, Optional<String> own, long upTo) {
+    Timelines.Route route =
+        new Timelines(startsIn(place), Timelines.onRecord(World.CLUSTER, "uid", world.record()))
+            .route(backup, new Moment(Optional.empty(), OptionalLong.of(upTo)));
+    if (own.isEmpty() && route.through().isEmpty()) {
+      return Optional.empty();
+    }
+    long began = copy.revision;
+    Iterator<Long> ends =
+        Stream.concat(route.links().stream().map(TimelineStart.Link::revision), Stream.of(upTo))
+            .iterator();
+    Optional<String> stoppedBy = replay(copy, place, own.orElse(""), ends.next()).stoppedBy();
+    for (TimelineStart next : route.through()) {
+      TimelineStart.Link link = next.link().orElseThrow();
+      if (copy.revision != link.revision()) {
+        stoppedBy = Optional.of("revisions are missing");
+        break;
+      }
+      Start start = starts.get(new Directory(place.location(), next.timeline()));
+      world.report.count("links followed");
+      world.forbid(
+          !copy.flushedWrites().equals(start.writes()),
+          "followed a link into %s, which began with other data",
+          start.epoch());
+      copy.raiseTo(link.raisedTo(), start.epoch());
+      stoppedBy = replay(copy, place, next.timeline(), ends.next()).stoppedBy();
+    }
+    return Optional.of(
+        new Replayed(
+            copy.revision,
+            Optional.of(world.now()).filter(any -> copy.revision > began),
+            stoppedBy));
+  }
+
+  private Replayed replay(DataDir copy, BackupPlace place, String timeline, long upTo) {
     NavigableMap<Long, Revision> log =
         filesIn(new Directory(place.location(), timeline)).headMap(upTo, true);
     return firstDifference(copy, log, copy.revision).isPresent()
@@ -157,7 +233,8 @@ final class StoredLogs {
       world.report.count("ends of deposed leaders replaced by the log");
       copy.cutTo(own.flushed);
     } else if (end <= copy.revision) {
-      return new Replayed(0, Optional.empty(), gapAfter(end, log));
+      boolean same = !log.isEmpty() && log.lastKey() == end && end == copy.revision;
+      return new Replayed(same ? end : 0, Optional.empty(), gapAfter(end, log));
     }
     world.report.count("survivors topped up");
     return append(copy, log, differsAt);

@@ -1,6 +1,7 @@
 package dev.requorum.ports.backup;
 
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -78,11 +79,26 @@ public record BackupRecord(
     return stored(source(name).file()).flatMap(StoredBackup::keySecret);
   }
 
-  /** The backups that a log may continue, by their names. */
-  public Map<String, StoredBackup> basesOfLogs() {
-    return backups.stream()
-        .filter(one -> one.timeline().isPresent())
-        .collect(Collectors.toMap(one -> one.backup().name(), one -> one, (newer, older) -> newer));
+  /**
+   * The backups that a log may continue, by their names. The one that a cluster went back to may be
+   * older than all in this record.
+   */
+  public Map<String, LogBase> basesOfLogs(Optional<LogRecord.Chain> chain) {
+    Map<String, LogBase> bases = new HashMap<>();
+    for (StoredBackup one : backups) {
+      one.timeline()
+          .ifPresent(
+              timeline ->
+                  bases.putIfAbsent(one.backup().name(), new LogBase(one.backup(), timeline)));
+    }
+    chain
+        .flatMap(LogRecord.Chain::start)
+        .flatMap(LogRecord.Start::former)
+        .ifPresent(
+            one ->
+                bases.putIfAbsent(
+                    one.name(), new LogBase(one.withoutLog(), chain.orElseThrow().timeline())));
+    return bases;
   }
 
   private Optional<StoredBackup> stored(String file) {

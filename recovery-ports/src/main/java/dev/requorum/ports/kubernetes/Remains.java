@@ -1,7 +1,7 @@
 package dev.requorum.ports.kubernetes;
 
 import dev.requorum.ports.Additions;
-import dev.requorum.ports.backup.StoredBackup;
+import dev.requorum.ports.backup.LogBase;
 import dev.requorum.ports.record.Backup;
 import java.util.Map;
 import java.util.Optional;
@@ -37,8 +37,8 @@ public record Remains(
    */
   public static final String DATA_LOST = "operator.etcd.io/data-lost";
 
-  private static final Additions.Key<StoredBackup> BASE_OF_LOG =
-      new Additions.Key<>("baseOfLog", StoredBackup.class);
+  private static final Additions.Key<LogBase> BASE_OF_LOG =
+      new Additions.Key<>("baseOfLog", LogBase.class);
 
   /** Creates the remains without additions. */
   public Remains(
@@ -67,13 +67,13 @@ public record Remains(
 
   /**
    * The backup as it was taken, if a restore replays a log onto it and can be ordered {@link
-   * RestoreOrder#withoutReplay}. It names its timeline.
+   * RestoreOrder#withoutReplay}.
    */
-  public Optional<StoredBackup> baseOfLog() {
+  public Optional<LogBase> baseOfLog() {
     return additions.get(BASE_OF_LOG);
   }
 
-  public Remains withBaseOfLog(Optional<StoredBackup> base) {
+  public Remains withBaseOfLog(Optional<LogBase> base) {
     return new Remains(
         backup, volumes, usedSince, copy, mayBeWrong, earlier, additions.with(BASE_OF_LOG, base));
   }

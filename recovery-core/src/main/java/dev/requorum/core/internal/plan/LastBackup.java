@@ -13,7 +13,7 @@ import dev.requorum.core.quorum.Voter;
 import dev.requorum.core.quorum.WhyMissing;
 import dev.requorum.ports.Fact;
 import dev.requorum.ports.Reason;
-import dev.requorum.ports.backup.StoredBackup;
+import dev.requorum.ports.backup.LogBase;
 import dev.requorum.ports.kubernetes.PersistentVolumeView;
 import dev.requorum.ports.kubernetes.Remains;
 import dev.requorum.ports.kubernetes.VolumeView;
@@ -58,7 +58,7 @@ public final class LastBackup {
   }
 
   /** The chosen backup as it was taken, if a restore replays a log onto it. */
-  public static Optional<StoredBackup> baseOfLog(Situation now) {
+  public static Optional<LogBase> baseOfLog(Situation now) {
     return chosen(now).flatMap(Remains::baseOfLog);
   }
 
@@ -138,7 +138,7 @@ public final class LastBackup {
     Optional<NextStep> obstacle = obstacle(now);
     Optional<Backup> best =
         now.record().ongoing().flatMap(Incident::omittedLog).isPresent()
-            ? baseOfLog(now).map(StoredBackup::backup)
+            ? baseOfLog(now).map(LogBase::backup)
             : newest(now);
     return obstacle.isPresent() || best.equals(plan.backup())
         ? obstacle

@@ -6,7 +6,7 @@ import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.internal.plan.LastBackup;
 import dev.requorum.core.internal.plan.PlanDraft;
 import dev.requorum.ports.Reason;
-import dev.requorum.ports.backup.StoredBackup;
+import dev.requorum.ports.backup.LogBase;
 import dev.requorum.ports.kubernetes.RestoreView;
 import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.RestoreTry;
@@ -31,10 +31,8 @@ record BackupAlone(RebuildContext context) {
     return tried.unusable() && suspectsLog() ? awaitApproval(pod) : Optional.empty();
   }
 
-  private BackupAlone planning(StoredBackup base, RestoreView pod, RestoreTry tried) {
-    var log =
-        new TopUp(
-            base.timeline().orElseThrow(), context.data.revision(), Optional.of(pod.detail()));
+  private BackupAlone planning(LogBase base, RestoreView pod, RestoreTry tried) {
+    var log = new TopUp(base.timeline(), context.data.revision(), Optional.of(pod.detail()));
     RebuildContext failed =
         context.noting(draft -> draft.restoring(tried.asUnusable().toppingUp(Optional.of(log))));
     RecoveryPlan plan =
