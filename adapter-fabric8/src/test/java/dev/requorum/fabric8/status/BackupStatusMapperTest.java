@@ -81,6 +81,25 @@ class BackupStatusMapperTest {
     assertThat(again.latest.logProof.toProof()).isEmpty();
   }
 
+  @Test
+  @DisplayName("keeps the start of a log, and takes none for linked whose backup is missing")
+  void logStart() {
+    var start =
+        new LogRecord.Start(Instant.EPOCH, Optional.of(new Backup("file", Instant.EPOCH, 7)), true);
+    var chain =
+        new LogRecord.Chain("timeline", "bucket", Instant.EPOCH, 1007, 1009, Instant.EPOCH, false)
+            .withStart(Optional.of(start));
+    LogStatus status =
+        LogStatus.of(
+            new LogRecord(
+                Optional.of(chain), Optional.empty(), OptionalLong.empty(), Optional.empty()));
+
+    assertThat(status.toRecord().chain()).contains(chain);
+    status.start.backup = null;
+    assertThat(status.toRecord().chain().flatMap(LogRecord.Chain::start))
+        .contains(new LogRecord.Start(Instant.EPOCH, Optional.empty(), false));
+  }
+
   private static BackupRecord record(String file) {
     return BackupStatusMapper.toRecord(read(file, BackupStatus.class));
   }

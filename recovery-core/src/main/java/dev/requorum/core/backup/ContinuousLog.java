@@ -3,6 +3,7 @@ package dev.requorum.core.backup;
 import dev.requorum.core.engine.Turn;
 import dev.requorum.core.internal.incident.Incidents;
 import dev.requorum.core.quorum.Verdict;
+import dev.requorum.core.quorum.Voter;
 import dev.requorum.ports.backup.BackupPlace;
 import dev.requorum.ports.backup.BackupRecord;
 import dev.requorum.ports.backup.LogOrder;
@@ -26,6 +27,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Decides the next step of a cluster's continuous log.
@@ -339,9 +342,19 @@ public final class ContinuousLog {
                 turn ->
                     pod.outdated()
                         || isSilent(pod)
-                        || !pod.members().equals(members(turn).keySet())
+                        || needsOtherMembers(pod, turn)
                         || hasLasted(pod.createdAt(), LONGEST_POD))
             .isPresent();
+  }
+
+  /**
+   * A new pod takes seconds to start. So one that can go on stays while members join after a
+   * rebuild, and while a backup is awaited.
+   */
+  private boolean needsOtherMembers(LogPod pod, Turn turn) {
+    Set<String> up = turn.assessment().up().stream().map(Voter::name).collect(Collectors.toSet());
+    boolean stays = (!isCalm() || snapshotDueAfter.isPresent()) && up.containsAll(pod.members());
+    return !stays && !pod.members().equals(members(turn).keySet());
   }
 
   /**

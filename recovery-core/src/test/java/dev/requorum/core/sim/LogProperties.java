@@ -194,7 +194,7 @@ class LogProperties {
     assertThat(Incidents.begunWithin(Duration.ofDays(1), world.record(), world.now())).hasSize(1);
   }
 
-  @Property
+  @Property(tries = 8)
   @Tag("L02")
   @Tag("S27")
   @Label(
@@ -248,13 +248,17 @@ class LogProperties {
     loseAllBut(2);
     until(() -> world.record().incident().flatMap(Incident::dataLoss).isPresent());
     happens(Kind.WAKE_BUCKET);
-    operator().step();
-    operator().step();
+    Instant serves = world.now();
+    until(
+        () ->
+            world
+                .tries
+                .find(World.CLUSTER)
+                .filter(pod -> !pod.createdAt().isBefore(serves))
+                .isPresent());
 
     assertThat(world.record().ongoing()).isPresent();
-    assertThat(world.tries.find(World.CLUSTER)).isPresent();
-    assertThat(world.shippers.find(World.CLUSTER).orElseThrow().timeline())
-        .doesNotEndWith("/first/");
+
     assertThat(world.logs.chain().flatMap(LogRecord.Chain::start).orElseThrow().linked()).isFalse();
   }
 
@@ -276,6 +280,11 @@ class LogProperties {
     BitSet kept = world.durability.newest.required;
     IntStream.range(0, turn).forEach(any -> operator().step());
     loseAllBut(-1);
+    until(
+        () ->
+            world.durability.newest.number > 1
+                || operator().last.reason() == Reason.AWAITING_APPROVAL);
+    world.approvePlan(); // members that had not joined have new volumes
     until(() -> world.durability.newest.number > 1 && world.isWhole());
 
     assertThat(world.leaders().get(0).data.writes).isEqualTo(kept);

@@ -46,7 +46,10 @@ record LogScenarios(StoryBuilder story) {
         story.event(Kind.ASK_RESTORE, story.below(3), story.below(4));
         story.event(Kind.APPROVE_RESTORE);
       } else {
+        story.event(Kind.EVICT_BACKUP);
         story.each(Kind.LOSE_VOLUME, story.everybody());
+        story.event(Kind.UNTIL, 0, Step.ADOPT.ordinal(), 20);
+        story.event(Kind.APPROVE);
       }
       story.event(Kind.UNTIL, 0, Step.ADOPT.ordinal(), 60);
       story.event(Kind.UNTIL, 0, Step.values().length, 30);

@@ -68,7 +68,7 @@ public final class LossAccount {
             .orElse(Math.min(has, data.isExact() || drained ? data.revision() : notWrittenSince));
     boolean exact = (data.isExact() && !drained) || replayed.isPresent();
     long atMost = exact ? proven : has;
-    long atLeast = Math.max(data.revision() - atMost, Revisions.lostAtLeast(record, plan, atMost));
+    long atLeast = Revisions.lostAtLeast(record, plan, atMost);
     Optional<Kept> kept = tried.flatMap(RestoreTry::kept);
     String message =
         switch (Origin.of(plan)) {

@@ -1,6 +1,7 @@
 package dev.requorum.core.internal.account;
 
 import dev.requorum.core.internal.Origin;
+import dev.requorum.core.internal.PlannedData;
 import dev.requorum.core.internal.SameLoss;
 import dev.requorum.ports.record.Backup;
 import dev.requorum.ports.record.DataLoss;
@@ -25,12 +26,14 @@ public final class Revisions {
   private Revisions() {}
 
   /**
-   * Counts the revisions that are certainly lost: those seen on a member, in an unusable backup or
-   * in the continuous log, after {@code retained}.
+   * Counts the revisions that are certainly lost: those of the plan, and those seen on a member, in
+   * an unusable backup or in the continuous log, after {@code retained}.
    */
   public static long lostAtLeast(RecoveryRecord record, RecoveryPlan plan, long retained) {
     LongStream waitedFor = plan.passedOver().stream().mapToLong(PassedOver::revision);
-    long latest = LongStream.concat(reached(record), waitedFor).max().orElse(retained);
+    long latest =
+        LongStream.concat(reached(record), waitedFor)
+            .reduce(new PlannedData(plan).revision(), Math::max);
     return switch (Origin.of(plan)) {
       case OWN_DISK -> Math.max(0, latest - retained);
       case LAST_BACKUP, REQUEST -> writtenSince(retained, latest, record);
