@@ -3847,8 +3847,8 @@ spec:
                     description: The continuous log.
                     properties:
                       after:
-                        description: The revision of the backup with which it began,
-                          or which found it broken.
+                        description: The revision with which it began, or of the backup
+                          that found it broken.
                         type: integer
                       completeAt:
                         description: All writes that were acknowledged before this
@@ -3883,6 +3883,26 @@ spec:
                         description: It needs a backup that is taken from this time
                           on.
                         type: string
+                      start:
+                        description: The rebuild with which it began.
+                        properties:
+                          at:
+                            description: The point of no return of the rebuild.
+                            type: string
+                          backup:
+                            description: The file of a backup from before the rebuild.
+                            type: string
+                          completeAt:
+                            description: The time of that data.
+                            type: string
+                          linked:
+                            description: True if the log continues that data. Otherwise
+                              it needs a new backup.
+                            type: boolean
+                          revision:
+                            description: That backup and its log give this revision.
+                            type: integer
+                        type: object
                       timeline:
                         description: Its directory in the bucket. Each rebuild begins
                           another one.

@@ -4,7 +4,6 @@ import dev.requorum.core.backup.BackupName;
 import dev.requorum.core.backup.SegmentName;
 import dev.requorum.core.backup.Timelines;
 import dev.requorum.jetcd.Revision;
-import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.record.Backup;
 import dev.requorum.ports.record.Replayed;
 import dev.requorum.ports.task.BackupDescription;
@@ -36,8 +35,7 @@ record RestorePath(BackupDescription backup, Timelines.Route route, Moment upTo)
             .orElseGet(new BackupSearch(order, catalog)::newest);
     Moment upTo = order.upTo().orElse(Moment.LATEST);
     boolean logged = known.logged() || found.timeline().isPresent();
-    String directory =
-        SegmentName.timelines(new ClusterRef(found.namespace(), found.cluster()), found.uid());
+    String directory = SegmentName.timelinesBeside(found.file());
     var timelines =
         new Timelines(
             logged && order.upTo().isPresent()
@@ -66,7 +64,7 @@ record RestorePath(BackupDescription backup, Timelines.Route route, Moment upTo)
     return file.equals(newest.file())
         ? newest
         : BackupName.of(file)
-            .filter(catalog.of(new ClusterRef(newest.namespace(), newest.cluster()))::contains)
+            .filter(name -> catalog.bucket().read(name.description()).isPresent())
             .map(catalog::describe)
             .orElseThrow(
                 () ->

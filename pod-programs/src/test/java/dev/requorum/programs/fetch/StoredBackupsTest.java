@@ -97,7 +97,7 @@ class StoredBackupsTest {
     store(OWN, 34);
     bucket.write(OWN + "20261223T080000Z-1.db.gz", "unfinished");
 
-    catalog.prune(new BackupName(OWN, NOW, 1), Duration.ofDays(7));
+    catalog.prune(new BackupName(OWN, NOW, 1), Duration.ofDays(7), List.of());
 
     assertThat(bucket.list("/")).hasSameElementsAs(left);
     assertThat(catalog.of(DEMO)).containsAll(newest);
@@ -113,7 +113,7 @@ class StoredBackupsTest {
     BackupName late = store(OWN, 5);
     List<String> before = bucket.list(OWN);
 
-    catalog.prune(new BackupName(OWN, late.takenAt(), 1), Duration.ofDays(1));
+    catalog.prune(new BackupName(OWN, late.takenAt(), 1), Duration.ofDays(1), List.of());
 
     assertThat(bucket.list(OWN)).hasSameElementsAs(before);
   }
@@ -124,7 +124,7 @@ class StoredBackupsTest {
     var whole = List.of(store(OWN, 31), store(OWN, 33), store(OWN, 34));
     bucket.delete(store(OWN, 32).snapshot());
 
-    catalog.prune(new BackupName(OWN, NOW, 1), Duration.ofDays(7));
+    catalog.prune(new BackupName(OWN, NOW, 1), Duration.ofDays(7), List.of());
 
     assertThat(catalog.of(DEMO)).isEqualTo(whole);
   }

@@ -3,6 +3,7 @@ package dev.requorum.programs.log;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.ObjectArrays;
 import com.google.protobuf.ByteString;
 import dev.requorum.fabric8.controlplane.Await;
 import dev.requorum.fabric8.controlplane.Binaries;
@@ -66,11 +67,12 @@ public final class LoneEtcd implements AutoCloseable {
   }
 
   /** Restores a snapshot as etcdutl does it, and starts with that. */
-  public static LoneEtcd restoring(String version, Path snapshot)
+  public static LoneEtcd restoring(String version, Path snapshot, String... options)
       throws IOException, InterruptedException {
     Path directory = snapshot.resolveSibling(snapshot.getFileName() + ".etcd");
     etcdutl(version, "snapshot", "status", snapshot.toString());
-    etcdutl(version, "snapshot", "restore", snapshot.toString(), "--data-dir=" + directory);
+    String[] restore = {"snapshot", "restore", snapshot.toString(), "--data-dir=" + directory};
+    etcdutl(version, ObjectArrays.concat(restore, options, String.class));
     return new LoneEtcd(version, directory);
   }
 

@@ -21,7 +21,7 @@ record PastRebuild(Incident incident, RecoveryPlan plan) {
     List<PastRebuild> all = new ArrayList<>();
     record
         .incidents()
-        .filter(one -> one.noReturnAt().isPresent() && one.restore().isPresent())
+        .filter(one -> one.restore().isPresent())
         .filter(one -> one.dataLoss().isPresent() || wentBackUnseen(one, record))
         .forEach(one -> all.add(0, new PastRebuild(one, one.plan().orElseThrow())));
     return all;
@@ -33,6 +33,7 @@ record PastRebuild(Incident incident, RecoveryPlan plan) {
    */
   private static boolean wentBackUnseen(Incident restore, RecoveryRecord record) {
     return restore.request().isPresent()
+        && restore.abandoned()
         && !restore.calledOff()
         && record
             .incidents()
@@ -44,9 +45,16 @@ record PastRebuild(Incident incident, RecoveryPlan plan) {
                         : record.ongoing().equals(Optional.of(one)));
   }
 
-  /** In whole seconds, as the times of backups are. */
+  /**
+   * In whole seconds, as the times of backups are. An abandoned rebuild no longer has its point of
+   * no return.
+   */
   Instant at() {
-    return incident.noReturnAt().orElseThrow().truncatedTo(ChronoUnit.SECONDS);
+    return incident
+        .noReturnAt()
+        .or(incident::startedAt)
+        .orElseThrow()
+        .truncatedTo(ChronoUnit.SECONDS);
   }
 
   RestoreTry tried() {

@@ -47,6 +47,11 @@ public record SegmentName(
     return "%s/%s.log/%s/".formatted(cluster.namespace(), cluster.name(), uid);
   }
 
+  /** The same for the cluster of the backup in this file. */
+  public static String timelinesBeside(String backup) {
+    return backup.replaceFirst("/([^/]+)/[^/]+$", ".log/$1/");
+  }
+
   /** Empty for any other file. */
   public static Optional<SegmentName> of(String path) {
     Matcher parts = FORM.matcher(path);

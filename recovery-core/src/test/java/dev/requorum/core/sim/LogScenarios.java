@@ -49,7 +49,7 @@ record LogScenarios(StoryBuilder story) {
         story.event(Kind.EVICT_BACKUP);
         story.each(Kind.LOSE_VOLUME, story.everybody());
         story.event(Kind.UNTIL, 0, Step.ADOPT.ordinal(), 20);
-        story.event(Kind.APPROVE);
+        story.event(Kind.APPROVE_ASKED);
       }
       story.event(Kind.UNTIL, 0, Step.ADOPT.ordinal(), 60);
       story.event(Kind.UNTIL, 0, Step.values().length, 30);

@@ -1,0 +1,271 @@
+package dev.requorum.programs.ship;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.common.hash.Hashing;
+import com.google.protobuf.ByteString;
+import dev.requorum.core.backup.BackupName;
+import dev.requorum.core.backup.SegmentName;
+import dev.requorum.fabric8.controlplane.Await;
+import dev.requorum.ports.record.Replayed;
+import dev.requorum.ports.task.BackupDescription;
+import dev.requorum.ports.task.Compression;
+import dev.requorum.ports.task.Destination;
+import dev.requorum.ports.task.FetchOrder;
+import dev.requorum.ports.task.FetchResult;
+import dev.requorum.ports.task.KnownStarts;
+import dev.requorum.ports.task.Moment;
+import dev.requorum.ports.task.ShipOrder;
+import dev.requorum.ports.task.TimelineStart;
+import dev.requorum.programs.bucket.Bucket;
+import dev.requorum.programs.bucket.Catalog;
+import dev.requorum.programs.fetch.FetchBackupCommand;
+import dev.requorum.programs.log.LoneEtcd;
+import dev.requorum.programs.log.StoredLog;
+import dev.requorum.programs.log.StoredStarts;
+import dev.requorum.programs.packing.AgeKeys;
+import dev.requorum.programs.pod.Json;
+import dev.requorum.programs.pod.PodFiles;
+import io.etcd.jetcd.api.KVGrpc;
+import io.etcd.jetcd.api.KeyValue;
+import io.etcd.jetcd.api.PutRequest;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@DisplayName("The log of a real etcd that went back")
+class LinkedTimelinesTest {
+  private static final long BUMP = 1000;
+
+  private final ExecutorService pods = Executors.newCachedThreadPool();
+  private final Path scratch;
+  private final Path claim;
+  private final Destination destination;
+  @AutoClose private final Bucket bucket;
+  @AutoClose private LoneEtcd etcd;
+  private String version = "3.6.16";
+  private String timeline = SegmentName.timeline(LoneEtcd.CLUSTER, "uid", Optional.empty());
+  private KnownStarts known = KnownStarts.NONE;
+  private String backup;
+
+  LinkedTimelinesTest(@TempDir Path scratch, @TempDir Path claim) {
+    this.scratch = scratch;
+    this.claim = claim;
+    destination = new Destination("claim backups", "", "fs", Map.of("root", claim.toString()));
+    bucket = new Bucket(destination);
+  }
+
+  @AfterEach
+  void endPods() throws InterruptedException {
+    pods.shutdownNow();
+    assertThat(pods.awaitTermination(1, TimeUnit.MINUTES)).isTrue();
+  }
+
+  @ParameterizedTest(name = "etcd {0}")
+  @ValueSource(strings = {"3.5.36", "3.6.16"})
+  @DisplayName("gives the keys of each time through two rebuilds, and stops at a gap before a link")
+  void chain(String ofEtcd) throws IOException, InterruptedException {
+    version = ofEtcd;
+    givenMistake();
+    Map<Instant, List<KeyValue>> served = new LinkedHashMap<>(Map.of(Instant.now(), keys()));
+    for (long kept : List.of(3L, 3 + BUMP + 1)) {
+      store(rebuild(kept));
+      served.put(Instant.now(), keys());
+      logged("after-" + kept, "lost-" + kept);
+      served.put(Instant.now(), keys());
+    }
+
+    for (var moment : served.entrySet()) {
+      assertThat(LoneEtcd.changesIn(fetch(at(moment.getKey())).snapshot()))
+          .isEqualTo(moment.getValue());
+    }
+    assertThat(LoneEtcd.changesIn(fetch(Moment.LATEST).snapshot())).isEqualTo(keys());
+
+    bucket.list(timeline(3)).stream()
+        .filter(file -> SegmentName.of(file).isPresent())
+        .forEach(bucket::delete);
+    assertThat(replayed(Moment.LATEST))
+        .extracting("revision", "stoppedBy")
+        .containsExactly(1003L, Optional.of("the revisions 1004 to 1004 are missing in the log"));
+  }
+
+  @Test
+  @DisplayName(
+      "is not linked if the cluster began with another revision, and says what is not stored")
+  void notStored() throws IOException, InterruptedException {
+    givenMistake();
+    TimelineStart start = rebuild(3);
+    for (long kept : List.of(2L, 4L)) {
+      new StoredStarts(bucket).delete(start);
+      assertThatThrownBy(() -> store(start(kept)))
+          .hasMessageContaining("does not begin at revision");
+    }
+    Moment now = at(Instant.now());
+    assertThatThrownBy(() -> fetch(now))
+        .hasMessageContaining("is not stored: it lies between the rebuild");
+
+    Files.writeString(claim.resolve(timeline + "start.json"), "{}");
+    assertThatThrownBy(() -> fetch(now)).hasMessageContaining("start.json is damaged");
+
+    new StoredStarts(bucket).delete(start);
+    known = new KnownStarts(List.of(start), true);
+    assertThat(replayed(Moment.LATEST).revision()).isEqualTo(3);
+    assertThat(replayed(now).stoppedBy())
+        .contains("no log was stored after the rebuild of " + start.at());
+
+    BackupName.of(backup).orElseThrow().files().forEach(bucket::delete);
+    assertThatThrownBy(() -> fetch(now))
+        .hasMessageContaining("no longer stored")
+        .hasMessageNotContaining(".json");
+  }
+
+  /** Revision 4 is the mistake. The newest backup has it. */
+  private void givenMistake() throws IOException {
+    etcd = new LoneEtcd(version, scratch.resolve("first"));
+    put("backed-up");
+    backup = backUp();
+    logged("good", "mistake");
+    backUp();
+  }
+
+  private TimelineStart rebuild(long kept) throws IOException, InterruptedException {
+    Path data = fetch(new Moment(Optional.empty(), OptionalLong.of(kept))).snapshot();
+    etcd.close();
+    timeline = timeline(kept);
+    TimelineStart start = start(kept);
+    etcd = LoneEtcd.restoring(version, data, "--bump-revision=" + BUMP, "--mark-compacted");
+    return start;
+  }
+
+  private TimelineStart start(long kept) {
+    return new TimelineStart(
+        timeline, Instant.now(), Optional.of(new TimelineStart.Link(backup, kept, kept + BUMP)));
+  }
+
+  private static String timeline(long kept) {
+    return SegmentName.timeline(LoneEtcd.CLUSTER, "uid", Optional.of("from-" + kept));
+  }
+
+  private void store(TimelineStart start) throws InterruptedException {
+    new StartShipper(order(), etcd.channels).store(start);
+  }
+
+  /** The pod starts only after the writes. */
+  private void logged(String... keys) {
+    var shipper = new LogShipper(order(), etcd.channels, LogShipper.Patience.USUAL);
+    Stream.of(keys).forEach(this::put);
+    Future<String> pod = pods.submit(shipper::run);
+    var log = new StoredLog(bucket, timeline, AgeKeys.none());
+    Await.until(
+        "all is stored", Duration.ofMinutes(1), () -> log.reaches(revision()), pod::toString);
+    pod.cancel(true);
+  }
+
+  private ShipOrder order() {
+    return new ShipOrder(
+        LoneEtcd.CLUSTER,
+        timeline,
+        etcd.confirmed().cluster(),
+        revision(),
+        Duration.ofMillis(50),
+        Map.of("demo-0", etcd.endpoint.clientUrl()),
+        destination,
+        Compression.GZIP,
+        Optional.empty());
+  }
+
+  private String backUp() throws IOException {
+    var name =
+        new BackupName(Catalog.directory(LoneEtcd.CLUSTER, "uid"), Instant.now(), revision());
+    var file = new ByteArrayOutputStream();
+    try (var out = new GZIPOutputStream(file)) {
+      Files.copy(etcd.snapshot(scratch.resolve(revision() + ".db")), out);
+    }
+    bucket.put(name.snapshot(), file.toByteArray());
+    new Catalog(bucket)
+        .add(
+            name,
+            new BackupDescription(
+                1,
+                "default",
+                "demo",
+                "uid",
+                name.snapshot(),
+                name.takenAt(),
+                revision(),
+                version,
+                1,
+                file.size(),
+                Hashing.sha256().hashBytes(file.toByteArray()).toString(),
+                0,
+                "",
+                List.of(),
+                List.of(),
+                Optional.of(timeline),
+                Optional.empty()));
+    return name.snapshot();
+  }
+
+  private PodFiles fetch(Moment moment) throws IOException {
+    Path pod = Files.createTempDirectory(scratch, "pod");
+    var files = new PodFiles(pod, pod.resolve("certificates"), pod.resolve("message"));
+    var order =
+        new FetchOrder(
+            destination,
+            Optional.empty(),
+            Optional.of(LoneEtcd.CLUSTER),
+            Optional.empty(),
+            version,
+            Optional.empty(),
+            List.of(),
+            Optional.of(moment));
+    new FetchBackupCommand(order, known).run(files);
+    return files;
+  }
+
+  private Replayed replayed(Moment moment) throws IOException {
+    return Json.read(Files.readString(fetch(moment).message()), FetchResult.class)
+        .replayed()
+        .orElseThrow();
+  }
+
+  private static Moment at(Instant time) {
+    return new Moment(Optional.of(time), OptionalLong.empty());
+  }
+
+  private void put(String key) {
+    KVGrpc.newBlockingStub(etcd.channel)
+        .withWaitForReady()
+        .put(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).build());
+  }
+
+  private List<KeyValue> keys() {
+    return etcd.keysAt(revision());
+  }
+
+  private long revision() {
+    return etcd.confirmed().revision();
+  }
+}
