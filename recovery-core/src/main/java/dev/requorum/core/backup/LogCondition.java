@@ -64,13 +64,17 @@ public record LogCondition(Reason reason, String message) {
   private static boolean hasAllWrites(Chain chain, LogObservation seen) {
     Turn turn = seen.cluster().orElseThrow();
     return chain.timeline().equals(seen.goal().timeline(turn))
-        && seen.backups().backups().stream().anyMatch(one -> ContinuousLog.continues(chain, one))
+        && (ChainStart.continued(chain).isPresent()
+            || seen.backups().backups().stream()
+                .anyMatch(one -> ContinuousLog.continues(chain, one)))
         && turn.assessment().up().stream()
             .allMatch(voter -> voter.status().orElseThrow().revision() <= chain.revision());
   }
 
   private static String atRisk(LogObservation seen, LogRecord log) {
-    return ContinuousLog.forRebuild(seen.backups(), Optional.of(log)).stream()
+    return RestorableBackups.of(
+            seen.backups(), Optional.of(log), seen.cluster().orElseThrow().record())
+        .stream()
         .findFirst()
         .map(newest -> Math.max(0, Duration.between(newest.takenAt(), seen.at()).toSeconds()))
         .map(seconds -> "up to %d seconds of writes".formatted((seconds / STEP + 1) * STEP))

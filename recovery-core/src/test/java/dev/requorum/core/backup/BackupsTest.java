@@ -13,6 +13,7 @@ import dev.requorum.core.backup.BackupDecision.Start;
 import dev.requorum.core.backup.BackupRequest.Answer;
 import dev.requorum.core.backup.BackupRequest.Phase;
 import dev.requorum.core.engine.Turn;
+import dev.requorum.core.internal.rebuild.Rebuilds;
 import dev.requorum.core.model.Look;
 import dev.requorum.core.model.Recorded;
 import dev.requorum.ports.Announcement;
@@ -26,6 +27,8 @@ import dev.requorum.ports.backup.BackupTry.Running;
 import dev.requorum.ports.backup.BackupTry.Starting;
 import dev.requorum.ports.backup.BackupTry.Stored;
 import dev.requorum.ports.backup.StoredBackup;
+import dev.requorum.ports.record.Step;
+import dev.requorum.ports.record.Strategy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -86,15 +89,22 @@ class BackupsTest extends BackupFixture {
   }
 
   @Test
-  @DisplayName("A request waits while there is no quorum, or an incident is open")
+  @DisplayName(
+      "A request waits while there is no quorum, or a rebuild is under way, but not for members to join")
   void waitsForTheCluster() {
     requests = List.of(new BackupRequest("mine", false));
     Look growing = Look.of("3 voters; size 5");
+    Turn joining = growing.turn(Recorded.in(growing, SCALING_OUT, 0));
+    cluster = Optional.of(joining);
+    assertThat(decide(due()).act()).isInstanceOf(Start.class);
 
     for (Turn unfit :
         List.of(
             Look.of("no leader; 0 1 unreachable").turn(),
-            growing.turn(Recorded.in(growing, SCALING_OUT, 0)))) {
+            with(
+                joining,
+                "decision",
+                with(joining.decision(), "next", Rebuilds.at(Step.VERIFY, Strategy.RESTORE))))) {
       cluster = Optional.of(unfit);
       assertThat(decide(due()).act()).isEqualTo(new Idle());
       assertThat(answers(decide(due()))).containsExactly("mine PENDING");
