@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -26,9 +27,12 @@ final class LogLoss {
   private static final Duration CUT_OFF = Duration.ofMinutes(1);
   private static final Duration BEFORE_NEXT_SEGMENT = Duration.ofMillis(300);
 
+  private static final Duration BETWEEN_LOSSES = Duration.ofSeconds(10);
+
   private final boolean podDies;
   private final Figure withoutDisks = new Figure("s");
   private final Figure withSurvivor = new Figure("s");
+  private final Figure twice = new Figure("s");
 
   LogLoss(boolean podDies) {
     this.podDies = podDies;
@@ -58,6 +62,41 @@ final class LogLoss {
           others.forEach(other -> world.heal(survivor, other.party()));
         };
     withSurvivor.add(measure(log, cut, loss));
+  }
+
+  /** Loses these disks, and all disks ten seconds after the cluster has begun to serve again. */
+  void loseTwice(LogInBucket log, List<Integer> first) {
+    TestCluster cluster = log.cluster();
+    cluster.change("recovery: {coolDown: 1s}");
+    Clients clients = new Clients(cluster);
+    SteadyWriter load = new SteadyWriter(cluster.members());
+    long between;
+    try (clients;
+        load) {
+      clients.awaitWrites(50, cluster.members());
+      try (DiskLoss loss = DiskLoss.of(cluster, first)) {
+        loss.awaitRebuilding();
+      }
+      between = System.nanoTime();
+      cluster.await("it serves again", () -> clients.lastAcknowledged().returned() > between);
+      Uninterruptibles.sleepUninterruptibly(BETWEEN_LOSSES);
+      if (podDies) {
+        log.pod().hold();
+      }
+      DiskLoss.ofAll(cluster);
+    }
+    log.pod().release();
+    cluster.await(
+        "the second rebuild",
+        () -> {
+          DiskLoss.approveDespiteNewVolumes(cluster);
+          return cluster.attempts() > 1;
+        });
+    cluster.awaitCompleted();
+    var byLoss =
+        clients.operations().stream()
+            .collect(Collectors.partitioningBy(one -> one.returned() > between));
+    twice.add(byLoss.values().stream().mapToDouble(some -> secondsLost(some, cluster)).sum());
   }
 
   private double measure(LogInBucket log, Runnable before, Runnable loss) {
@@ -107,6 +146,11 @@ final class LogLoss {
     int aim = 1 + (podDies ? (int) EVERY.toSeconds() : 0);
     if (!withoutDisks.samples.isEmpty()) {
       withoutDisks.printWorst("all disks lost under load, %s: writes lost".formatted(pod), aim);
+    }
+    if (!twice.samples.isEmpty()) {
+      twice.printWorst(
+          "two losses ten seconds apart, %s: writes lost".formatted(pod),
+          1 + (int) EVERY.toSeconds());
     }
     if (!withSurvivor.samples.isEmpty()) {
       withSurvivor.printWorst(

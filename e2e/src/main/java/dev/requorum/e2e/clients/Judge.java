@@ -176,17 +176,17 @@ public final class Judge {
    * overwritten.
    */
   public List<String> goneThoughHeld(Predicate<Request> onSurvivingDisk) {
-    return gone(write -> onSurvivingDisk.test(write.by().request()), "a surviving disk");
+    return gone(0, write -> onSurvivingDisk.test(write.by().request()), "a surviving disk");
   }
 
-  /** The same for a continuous log that ends with this revision. */
-  public List<String> goneThoughLogged(long end) {
-    return gone(write -> write.revision() <= end, "the continuous log");
+  /** The same for the timeline after so many losses, whose log ends with this revision. */
+  public List<String> goneThoughLogged(int era, long end) {
+    return gone(era, write -> write.revision() <= end, "the continuous log");
   }
 
-  private List<String> gone(Predicate<Write> held, String holder) {
+  private List<String> gone(int era, Predicate<Write> held, String holder) {
     Map<String, Entry> all = store.orElseThrow();
-    return history.writes(0).stream()
+    return history.writes(era).stream()
         .filter(write -> write.by().isAcknowledged() && held.test(write))
         .filter(
             write ->

@@ -17,6 +17,7 @@ import dev.requorum.e2e.world.BackupBucket;
 import dev.requorum.e2e.world.Unchecked;
 import dev.requorum.fabric8.status.RecoveryStatus.KnownMember;
 import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -37,6 +38,9 @@ final class Arena implements AutoCloseable {
 
   /** The ids of the members whose volumes a fault emptied. */
   final Set<String> emptied = new HashSet<>();
+
+  /** The timelines of the log that a loss has struck, or is about to. */
+  final List<String> timelines = new ArrayList<>();
 
   private BackupBucket bucket;
 

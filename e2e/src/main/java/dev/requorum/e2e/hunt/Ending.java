@@ -2,6 +2,7 @@ package dev.requorum.e2e.hunt;
 
 import dev.requorum.e2e.clients.Clients;
 import dev.requorum.e2e.clients.Member;
+import dev.requorum.e2e.fixture.DiskLoss;
 import dev.requorum.e2e.fixture.TestCluster;
 import dev.requorum.e2e.fixture.TestMember;
 import dev.requorum.fabric8.controlplane.Await;
@@ -65,6 +66,7 @@ final class Ending {
 
   /** Does what docs/quorum-lost.md asks a human to do. */
   private void followTheManual() {
+    DiskLoss.approveDespiteNewVolumes(cluster);
     if ("VolumeKept".equals(cluster.recovery().reason)) {
       cluster.acknowledgeLoss();
     }

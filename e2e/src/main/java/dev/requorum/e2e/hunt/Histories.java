@@ -9,6 +9,7 @@ import dev.requorum.fabric8.controlplane.Binaries;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -36,7 +37,7 @@ public final class Histories {
                       Stream.of(
                               checker.violations(judge, file),
                               goneThoughHeld(plan, arena, judge),
-                              judge.goneThoughLogged(plan.logged() ? arena.log().end() : 0))
+                              goneThoughLogged(arena, judge))
                           .flatMap(List::stream)
                           .toList());
           if (holds && !keep) {
@@ -46,6 +47,13 @@ public final class Histories {
           return holds;
         });
     hunt.exit();
+  }
+
+  private static List<String> goneThoughLogged(Arena arena, Judge judge) {
+    return IntStream.range(0, arena.timelines.size())
+        .mapToObj(era -> judge.goneThoughLogged(era, arena.log().endOf(arena.timelines.get(era))))
+        .flatMap(List::stream)
+        .toList();
   }
 
   /** If the account says that no acknowledged write is lost, all count as held. */

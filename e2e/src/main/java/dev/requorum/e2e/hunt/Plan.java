@@ -89,7 +89,8 @@ record Plan(
 
   /**
    * A cluster with a continuous log loses all disks, or in turn all but that of a member that was
-   * cut off. In half of the plans the log's pod has died before, so that writes are lost.
+   * cut off. In half of the plans the log's pod has died before, so that writes are lost. Half of
+   * them lose all disks again, as soon as the log goes on.
    */
   private static Plan logged(long seed) {
     Draw draw = new Draw(seed);
@@ -109,6 +110,9 @@ record Plan(
             survives ? Fault.MAJORITY_LOST : Fault.ALL_DISKS_LOST,
             lost,
             draw.oneIn(2) ? Moment.SEEN : Moment.WRITTEN));
+    if (seed % 16 > 8) {
+      steps.add(new Step(Fault.ALL_DISKS_LOST, List.of(0, 1, 2), Moment.LOGGED_AGAIN, 0, 0, 0));
+    }
     return new Plan("history-" + seed, seed, 3, draw.version(4), "Restore", steps, true);
   }
 

@@ -2,6 +2,7 @@ package dev.requorum.e2e.hunt;
 
 import com.google.common.base.Joiner;
 import com.google.common.base.Stopwatch;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Multimap;
 import com.google.common.collect.MultimapBuilder;
 import dev.requorum.e2e.application.Application;
@@ -76,6 +77,7 @@ final class Round {
         clients = started;
         if (plan.logged()) {
           arena.log().begin(Duration.ofSeconds(1));
+          arena.timelines.add(arena.log().timeline());
         }
         clients.awaitWrites(WRITES, cluster.members());
         further.before(arena, clients);
@@ -121,10 +123,13 @@ final class Round {
     try {
       for (int i = 0; i < plan.steps().size(); i++) {
         Step step = plan.steps().get(i);
+        if (step.moment() == Step.Moment.LOGGED_AGAIN) {
+          awaitNextTimeline();
+        }
         awaitMoment(step.moment(), Duration.ofSeconds(30));
         note("strikes: " + step);
         Strike strike = new Strike(arena, step.members());
-        ends.put(i + step.overlap(), () -> end(step, strike));
+        ends.put(Math.min(i + step.overlap(), Step.TO_THE_END), () -> end(step, strike));
         strike.begin(step.fault());
         Instant end = Instant.now().plusSeconds(step.seconds());
         cluster.await("the fault has lasted", () -> Instant.now().isAfter(end));
@@ -138,6 +143,12 @@ final class Round {
       ends.values().forEach(Runnable::run);
     }
     note("all faults are over");
+  }
+
+  private void awaitNextTimeline() {
+    awaitMoment(Step.Moment.SCALING_OUT, limit);
+    ends.removeAll(Step.TO_THE_END).forEach(Runnable::run);
+    arena.timelines.add(arena.log().awaitTimelineAfter(Iterables.getLast(arena.timelines)));
   }
 
   private void awaitMoment(Step.Moment moment, Duration limit) {
@@ -154,7 +165,7 @@ final class Round {
 
   private boolean hasCome(Step.Moment moment, long written) {
     return switch (moment) {
-      case AT_ONCE, WRITTEN -> true;
+      case AT_ONCE, WRITTEN, LOGGED_AGAIN -> true;
       case DETECTING -> cluster.phase().equals("Detecting");
       case REBUILDING -> cluster.phase().equals("Rebuilding");
       case SCALING_OUT -> cluster.phase().equals("ScalingOut");

@@ -25,7 +25,9 @@ record Step(
     /** Clients have written more. */
     WRITTEN,
     /** The operator has seen what clients wrote. */
-    SEEN
+    SEEN,
+    /** The cluster was rebuilt, all faults are over, and the log goes on. */
+    LOGGED_AGAIN
   }
 
   /** A fault that lasts until the rebuilt cluster grows. */

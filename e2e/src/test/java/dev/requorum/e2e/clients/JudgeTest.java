@@ -57,11 +57,11 @@ class JudgeTest {
   void heldByTheLog() {
     Judge judge = begin().lost().end(KEPT, ONCE);
 
-    assertThat(judge.goneThoughLogged(5))
+    assertThat(judge.goneThoughLogged(0, 5))
         .singleElement()
         .asString()
         .contains("put k = d", "the continuous log holds it");
-    assertThat(judge.goneThoughLogged(4)).isEmpty();
+    assertThat(judge.goneThoughLogged(0, 4)).isEmpty();
   }
 
   @Test
