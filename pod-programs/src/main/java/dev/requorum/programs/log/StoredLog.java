@@ -143,6 +143,9 @@ public record StoredLog(Bucket bucket, String timeline, AgeKeys keys) implements
       return segment;
     } catch (IOException e) {
       throw new Unreadable(name, e);
+    } catch (BackupFailure e) {
+      // Without its cause, or a rebuild would take the backup for missing.
+      throw Bucket.isMissingFile(e) ? new BackupFailure(String.valueOf(e.getMessage())) : e;
     }
   }
 
@@ -159,7 +162,7 @@ public record StoredLog(Bucket bucket, String timeline, AgeKeys keys) implements
     String why() {
       if (failure instanceof AgeKeys.NoKey) {
         throw new BackupFailure(
-            "no key opens a segment of the log. Add its key to the Secret in encryption.secretRef, or stop before it by deleting "
+            "no key opens a segment of the log. Add its key to the Secret in encryption.secretRef, or stop before it by moving away "
                 + getMessage());
       }
       return "%s is damaged: %s"

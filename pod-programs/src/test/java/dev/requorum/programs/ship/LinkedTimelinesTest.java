@@ -25,6 +25,7 @@ import dev.requorum.programs.log.LoneEtcd;
 import dev.requorum.programs.log.StoredLog;
 import dev.requorum.programs.log.StoredStarts;
 import dev.requorum.programs.packing.AgeKeys;
+import dev.requorum.programs.pod.BackupFailure;
 import dev.requorum.programs.pod.Json;
 import dev.requorum.programs.pod.PodFiles;
 import io.etcd.jetcd.api.KVGrpc;
@@ -109,6 +110,22 @@ class LinkedTimelinesTest {
     assertThat(replayed(Moment.LATEST))
         .extracting("revision", "stoppedBy")
         .containsExactly(1003L, Optional.of("the revisions 1004 to 1004 are missing in the log"));
+  }
+
+  @Test
+  @DisplayName("does not make its backup count as missing if a segment vanishes while it is read")
+  void segmentVanishes() throws IOException, InterruptedException {
+    givenMistake();
+    logged("in", "another segment");
+    StoredLog.Reader deleting =
+        first -> {
+          bucket.list(timeline).forEach(bucket::delete);
+          return true;
+        };
+
+    assertThatThrownBy(() -> new StoredLog(bucket, timeline, AgeKeys.none()).readFrom(3, deleting))
+        .isInstanceOfSatisfying(
+            BackupFailure.class, failure -> assertThat(Bucket.isMissingFile(failure)).isFalse());
   }
 
   @Test

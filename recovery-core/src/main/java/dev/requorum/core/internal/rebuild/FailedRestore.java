@@ -14,7 +14,7 @@ record FailedRestore(RebuildContext context, RestoreView pod, RestoreTry tried) 
 
   /** Repeats the try, or blocks after the last one. */
   Optional<Decision> next() {
-    return repeat(false).or(this::block);
+    return repeat(/* hasAnotherPlace= */ false).or(this::block);
   }
 
   /**
