@@ -26,7 +26,7 @@ import java.util.Set;
 public record MemberRevisions(EtcdChannels channels, MemberEndpoint member) {
   private static final Duration BOUND = Duration.ofSeconds(3);
 
-  /** Its answer has {@code uint64 authRevision = 3}. */
+  /** Its answer has {@code bool enabled = 2} and {@code uint64 authRevision = 3}. */
   private static final MethodDescriptor<Empty, Empty> AUTH_STATUS = lacking("Auth/AuthStatus");
 
   /** Its answer has {@code repeated LeaseStatus leases = 2}, each with {@code int64 ID = 1}. */
@@ -72,15 +72,16 @@ public record MemberRevisions(EtcdChannels channels, MemberEndpoint member) {
   }
 
   /**
-   * A number that each change of a user or a role raises. Asking for it adds an entry to the raft
-   * log.
+   * A number that each change of a user or a role raises, and turning authentication on or off.
+   * etcd does not count turning it on. Asking for it adds an entry to the raft log.
    */
   public long revisionOfUsers() {
-    return ask(AUTH_STATUS, Empty.getDefaultInstance())
-        .getUnknownFields()
-        .getField(3)
-        .getVarintList()
-        .stream()
+    Empty status = ask(AUTH_STATUS, Empty.getDefaultInstance());
+    return 2 * number(status, 3) + number(status, 2);
+  }
+
+  private static long number(Empty answer, int field) {
+    return answer.getUnknownFields().getField(field).getVarintList().stream()
         .findFirst()
         .orElse(0L);
   }

@@ -1,18 +1,21 @@
 package dev.requorum.jetcd;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import com.google.common.hash.Hashing;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.PortFailure;
+import dev.requorum.ports.access.AccountChange;
 import dev.requorum.ports.access.Accounts;
 import dev.requorum.ports.access.AccountsContract;
 import dev.requorum.ports.etcd.MemberEndpoint;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
@@ -65,6 +68,20 @@ class JetcdAccountsTest extends AccountsContract {
     assertThatThrownBy(() -> content.revision(member)).hasMessageEndingWith("invalid auth token");
     cluster.kill("m0");
     assertThatThrownBy(() -> content.requireServing(member)).isInstanceOf(PortFailure.class);
+  }
+
+  @Test
+  @DisplayName("Turning authentication on or off raises the revision of the users")
+  void switched() {
+    Accounts accounts = new JetcdAccounts(channels, member);
+    MemberRevisions revisions = new MemberRevisions(channels, member);
+    cluster.authenticate();
+
+    for (boolean on : List.of(false, true, false)) {
+      long before = revisions.revisionOfUsers();
+      accounts.apply(new AccountChange.TurnAuthentication(on));
+      assertThat(revisions.revisionOfUsers()).as("on: %s", on).isGreaterThan(before);
+    }
   }
 
   private static String signedWith(String key) {

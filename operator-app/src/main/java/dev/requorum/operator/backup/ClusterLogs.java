@@ -4,6 +4,7 @@ import static dev.requorum.operator.status.Finding.Type.LOG_CURRENT;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
+import dev.requorum.core.backup.AuthenticationBackup;
 import dev.requorum.core.backup.ContinuousLog;
 import dev.requorum.core.backup.LogCondition;
 import dev.requorum.core.backup.LogDecision;
@@ -13,6 +14,7 @@ import dev.requorum.core.engine.Turn;
 import dev.requorum.fabric8.backup.BackupPodSettings;
 import dev.requorum.fabric8.backup.Fabric8LogPods;
 import dev.requorum.operator.api.EtcdCluster;
+import dev.requorum.operator.spec.Times;
 import dev.requorum.operator.status.Finding;
 import dev.requorum.operator.status.StatusReport;
 import dev.requorum.ports.Reason;
@@ -57,9 +59,21 @@ final class ClusterLogs {
     EtcdCluster cluster = asked.cluster();
     Optional<Duration> every = asked.asked().logEvery();
     LogDecision decision =
-        engine(settings, every).turn(asked.goal(), every, backups, cluster.logRecord(), members);
+        engine(settings, every)
+            .turn(asked.goal(), every, backups, record(cluster, backups), members);
     seen.put(cluster.uid(), true);
     return decision;
+  }
+
+  private static Optional<LogRecord> record(EtcdCluster cluster, BackupRecord backups) {
+    return cluster
+        .condition("AuthenticationOn")
+        .filter(one -> "True".equals(one.getStatus()))
+        .flatMap(on -> Times.instant(on.getLastTransitionTime()))
+        .flatMap(
+            since ->
+                cluster.logRecord().map(log -> AuthenticationBackup.demand(log, backups, since)))
+        .or(cluster::logRecord);
   }
 
   /** Says whether the log keeps up, by these records. */

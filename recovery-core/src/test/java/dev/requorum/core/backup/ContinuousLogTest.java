@@ -59,6 +59,20 @@ class ContinuousLogTest extends BackupFixture {
   private Optional<LogPod> pod = Optional.empty();
 
   @Test
+  @DisplayName(
+      "asks for one backup after authentication was turned on, though its pod saw no change")
+  void authentication() {
+    Instant on = NOW.minusSeconds(5);
+    LogDecision asked = decide(AuthenticationBackup.demand(RUNNING, backups, on));
+    assertThat(asked.backups().nextAt()).contains(NOW);
+
+    backups = remembering(inTimeline(0, FIRST));
+    LogRecord done = next(decide(next(asked)));
+
+    assertThat(AuthenticationBackup.demand(done, backups, on).snapshotDueAfter()).isEmpty();
+  }
+
+  @Test
   @DisplayName("asks for a backup, and begins with it. An earlier one may lack users")
   void begins() {
     LogDecision asked = decide(LogRecord.empty());
