@@ -7,20 +7,24 @@ import com.google.common.cache.LoadingCache;
 import com.google.common.cache.RemovalCause;
 import com.google.common.cache.RemovalNotification;
 import com.google.common.net.InetAddresses;
+import com.google.protobuf.ByteString;
 import dev.requorum.ports.Fact;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.etcd.MemberEndpoint;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.nio.NioEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
 import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -126,6 +130,23 @@ public final class EtcdChannels implements AutoCloseable {
     TimeLimit limit = TimeLimit.of(bound);
     try (MemberChannel channel = open(member)) {
       return limit.answer(channel.ask(method, request, limit));
+    }
+  }
+
+  /** Starts a call that needs a leader, with the login that the member accepted last. */
+  StreamedCall stream(
+      MemberEndpoint member, MethodDescriptor<?, ?> method, ByteString request, InstantSource clock)
+      throws IOException {
+    try (MemberChannel channel = open(member)) {
+      Metadata headers = channel.login().headers();
+      headers.put(MemberChannel.HAS_LEADER, "true");
+      URI url = member.clientUrl();
+      return StreamedCall.start(
+          io,
+          url,
+          MemberTls.of(identities, member, url),
+          new StreamedCall.Request(method, headers, request),
+          clock);
     }
   }
 

@@ -1,5 +1,7 @@
 package dev.requorum.jetcd;
 
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Maps;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Empty;
 import com.google.protobuf.Int64Value;
@@ -11,12 +13,17 @@ import io.etcd.jetcd.api.ClusterGrpc;
 import io.etcd.jetcd.api.LeaseGrpc;
 import io.etcd.jetcd.api.LeaseTimeToLiveRequest;
 import io.etcd.jetcd.api.MaintenanceGrpc;
+import io.etcd.jetcd.api.MemberListRequest;
 import io.etcd.jetcd.api.ResponseHeader;
 import io.etcd.jetcd.api.StatusRequest;
+import io.etcd.jetcd.api.StatusResponse;
 import io.grpc.MethodDescriptor;
 import io.grpc.protobuf.ProtoUtils;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -24,7 +31,10 @@ import java.util.Set;
  * PortFailure} if it does not answer.
  */
 public record MemberRevisions(EtcdChannels channels, MemberEndpoint member) {
-  private static final Duration BOUND = Duration.ofSeconds(3);
+  /** For each answer. */
+  public static final Duration BOUND = Duration.ofSeconds(3);
+
+  private static final int LEASES_AT_ONCE = 32;
 
   /** Its answer has {@code bool enabled = 2} and {@code uint64 authRevision = 3}. */
   private static final MethodDescriptor<Empty, Empty> AUTH_STATUS = lacking("Auth/AuthStatus");
@@ -35,23 +45,72 @@ public record MemberRevisions(EtcdChannels channels, MemberEndpoint member) {
   /** No write that was acknowledged before the question has a later revision. */
   public record Confirmed(ClusterId cluster, long revision) {}
 
+  /** What a member has confirmed, and whether it is the leader. */
+  public record Standing(Confirmed confirmed, boolean leads) {}
+
   /**
    * Makes a linearizable read, which fails without a quorum. It reads no key, because etcd refuses
    * that to a token that does not name the last change of its users.
    */
   public Confirmed confirmed() {
+    return standing().confirmed();
+  }
+
+  /** Asks as {@link #confirmed} does. */
+  public Standing standing() {
     var unused = ask(ClusterGrpc.getMemberListMethod(), MemberChannel.LINEARIZABLE);
-    ResponseHeader header =
-        ask(MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance()).getHeader();
-    return new Confirmed(new ClusterId(header.getClusterId()), header.getRevision());
+    StatusResponse status =
+        ask(MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance());
+    ResponseHeader header = status.getHeader();
+    return new Standing(
+        new Confirmed(new ClusterId(header.getClusterId()), header.getRevision()),
+        status.getLeader() == header.getMemberId());
+  }
+
+  /**
+   * Whether it runs and knows a leader. It says so even while it applies a large request. False if
+   * it does not answer.
+   */
+  public boolean hasLeader() {
+    TimeLimit limit = TimeLimit.of(BOUND.dividedBy(2));
+    try (MemberChannel channel = channels.open(member)) {
+      var answered =
+          channel
+              .order(
+                  ClusterGrpc.getMemberListMethod(), MemberListRequest.getDefaultInstance(), limit)
+              .handle((any, failure) -> failure == null);
+      limit.await(answered);
+      return answered.getNow(false);
+    }
   }
 
   /** The TTL in seconds with which a lease was granted; 0 if it has ended. */
   public long grantedTtl(long lease) {
-    return ask(
-            LeaseGrpc.getLeaseTimeToLiveMethod(),
-            LeaseTimeToLiveRequest.newBuilder().setID(lease).build())
-        .getGrantedTTL();
+    return grantedTtls(Set.of(lease)).getOrDefault(lease, 0L);
+  }
+
+  /** The same for many, by their ids. It asks for several at once. */
+  public Map<Long, Long> grantedTtls(Set<Long> leases) {
+    Map<Long, Long> ttls = new HashMap<>();
+    for (List<Long> some : Iterables.partition(leases, LEASES_AT_ONCE)) {
+      TimeLimit limit = TimeLimit.of(BOUND);
+      try (MemberChannel channel = channels.open(member)) {
+        Maps.toMap(
+                some,
+                id ->
+                    channel.ask(
+                        LeaseGrpc.getLeaseTimeToLiveMethod(),
+                        LeaseTimeToLiveRequest.newBuilder().setID(id).build(),
+                        limit))
+            .forEach(
+                (id, asked) ->
+                    ttls.put(
+                        id,
+                        EtcdErrors.orFail("ask " + member.name(), limit.answer(asked))
+                            .getGrantedTTL()));
+      }
+    }
+    return ttls;
   }
 
   /** The ids of all leases that this member has. */

@@ -46,7 +46,15 @@ record MemberTls(String host, Contexts contexts) {
 
   /** For a connection that is not gRPC's, which checks the name by itself. */
   SslHandler newHandler(ByteBufAllocator buffers, int port) {
-    SslHandler handler = contexts.http().newHandler(buffers, host, port);
+    return checkingName(contexts.http().newHandler(buffers, host, port));
+  }
+
+  /** The same for a {@link StreamedCall}. */
+  SslHandler newGrpcHandler(ByteBufAllocator buffers, int port) {
+    return checkingName(contexts.grpc().newHandler(buffers, host, port));
+  }
+
+  private static SslHandler checkingName(SslHandler handler) {
     SSLParameters parameters = handler.engine().getSSLParameters();
     parameters.setEndpointIdentificationAlgorithm("HTTPS");
     handler.engine().setSSLParameters(parameters);

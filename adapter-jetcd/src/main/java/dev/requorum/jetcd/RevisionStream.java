@@ -1,5 +1,6 @@
 package dev.requorum.jetcd;
 
+import com.google.common.io.ByteStreams;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
 import dev.requorum.ports.PortFailure;
@@ -7,13 +8,12 @@ import dev.requorum.ports.etcd.MemberEndpoint;
 import io.etcd.jetcd.api.Event;
 import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.WatchCreateRequest;
+import io.etcd.jetcd.api.WatchGrpc;
 import io.etcd.jetcd.api.WatchRequest;
 import io.etcd.jetcd.api.WatchResponse;
-import io.grpc.CallOptions;
-import io.grpc.ClientCall;
-import io.grpc.Metadata;
-import io.grpc.Status;
 import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,14 +21,11 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /**
- * The revisions of all keys, as one member sends them. It takes the next answer only when the last
- * one was read, so etcd holds back what a slow reader cannot take.
+ * The revisions of all keys, as one member sends them. It reads ahead by little, so etcd holds back
+ * what a slow reader cannot take. Its memory does not depend on the size of an answer or a
+ * revision: see {@link ChangeCollector}.
  */
 public final class RevisionStream implements AutoCloseable {
   private static final ByteString ALL = ByteString.copyFrom(new byte[1]);
@@ -38,9 +35,6 @@ public final class RevisionStream implements AutoCloseable {
       UnknownFieldSet.newBuilder()
           .addField(8, UnknownFieldSet.Field.newBuilder().addVarint(1).build())
           .build();
-
-  /** A revision with more is unavailable: each takes over 100 bytes of the heap. */
-  private static final int MOST_CHANGES = 200_000;
 
   /** How etcd sends what it has for a watch, which is up to {@link #REVISIONS_AT_ONCE}. */
   public enum Answers {
@@ -77,20 +71,17 @@ public final class RevisionStream implements AutoCloseable {
     }
   }
 
-  /** An answer, or the end of the call. */
-  private record Received(Optional<ByteString> answer, Instant at, Status end) {}
-
   /** An answer that may have more events. */
   private record Begun(WatchAnswer answer, Instant at) {}
 
-  private final MemberChannel channel;
-  private final ClientCall<WatchRequest, ByteString> call;
-  private final BlockingQueue<Received> received = new LinkedBlockingQueue<>();
+  private final StreamedCall call;
   private final String what;
   private final int largest;
   private final long from;
   private final Answers answers;
-  private final List<Revision.Change> unfinished = new ArrayList<>();
+  private ChangeCollector unfinished = new ChangeCollector();
+  private boolean accepted;
+  private long bytesRead;
   private long unfinishedNumber;
   private long unfinishedBytes;
   private Optional<Begun> begun = Optional.empty();
@@ -107,6 +98,7 @@ public final class RevisionStream implements AutoCloseable {
    * which finds out whether it takes a token.
    *
    * @param largest the most bytes that a revision or an answer may have
+   * @throws PortFailure if the member cannot be reached
    */
   public RevisionStream(
       EtcdChannels channels,
@@ -119,62 +111,66 @@ public final class RevisionStream implements AutoCloseable {
     this.answers = answers;
     what = "watch " + member.name();
     this.largest = largest;
-    channel = channels.open(member);
-    call =
-        channel
-            .channel()
-            .newCall(WatchAnswer.WATCH, CallOptions.DEFAULT.withMaxInboundMessageSize(largest));
-    Metadata headers = channel.login().headers();
-    headers.put(MemberChannel.HAS_LEADER, "true");
-    call.start(
-        new ClientCall.Listener<>() {
-          @Override
-          public void onMessage(ByteString answer) {
-            received.add(new Received(Optional.of(answer), clock.instant(), Status.OK));
-          }
-
-          @Override
-          public void onClose(Status end, Metadata trailers) {
-            received.add(new Received(Optional.empty(), clock.instant(), end));
-          }
-        },
-        headers);
     var all = WatchCreateRequest.newBuilder().setKey(ALL).setRangeEnd(ALL).setStartRevision(from);
     if (answers == Answers.IN_FRAGMENTS) {
       all.setUnknownFields(FRAGMENTS);
     }
-    call.sendMessage(WatchRequest.newBuilder().setCreateRequest(all).build());
-    call.request(1);
+    ByteString request = WatchRequest.newBuilder().setCreateRequest(all).build().toByteString();
+    try {
+      call = channels.stream(member, WatchGrpc.getWatchMethod(), request, clock);
+    } catch (IOException e) {
+      throw new PortFailure(what, String.valueOf(e.getMessage()));
+    }
+  }
+
+  /** Whether {@link #next} has found that the member works on it. */
+  public boolean isAccepted() {
+    return accepted;
   }
 
   /**
-   * The next revisions, each of them whole; none if there are none within this time.
+   * The next revisions, each of them whole; none if no answer begins within this time.
    *
    * @throws PortFailure if the watch has ended. Another member may go on
    */
   public List<Revision> next(Duration limit) throws Unavailable, InterruptedException {
     try {
       if (begun.isEmpty()) {
-        Received next = received.poll(limit.toNanos(), TimeUnit.NANOSECONDS);
-        if (next == null) {
+        Optional<Instant> at = call.await(limit);
+        if (at.isEmpty()) {
           return List.of();
         }
-        begun = Optional.of(new Begun(open(next), next.at()));
+        begun = Optional.of(new Begun(open(), at.get()));
       }
       return read(begun.get().answer(), begun.get().at());
-    } catch (IOException e) {
-      throw new PortFailure(what, "its answer is not understood: " + e.getMessage());
+    } catch (InterruptedIOException e) {
+      throw new InterruptedException();
+    } catch (IOException | UncheckedIOException e) {
+      String why = String.valueOf(e.getMessage());
+      // etcd's own gRPC sends up to 2 GiB.
+      if (why.contains("larger than max") || why.contains("message too large")) {
+        throw tooLarge();
+      }
+      throw new PortFailure(what, why);
     }
   }
 
-  private WatchAnswer open(Received next) throws Unavailable, IOException {
-    if (isTooLarge(next.end())) {
-      String why = "etcd has sent more than %d MiB at once".formatted(largest >> 20);
-      throw answers == Answers.WHOLE ? new NeedsFragments(why) : new Unavailable(why);
+  /** The same, and then those that have arrived already, until they have about so many bytes. */
+  public List<Revision> next(Duration limit, int bytes) throws Unavailable, InterruptedException {
+    List<Revision> batch = new ArrayList<>();
+    long until = bytesRead + bytes;
+    do {
+      batch.addAll(next(limit));
+    } while (bytesRead < until && (begun.isPresent() || call.available() > 0));
+    return batch;
+  }
+
+  private WatchAnswer open() throws Unavailable, IOException {
+    long length = call.readLength();
+    if (length > largest) {
+      throw tooLarge();
     }
-    WatchAnswer answer =
-        new WatchAnswer(
-            next.answer().orElseThrow(() -> new PortFailure(what, next.end().toString())));
+    WatchAnswer answer = new WatchAnswer(ByteStreams.limit(call, length));
     WatchResponse said = answer.withoutEvents();
     if (said.getCompactRevision() > 0) {
       throw new Unavailable(
@@ -183,15 +179,13 @@ public final class RevisionStream implements AutoCloseable {
     if (said.getCanceled()) {
       throw new PortFailure(what, said.getCancelReason());
     }
+    accepted = true;
     return answer;
   }
 
-  /** By the limit of this stream, or by the 2 GiB of etcd's own gRPC. */
-  private static boolean isTooLarge(Status end) {
-    String why = String.valueOf(end.getDescription());
-    return end.getCode() == Status.Code.RESOURCE_EXHAUSTED
-        && Stream.of("exceeds maximum size", "larger than max", "message too large")
-            .anyMatch(why::contains);
+  private Unavailable tooLarge() {
+    String why = "etcd has more than %d MiB to send at once".formatted(largest >> 20);
+    return answers == Answers.WHOLE ? new NeedsFragments(why) : new Unavailable(why);
   }
 
   /** Up to the end of one revision, so that the reader decides how many are in the heap. */
@@ -201,14 +195,14 @@ public final class RevisionStream implements AutoCloseable {
       Optional<Event> event = answer.nextEvent();
       boolean ends =
           event.map(one -> number(one) != unfinishedNumber).orElse(!answer.isContinued());
-      if (ends && !unfinished.isEmpty()) {
-        whole.add(new Revision(unfinishedNumber, at, unfinished));
-        unfinished.clear();
+      if (ends && unfinishedBytes > 0) {
+        whole.add(new Revision(unfinishedNumber, at, unfinished.toList()));
+        unfinished.close();
+        unfinished = new ChangeCollector();
         unfinishedBytes = 0;
       }
       if (event.isEmpty()) {
         begun = Optional.empty();
-        call.request(1);
         break;
       }
       add(event.get());
@@ -219,13 +213,12 @@ public final class RevisionStream implements AutoCloseable {
   private void add(Event event) throws Unavailable {
     unfinishedNumber = number(event);
     unfinishedBytes += event.getSerializedSize();
-    if (unfinishedBytes <= largest && unfinished.size() < MOST_CHANGES) {
+    bytesRead += event.getSerializedSize() + ChangeCollector.OVERHEAD;
+    if (unfinishedBytes <= largest) {
       unfinished.add(change(event));
     } else if (unfinishedNumber != from) {
       throw new Unavailable(
-          unfinishedBytes > largest
-              ? "revision %d has more than %d MiB".formatted(unfinishedNumber, largest >> 20)
-              : "revision %d has too many changes".formatted(unfinishedNumber));
+          "revision %d has more than %d MiB".formatted(unfinishedNumber, largest >> 20));
     }
   }
 
@@ -242,7 +235,7 @@ public final class RevisionStream implements AutoCloseable {
 
   @Override
   public void close() {
-    call.cancel("the stream was closed", null);
-    channel.close();
+    call.close();
+    unfinished.close();
   }
 }

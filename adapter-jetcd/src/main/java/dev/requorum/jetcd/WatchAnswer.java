@@ -1,30 +1,20 @@
 package dev.requorum.jetcd;
 
-import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
-import com.google.protobuf.ExtensionRegistryLite;
 import com.google.protobuf.UnknownFieldSet;
 import com.google.protobuf.WireFormat;
 import io.etcd.jetcd.api.Event;
-import io.etcd.jetcd.api.WatchGrpc;
-import io.etcd.jetcd.api.WatchRequest;
 import io.etcd.jetcd.api.WatchResponse;
-import io.grpc.MethodDescriptor;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.Optional;
 
 /**
- * An answer of a watch whose events are parsed one at a time. Parsed all at once, small events take
- * five times their size.
+ * An answer of a watch, whose events are parsed as they arrive. etcd sends its other fields first.
  */
 final class WatchAnswer {
-  /** The call of a watch, with its answers as etcd sends them. */
-  static final MethodDescriptor<WatchRequest, ByteString> WATCH =
-      WatchGrpc.getWatchMethod().toBuilder(
-              WatchGrpc.getWatchMethod().getRequestMarshaller(), new Unparsed())
-          .build();
+  /** An event has to fit into the heap. */
+  private static final int LARGEST_EVENT = 16 << 20;
 
   /** {@code bool fragment}, by its number, because jetcd 0.8.7 lacks the field. */
   private static final int MORE_FRAGMENTS = 7;
@@ -32,18 +22,15 @@ final class WatchAnswer {
   private final WatchResponse withoutEvents;
   private final CodedInputStream unread;
 
-  WatchAnswer(ByteString sent) throws IOException {
+  private int tag;
+
+  WatchAnswer(InputStream sent) throws IOException {
     UnknownFieldSet.Builder others = UnknownFieldSet.newBuilder();
-    CodedInputStream fields = sent.newCodedInput();
-    for (int tag = fields.readTag(); tag != 0; tag = fields.readTag()) {
-      if (isEvent(tag)) {
-        fields.skipField(tag);
-      } else {
-        others.mergeFieldFrom(tag, fields);
-      }
+    unread = CodedInputStream.newInstance(sent);
+    for (tag = unread.readTag(); tag != 0 && !isEvent(tag); tag = unread.readTag()) {
+      others.mergeFieldFrom(tag, unread);
     }
     withoutEvents = WatchResponse.parseFrom(others.build().toByteString());
-    unread = sent.newCodedInput();
   }
 
   WatchResponse withoutEvents() {
@@ -57,33 +44,22 @@ final class WatchAnswer {
 
   /** Empty after the last one. */
   Optional<Event> nextEvent() throws IOException {
-    for (int tag = unread.readTag(); tag != 0; tag = unread.readTag()) {
-      if (isEvent(tag)) {
-        return Optional.of(
-            unread.readMessage(Event.parser(), ExtensionRegistryLite.getEmptyRegistry()));
-      }
+    for (; tag != 0 && !isEvent(tag); tag = unread.readTag()) {
       unread.skipField(tag);
     }
-    return Optional.empty();
+    if (tag == 0) {
+      return Optional.empty();
+    }
+    int length = unread.readRawVarint32();
+    if (length > LARGEST_EVENT) {
+      throw new IOException("a change has more than %d MiB".formatted(LARGEST_EVENT >> 20));
+    }
+    Event event = Event.parseFrom(unread.readRawBytes(length));
+    tag = unread.readTag();
+    return Optional.of(event);
   }
 
   private static boolean isEvent(int tag) {
     return WireFormat.getTagFieldNumber(tag) == WatchResponse.EVENTS_FIELD_NUMBER;
-  }
-
-  private static final class Unparsed implements MethodDescriptor.Marshaller<ByteString> {
-    @Override
-    public InputStream stream(ByteString message) {
-      return message.newInput();
-    }
-
-    @Override
-    public ByteString parse(InputStream message) {
-      try {
-        return ByteString.readFrom(message);
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
-    }
   }
 }

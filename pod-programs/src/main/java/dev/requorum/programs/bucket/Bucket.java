@@ -9,6 +9,7 @@ import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -153,6 +154,15 @@ public final class Bucket implements AutoCloseable {
    */
   public <T> T upload(String path, Content<T> content) throws IOException {
     try {
+      return sendAsDemanded(path, content);
+    } catch (IOException | RuntimeException e) {
+      deleteAfter(e, path);
+      throw e;
+    }
+  }
+
+  private <T> T sendAsDemanded(String path, Content<T> content) throws IOException {
+    try {
       return send(path, content);
     } catch (BackupFailure e) {
       addChecksumsAfter(e);
@@ -174,6 +184,15 @@ public final class Bucket implements AutoCloseable {
     }
   }
 
+  /** The same for a local file. A large one is sent in parts. */
+  public void put(String path, Path file) throws IOException {
+    if (Files.size(file) <= PART_BYTES) {
+      put(path, Files.readAllBytes(file));
+    } else {
+      sendAsDemanded(path, out -> Files.copy(file, out));
+    }
+  }
+
   /** Throws the failure again, unless it demands them. */
   private void addChecksumsAfter(BackupFailure failure) {
     if (abandoned || !BucketErrors.demandsChecksum(failure)) {
@@ -187,28 +206,23 @@ public final class Bucket implements AutoCloseable {
 
   private <T> T send(String path, Content<T> content) throws IOException {
     String attempt = "write " + path;
-    try {
-      OutputStream file =
-          call(attempt, limit, () -> client.repeating().createOutputStream(path, PART_BYTES));
-      OutputStream limited =
-          new OutputStream() {
-            @Override
-            public void write(int one) {
-              run(attempt, limit, () -> file.write(one));
-            }
+    OutputStream file =
+        call(attempt, limit, () -> client.repeating().createOutputStream(path, PART_BYTES));
+    OutputStream limited =
+        new OutputStream() {
+          @Override
+          public void write(int one) {
+            run(attempt, limit, () -> file.write(one));
+          }
 
-            @Override
-            public void write(byte[] bytes, int offset, int length) {
-              run(attempt, limit, () -> file.write(bytes, offset, length));
-            }
-          };
-      T description = content.writeTo(limited);
-      run(attempt, limit.multipliedBy(LIMITS_TO_COMPLETE), file::close);
-      return description;
-    } catch (IOException | RuntimeException e) {
-      deleteAfter(e, path);
-      throw e;
-    }
+          @Override
+          public void write(byte[] bytes, int offset, int length) {
+            run(attempt, limit, () -> file.write(bytes, offset, length));
+          }
+        };
+    T description = content.writeTo(limited);
+    run(attempt, limit.multipliedBy(LIMITS_TO_COMPLETE), file::close);
+    return description;
   }
 
   /** A file that stays has no description, and is deleted after the next backup. */

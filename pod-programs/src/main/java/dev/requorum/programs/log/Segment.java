@@ -3,8 +3,11 @@ package dev.requorum.programs.log;
 import static dev.requorum.jetcd.ChangeCollector.OVERHEAD;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import dev.requorum.core.backup.SegmentName;
 import dev.requorum.jetcd.ChangeCollector;
 import dev.requorum.jetcd.Revision;
+import dev.requorum.ports.task.SnapshotFormat;
+import dev.requorum.programs.packing.SnapshotFile;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -26,13 +29,13 @@ import java.util.TreeMap;
  * docs/continuous-log.md describes it.
  *
  * @param timeline a segment that was copied to another one is not taken for a part of that
- * @param leases the TTLs in seconds of leases by their ids: all that its changes name, and new ones
- *     without keys. 0 for one that had ended when it was asked for
+ * @param leases the TTLs in seconds of leases by their ids: all that its changes name, new ones
+ *     without keys, and those that have ended since an earlier segment. 0 for one that has ended
  * @param revisions at least one
  */
 public record Segment(String timeline, SortedMap<Long, Long> leases, List<Revision> revisions) {
   /** The most that a segment may take of the heap when it is read. */
-  public static final int MOST_BYTES = 48 << 20;
+  private static final int MOST_BYTES = 48 << 20;
 
   private static final byte[] FORMAT = "requorum-log/1\n".getBytes(US_ASCII);
 
@@ -46,6 +49,17 @@ public record Segment(String timeline, SortedMap<Long, Long> leases, List<Revisi
 
   public static long weight(Revision revision) {
     return revision.bytes() + (long) OVERHEAD * revision.changes().size();
+  }
+
+  public SegmentName name(SnapshotFormat format) {
+    return new SegmentName(timeline, first(), last().number(), last().receivedAt(), format);
+  }
+
+  /** Writes it as a bucket has it, and closes the file. */
+  public void pack(SnapshotFile packing, OutputStream file) throws IOException {
+    try (OutputStream out = packing.packing(file)) {
+      writeTo(out);
+    }
   }
 
   public void writeTo(OutputStream file) throws IOException {

@@ -1,8 +1,9 @@
 package dev.requorum.programs.ship;
 
 import com.google.common.base.Stopwatch;
+import dev.requorum.core.backup.SegmentName;
+import dev.requorum.jetcd.ChangeCollector;
 import dev.requorum.jetcd.Revision;
-import dev.requorum.ports.backup.LogProgress;
 import dev.requorum.programs.log.Segment;
 import java.time.Duration;
 import java.time.Instant;
@@ -12,67 +13,60 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
-import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 
 /**
- * The revisions that were received and are not stored yet, and what is proven to be stored. One
- * thread adds, and another one stores.
+ * The revisions that were received and are in no segment yet. One thread adds, and another one
+ * packs.
  */
 final class Backlog {
-  /** With so much, a segment is stored before its time. */
-  static final int SEGMENT_BYTES = 4 << 20;
+  /** With so much, a segment is packed before its time. */
+  static final int SEGMENT_BYTES = 2 << 20;
 
-  private record Waiting(Revision revision, Map<Long, Long> leases) {}
+  /** Further ones come back in a restore, and expire. */
+  private static final int MOST_ENDED_LEASES = 20_000;
+
+  private record Waiting(Revision revision, Map<Long, Long> leases, long bytes) {}
 
   private final String timeline;
   private final Deque<Waiting> waiting = new ArrayDeque<>();
 
-  /** The times at which a quorum had no later revision, by that revision. */
-  private final NavigableMap<Long, Instant> confirmed = new TreeMap<>();
-
-  /** The TTLs of leases that no revision names. They wait for a segment, and cause none. */
+  /**
+   * The TTLs of leases that no revision names, and 0 for those that have ended. They wait for a
+   * segment, and cause none.
+   */
   private final Map<Long, Long> keyless = new HashMap<>();
 
   private long bytes;
-  private long stored;
-  private Optional<Instant> completeAt = Optional.empty();
+  private long unstored;
   private boolean urgent;
 
-  Backlog(String timeline, long stored) {
+  Backlog(String timeline) {
     this.timeline = timeline;
-    this.stored = stored;
   }
 
   /** Takes the TTLs of the leases that the revision names. */
   synchronized void add(Revision revision, Map<Long, Long> leases) {
-    waiting.add(new Waiting(revision, leases));
-    bytes += Segment.weight(revision);
-    notifyAll();
+    long inHeap = Math.min(Segment.weight(revision), ChangeCollector.MOST_IN_HEAP);
+    waiting.add(new Waiting(revision, leases, inHeap));
+    bytes += inHeap;
+    unstored++;
+    if (waiting.size() == 1 || bytes >= SEGMENT_BYTES) {
+      notifyAll();
+    }
   }
 
   synchronized void addLease(long id, long ttl) {
     keyless.put(id, ttl);
   }
 
-  /** Forgets the leases without keys that have ended. */
-  synchronized void keepLeases(Set<Long> living) {
-    keyless.keySet().retainAll(living);
-  }
-
-  /** Notes that another pod has stored all up to this revision. Nothing may wait. */
-  synchronized void skipTo(long revision) {
-    stored = revision;
-  }
-
-  /** Notes that no write that was acknowledged before this time has a later revision. */
-  synchronized void confirm(long revision, Instant at) {
-    confirmed.put(revision, at);
-    settle();
+  synchronized void endLease(long id) {
+    keyless.remove(id);
+    if (keyless.size() < MOST_ENDED_LEASES) {
+      keyless.put(id, 0L);
+    }
   }
 
   /** What waits is to be stored at once. */
@@ -81,62 +75,58 @@ final class Backlog {
     notifyAll();
   }
 
-  /** Whether no more should be added until some of it is stored. */
-  synchronized boolean isFull() {
-    return bytes >= 3L * SEGMENT_BYTES;
-  }
-
   /** The next segment, once it is large, urgent, or its first revision has waited so long. */
   synchronized Segment awaitSegment(Duration every) throws InterruptedException {
     while (waiting.isEmpty()) {
       wait();
     }
-    Stopwatch waited = Stopwatch.createStarted();
-    Duration patience =
-        every.minus(Duration.between(waiting.element().revision().receivedAt(), Instant.now()));
-    while (!urgent && bytes < SEGMENT_BYTES && waited.elapsed().compareTo(patience) < 0) {
-      wait(Math.max(1, patience.minus(waited.elapsed()).toMillis()));
-    }
+    Revision first = waiting.element().revision();
+    await(
+        () -> urgent || bytes >= SEGMENT_BYTES,
+        every.minus(Duration.between(first.receivedAt(), Instant.now())));
     List<Revision> revisions = new ArrayList<>();
     SortedMap<Long, Long> leases = new TreeMap<>(keyless);
     long size = 0;
     for (Waiting next : waiting) {
-      size += Segment.weight(next.revision());
-      if (size > SEGMENT_BYTES && !revisions.isEmpty()) {
+      size += next.bytes();
+      boolean follows = next.revision().number() == first.number() + revisions.size();
+      if (!follows || (size > SEGMENT_BYTES && !revisions.isEmpty())) {
         break;
       }
       revisions.add(next.revision());
-      leases.putAll(next.leases());
+      next.leases().forEach((id, ttl) -> leases.merge(id, ttl, Math::max));
     }
     return new Segment(timeline, leases, revisions);
   }
 
-  synchronized void stored(Segment segment) {
-    segment.revisions().forEach(any -> bytes -= Segment.weight(waiting.remove().revision()));
-    stored = segment.last().number();
-    keyless.keySet().removeAll(segment.leases().keySet());
+  synchronized void packed(Segment segment) {
+    segment.revisions().forEach(any -> bytes -= waiting.remove().bytes());
+    segment.leases().forEach(keyless::remove);
     urgent &= !waiting.isEmpty();
-    settle();
     notifyAll();
   }
 
-  private void settle() {
-    var proven = confirmed.headMap(stored, true);
-    completeAt =
-        Optional.ofNullable(proven.lastEntry()).map(Map.Entry::getValue).or(() -> completeAt);
-    proven.clear();
+  synchronized void stored(SegmentName segment) {
+    unstored -= segment.last() - segment.first() + 1;
+    notifyAll();
   }
 
-  /** Waits for at most so long, and returns whether all is stored. */
-  synchronized boolean awaitEmpty(Duration limit) throws InterruptedException {
+  /** Waits for at most so long, and returns whether more may be added. */
+  synchronized boolean awaitRoom(Duration limit) throws InterruptedException {
+    return await(() -> bytes < 3L * SEGMENT_BYTES, limit);
+  }
+
+  /** Waits for at most so long, and returns whether all that was added is in the bucket. */
+  synchronized boolean awaitStored(Duration limit) throws InterruptedException {
+    return await(() -> unstored == 0, limit);
+  }
+
+  private synchronized boolean await(BooleanSupplier condition, Duration limit)
+      throws InterruptedException {
     Stopwatch waited = Stopwatch.createStarted();
-    while (!waiting.isEmpty() && waited.elapsed().compareTo(limit) < 0) {
+    while (!condition.getAsBoolean() && waited.elapsed().compareTo(limit) < 0) {
       wait(Math.max(1, limit.minus(waited.elapsed()).toMillis()));
     }
-    return waiting.isEmpty();
-  }
-
-  synchronized LogProgress progress(OptionalLong revisionOfUsers, Optional<String> trouble) {
-    return new LogProgress(stored, completeAt, revisionOfUsers, trouble);
+    return condition.getAsBoolean();
   }
 }

@@ -2,12 +2,16 @@ package dev.requorum.programs.ship;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
+import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
 import dev.requorum.jetcd.MemberRevisions;
 import dev.requorum.jetcd.Revision;
 import dev.requorum.ports.PortFailure;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Finds the TTLs of leases for the log. A watch shows only the ids of leases that have keys. */
 final class LeaseTtls {
@@ -22,41 +26,48 @@ final class LeaseTtls {
       CacheBuilder.newBuilder().maximumSize(2L * MOST_LISTED).build();
 
   /**
-   * Those that the revision names.
+   * Adds revisions to the backlog, with the leases that they name.
    *
-   * @throws PortFailure if the member fails
+   * @throws PortFailure if the member fails. Then none is added
    */
-  Map<Long, Long> of(Revision revision, MemberRevisions member) {
-    Map<Long, Long> named = new HashMap<>();
-    for (Revision.Change change : revision.changes()) {
-      if (change.lease() != 0) {
-        named.put(change.lease(), ttl(change.lease(), member));
-      }
+  void add(List<Revision> revisions, FollowedMember member, Backlog backlog) {
+    List<Set<Long>> named = revisions.stream().map(LeaseTtls::namedBy).toList();
+    Set<Long> all = named.stream().flatMap(Set::stream).collect(Collectors.toSet());
+    Map<Long, Long> ttls = new HashMap<>(known.getAllPresent(all));
+    all.removeAll(ttls.keySet());
+    ttls.putAll(member.ask(questions -> learn(all, questions)));
+    for (int i = 0; i < revisions.size(); i++) {
+      backlog.add(revisions.get(i), Maps.toMap(named.get(i), id -> ttls.getOrDefault(id, 0L)));
     }
-    return Map.copyOf(named);
   }
 
-  /** Gives the backlog the leases that no revision has named. */
+  private static Set<Long> namedBy(Revision revision) {
+    return revision.changes().stream()
+        .map(Revision.Change::lease)
+        .filter(id -> id != 0)
+        .collect(Collectors.toSet());
+  }
+
+  /** Gives the backlog the leases that no revision has named, and those that have ended. */
   void search(MemberRevisions member, Backlog backlog) {
     try {
       Set<Long> living = member.leases();
+      Sets.difference(known.asMap().keySet(), living).forEach(backlog::endLease);
       known.asMap().keySet().retainAll(living);
-      backlog.keepLeases(living);
-      living.stream()
-          .filter(id -> living.size() <= MOST_LISTED && known.getIfPresent(id) == null)
-          .limit(MOST_ASKED)
-          .forEach(id -> backlog.addLease(id, ttl(id, member)));
+      Set<Long> unknown =
+          living.stream()
+              .filter(id -> living.size() <= MOST_LISTED && known.getIfPresent(id) == null)
+              .limit(MOST_ASKED)
+              .collect(Collectors.toSet());
+      learn(unknown, member).forEach(backlog::addLease);
     } catch (PortFailure e) {
       // A list that is too long for one answer must not stop the revisions.
     }
   }
 
-  private long ttl(long lease, MemberRevisions member) {
-    Long ttl = known.getIfPresent(lease);
-    if (ttl == null) {
-      ttl = member.grantedTtl(lease);
-      known.put(lease, ttl);
-    }
-    return ttl;
+  private Map<Long, Long> learn(Set<Long> leases, MemberRevisions member) {
+    Map<Long, Long> ttls = member.grantedTtls(leases);
+    known.putAll(ttls);
+    return ttls;
   }
 }

@@ -1,33 +1,31 @@
 package dev.requorum.programs.ship;
 
 import com.google.common.base.Stopwatch;
-import dev.requorum.jetcd.EtcdChannels;
+import com.google.common.collect.Iterables;
+import dev.requorum.core.backup.CatchUp;
 import dev.requorum.jetcd.MemberRevisions;
 import dev.requorum.jetcd.Revision;
 import dev.requorum.jetcd.RevisionStream;
-import dev.requorum.jetcd.RevisionStream.Answers;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.etcd.ClusterId;
-import dev.requorum.ports.etcd.MemberEndpoint;
 import dev.requorum.ports.task.ShipOrder;
-import dev.requorum.programs.log.Segment;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 
 /**
- * Follows one member at a time, and adds its revisions to the backlog, without a gap. Fragments can
- * cost etcd minutes, so it asks for them only to get through an answer that was too large.
+ * Follows one member at a time, and adds its revisions to the backlog. It leaves out only those
+ * that {@link CatchUp} forbids it to ask for.
  */
 final class LogFollower {
-  /**
-   * A larger one ends the log. With the others of its segment, it fits into {@link
-   * Segment#MOST_BYTES}.
-   */
-  static final int LARGEST_REVISION = 16 << 20;
+  /** The leases of so many bytes of revisions are asked for together. */
+  private static final int BATCH_BYTES = 256 << 10;
+
+  /** A member works for a watch even while nobody reads it. */
+  private static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);
 
   private static final Duration CONFIRM_EVERY = Duration.ofSeconds(1);
   private static final Duration USERS_EVERY = Duration.ofMinutes(1);
@@ -41,15 +39,14 @@ final class LogFollower {
     }
   }
 
-  private final EtcdChannels channels;
   private final ClusterId clusterId;
   private final Backlog backlog;
   private final Duration every;
-  private final Duration longestSilence;
+  private final StoredRevisions stored;
+  private final CatchUp catchUp;
   private final LeaseTtls ttls = new LeaseTtls();
   private long last;
-  private long fragmentsUntil;
-  private long fragmentsStalledAt = -1;
+  private int failedWatches;
   private Optional<Revision> lastRevision = Optional.empty();
   private Optional<Revision> inBucket = Optional.empty();
   private Instant leasesDue = Instant.MIN;
@@ -57,9 +54,9 @@ final class LogFollower {
   private volatile OptionalLong revisionOfUsers = OptionalLong.empty();
   private volatile Optional<String> trouble = Optional.empty();
 
-  LogFollower(EtcdChannels channels, ShipOrder order, Backlog backlog, Duration longestSilence) {
-    this.channels = channels;
-    this.longestSilence = longestSilence;
+  LogFollower(ShipOrder order, Backlog backlog, StoredRevisions stored, CatchUp catchUp) {
+    this.stored = stored;
+    this.catchUp = catchUp;
     this.clusterId = order.clusterId();
     this.every = order.every();
     this.last = order.after();
@@ -70,8 +67,8 @@ final class LogFollower {
    * Begins after this revision, up to which the bucket has all, unless the cluster turns out to be
    * behind it. The bucket then has the end of a log that has ended.
    */
-  void resumeAfter(Revision stored) {
-    inBucket = Optional.of(stored);
+  void resumeAfter(Revision end) {
+    inBucket = Optional.of(end);
   }
 
   OptionalLong revisionOfUsers() {
@@ -84,16 +81,16 @@ final class LogFollower {
   }
 
   /**
-   * Returns when the backlog is full.
+   * Returns when the backlog stays full.
    *
    * @param confirmed called each time that the member has a quorum
    * @throws PortFailure if the member fails
    */
-  void follow(MemberEndpoint member, Runnable confirmed) throws Ended, InterruptedException {
-    MemberRevisions questions = new MemberRevisions(channels, member);
+  void follow(FollowedMember member, Runnable confirmed)
+      throws Ended, FollowedMember.Leads, InterruptedException {
     try {
-      while (!backlog.isFull()) {
-        watch(questions, confirmed);
+      while (backlog.awaitRoom(Duration.ZERO)) {
+        watch(member, confirmed);
       }
     } catch (PortFailure e) {
       trouble = Optional.ofNullable(e.getMessage());
@@ -101,117 +98,115 @@ final class LogFollower {
     }
   }
 
-  private Answers needed() {
-    return last < fragmentsUntil ? Answers.IN_FRAGMENTS : Answers.WHOLE;
-  }
-
-  /**
-   * Returns when the backlog is full, or other answers are needed. It asks for the last revision
-   * again: etcd can leave out changes of the first one that a watch asks for.
-   */
-  private void watch(MemberRevisions questions, Runnable confirmed)
-      throws Ended, InterruptedException {
-    confirm(questions);
-    Answers answers = needed();
-    try (var stream =
-        new RevisionStream(
-            channels,
-            questions.member(),
-            last,
-            LARGEST_REVISION,
-            answers,
-            InstantSource.system())) {
-      Stopwatch unconfirmed = Stopwatch.createStarted();
-      Stopwatch silent = Stopwatch.createStarted();
-      while (!backlog.isFull() && answers == needed()) {
-        for (Revision revision : stream.next(CONFIRM_EVERY)) {
-          take(revision, questions);
-          silent.reset().start();
-        }
-        if (unconfirmed.elapsed().compareTo(CONFIRM_EVERY) >= 0) {
-          if (confirm(questions) <= last) {
-            silent.reset().start();
-            trouble = Optional.empty();
-          } else if (silent.elapsed().compareTo(longestSilence) > 0) {
-            throw stalled(questions.member(), answers);
-          }
-          confirmed.run();
-          unconfirmed.reset().start();
-        }
-      }
-    } catch (RevisionStream.NeedsFragments e) {
-      long sent = Math.min(confirm(questions), last + RevisionStream.REVISIONS_AT_ONCE);
-      fragmentsUntil = Math.max(sent, last + 1);
+  private void watch(FollowedMember member, Runnable confirmed)
+      throws Ended, FollowedMember.Leads, InterruptedException {
+    RevisionStream stream = member.watchFrom(start(confirm(member)));
+    long before = last;
+    try (stream) {
+      read(stream, member, confirmed);
+    } catch (PortFailure e) {
+      failedWatches += stream.isAccepted() && last == before ? 1 : 0;
+      throw e;
     } catch (RevisionStream.Unavailable e) {
       throw new Ended(String.valueOf(e.getMessage()));
     }
   }
 
   /**
-   * The watch has its own connection, which a firewall may have dropped without a word. If
-   * fragments stall twice in one place, etcd is at work on them, and each member would be.
+   * The first revision of the next watch. Unless it leaves a gap, that is the last one that it has:
+   * after a compaction, etcd can leave out changes of the first one that a watch asks for.
    */
-  private PortFailure stalled(MemberEndpoint member, Answers answers) throws Ended {
-    if (answers == Answers.IN_FRAGMENTS) {
-      if (fragmentsStalledAt == last) {
-        throw new Ended("etcd takes too long to send the changes after revision " + last);
-      }
-      fragmentsStalledAt = last;
+  private long start(long current) {
+    Optional<String> whyNot = catchUp.whyNot(last, current, failedWatches);
+    if (whyNot.isEmpty()) {
+      return last;
     }
-    return new PortFailure("watch " + member.name(), "it brings no revision after " + last);
+    if (current > last) {
+      stored.leaveOutUpTo(current, whyNot.get());
+      last = current;
+      lastRevision = Optional.empty();
+    }
+    failedWatches = 0;
+    return last + 1;
+  }
+
+  /** Returns when the backlog stays full, or the watch is too far behind. */
+  private void read(RevisionStream stream, FollowedMember member, Runnable confirmed)
+      throws Ended, FollowedMember.Leads, RevisionStream.Unavailable, InterruptedException {
+    Stopwatch unconfirmed = Stopwatch.createStarted();
+    Stopwatch silent = Stopwatch.createStarted();
+    while (backlog.awaitRoom(LONGEST_PAUSE)) {
+      List<Revision> batch = stream.next(CONFIRM_EVERY, BATCH_BYTES);
+      if (!batch.isEmpty()) {
+        take(batch, member);
+        silent.reset().start();
+      }
+      if (unconfirmed.elapsed().compareTo(CONFIRM_EVERY) >= 0) {
+        long current = confirm(member);
+        if (current <= last) {
+          silent.reset().start();
+          noteProgress();
+        } else if (catchUp.whyNot(last, current, failedWatches).isPresent()) {
+          return;
+        } else if (silent.elapsed().compareTo(member.patience()) > 0) {
+          // The watch has its own connection, which a firewall may have dropped without a word.
+          throw new PortFailure("watch " + member.name(), "it brings no revision after " + last);
+        }
+        confirmed.run();
+        unconfirmed.reset().start();
+      }
+    }
   }
 
   /** Returns the revision that the cluster has. */
-  private long confirm(MemberRevisions questions) throws Ended {
+  private long confirm(FollowedMember member) throws Ended, FollowedMember.Leads {
     Instant asked = Instant.now();
-    MemberRevisions.Confirmed answer = questions.confirmed();
-    if (!answer.cluster().equals(clusterId)) {
-      throw new PortFailure("follow " + questions.member().name(), "it belongs to another cluster");
+    long current = member.revisionOf(clusterId);
+    if (current < last) {
+      throw new Ended("the cluster went back from revision %d to %d".formatted(last, current));
     }
-    if (answer.revision() < last) {
-      throw new Ended(
-          "the cluster went back from revision %d to %d".formatted(last, answer.revision()));
-    }
-    inBucket
-        .filter(end -> end.number() > last && end.number() <= answer.revision())
-        .ifPresent(this::skipTo);
+    inBucket.filter(end -> end.number() > last && end.number() <= current).ifPresent(this::skipTo);
     inBucket = Optional.empty();
     if (asked.isAfter(leasesDue)) {
-      ttls.search(questions, backlog);
+      ttls.search(member.questions(), backlog);
       leasesDue = asked.plus(every);
     }
-    backlog.confirm(answer.revision(), asked);
+    stored.confirm(current, asked);
     if (asked.isAfter(usersDue)) {
-      revisionOfUsers = OptionalLong.of(questions.revisionOfUsers());
+      revisionOfUsers = OptionalLong.of(member.ask(MemberRevisions::revisionOfUsers));
       usersDue = asked.plus(USERS_EVERY);
     }
-    return answer.revision();
+    return current;
   }
 
-  private void skipTo(Revision stored) {
-    last = stored.number();
-    lastRevision = Optional.of(stored);
-    backlog.skipTo(last);
+  private void skipTo(Revision end) {
+    last = end.number();
+    lastRevision = Optional.of(end);
+    stored.beginAfter(last);
   }
 
-  private void take(Revision revision, MemberRevisions questions) throws Ended {
-    if (revision.number() == last) {
-      if (lastRevision
-          .filter(before -> !Set.copyOf(before.changes()).containsAll(revision.changes()))
-          .isPresent()) {
+  private void take(List<Revision> batch, FollowedMember member) throws Ended {
+    List<Revision> later = new ArrayList<>();
+    for (Revision revision : batch) {
+      long before = last + later.size();
+      if (revision.number() == before + 1) {
+        later.add(revision);
+      } else if (revision.number() != last) {
+        throw new Ended("revision %d came after %d".formatted(revision.number(), before));
+      } else if (lastRevision.filter(had -> !had.includes(revision.changes())).isPresent()) {
         throw new Ended("the cluster has another revision %d than before".formatted(last));
       }
-      return;
     }
-    if (revision.number() != last + 1) {
-      throw new Ended("revision %d came after %d".formatted(revision.number(), last));
+    if (!later.isEmpty()) {
+      ttls.add(later, member, backlog);
+      last += later.size();
+      lastRevision = Optional.of(Iterables.getLast(later));
+      noteProgress();
     }
-    if (Segment.weight(revision) > Segment.MOST_BYTES / 2) {
-      throw new Ended("revision %d has too many changes".formatted(revision.number()));
-    }
-    backlog.add(revision, ttls.of(revision, questions));
-    last = revision.number();
-    lastRevision = Optional.of(revision);
+  }
+
+  private void noteProgress() {
+    failedWatches = 0;
     trouble = Optional.empty();
   }
 }

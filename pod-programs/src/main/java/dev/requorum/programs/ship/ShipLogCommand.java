@@ -2,7 +2,7 @@ package dev.requorum.programs.ship;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import dev.requorum.jetcd.EtcdChannels;
-import dev.requorum.ports.task.LogReport;
+import dev.requorum.ports.task.LogReportWithGap;
 import dev.requorum.ports.task.ShipOrder;
 import dev.requorum.ports.task.TaskCommands;
 import dev.requorum.ports.task.TaskPaths;
@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 
 /**
@@ -37,11 +38,17 @@ public record ShipLogCommand(ShipOrder order, List<TimelineStart> starts) {
                 }));
     try (EtcdChannels channels = place.channels()) {
       LogShipper shipper = new LogShipper(order, channels, LogShipper.Patience.USUAL);
+
       StartShipper first = new StartShipper(order, channels);
       var server =
           new ReportServer(
               new InetSocketAddress(TaskPaths.LOG_PORT),
-              () -> new LogReport(Instant.now(), first.progress().orElseGet(shipper::progress)));
+              () ->
+                  first
+                      .progress()
+                      .map(held -> new LogReportWithGap(Instant.now(), held, Optional.empty()))
+                      .orElseGet(shipper::report));
+
       try (server) {
         for (TimelineStart start : starts) {
           first.store(start);

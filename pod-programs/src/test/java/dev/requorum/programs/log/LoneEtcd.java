@@ -44,12 +44,7 @@ public final class LoneEtcd implements AutoCloseable {
   private Process process;
 
   /** Starts with the data in this directory, if it has any. */
-  public LoneEtcd(String version, Path directory) throws IOException {
-    this(version, directory, 12_000_000);
-  }
-
-  /** The largest request, in bytes, is about the size of a watch's fragments, too. */
-  public LoneEtcd(String version, Path directory, int largestRequest) throws IOException {
+  public LoneEtcd(String version, Path directory, String... options) throws IOException {
     URI url = freeUrl();
     endpoint = new MemberEndpoint("demo-0", url, Optional.empty());
     channel = ManagedChannelBuilder.forAddress(url.getHost(), url.getPort()).usePlaintext().build();
@@ -60,20 +55,28 @@ public final class LoneEtcd implements AutoCloseable {
                 "--listen-client-urls=" + url,
                 "--advertise-client-urls=" + url,
                 "--listen-peer-urls=" + freeUrl(),
-                "--max-request-bytes=" + largestRequest,
+                "--max-request-bytes=12000000",
                 "--unsafe-no-fsync")
             .redirectError(directory.resolveSibling(directory.getFileName() + ".log").toFile());
+    launch.command().addAll(List.of(options));
     start();
   }
 
   /** Restores a snapshot as etcdutl does it, and starts with that. */
   public static LoneEtcd restoring(String version, Path snapshot, String... options)
       throws IOException, InterruptedException {
+    return new LoneEtcd(version, restore(version, snapshot, options));
+  }
+
+  /** Returns the data directory. */
+  public static Path restore(String version, Path snapshot, String... options)
+      throws IOException, InterruptedException {
     Path directory = snapshot.resolveSibling(snapshot.getFileName() + ".etcd");
     etcdutl(version, "snapshot", "status", snapshot.toString());
+
     String[] restore = {"snapshot", "restore", snapshot.toString(), "--data-dir=" + directory};
     etcdutl(version, ObjectArrays.concat(restore, options, String.class));
-    return new LoneEtcd(version, directory);
+    return directory;
   }
 
   private static void etcdutl(String version, String... words)
@@ -85,7 +88,7 @@ public final class LoneEtcd implements AutoCloseable {
     assertThat(run.waitFor()).as(said).isZero();
   }
 
-  private static URI freeUrl() throws IOException {
+  public static URI freeUrl() throws IOException {
     try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       return URI.create("http://127.0.0.1:" + socket.getLocalPort());
     }
@@ -110,7 +113,16 @@ public final class LoneEtcd implements AutoCloseable {
   }
 
   public int watchers() {
-    String name = "etcd_debugging_mvcc_watcher_total ";
+    return metric("etcd_debugging_mvcc_watcher_total ");
+  }
+
+  /** How many watches it was asked for since it started. */
+  public int watches() {
+    return metric(
+        "grpc_server_started_total{grpc_method=\"Watch\",grpc_service=\"etcdserverpb.Watch\",grpc_type=\"bidi_stream\"} ");
+  }
+
+  private int metric(String name) {
     try (InputStream metrics = endpoint.clientUrl().resolve("/metrics").toURL().openStream()) {
       return new String(metrics.readAllBytes(), UTF_8)
           .lines()
@@ -121,10 +133,6 @@ public final class LoneEtcd implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-  }
-
-  Duration cpuTime() {
-    return process.info().totalCpuDuration().orElseThrow();
   }
 
   public DataHash hash(long revision) {

@@ -1,38 +1,28 @@
 package dev.requorum.programs.save;
 
+import static dev.requorum.programs.ship.LoggedEtcd.LIMIT;
+import static dev.requorum.programs.ship.LoggedEtcd.TIMELINE;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.hash.Hashing;
 import com.google.protobuf.ByteString;
 import dev.requorum.core.backup.BackupName;
-import dev.requorum.core.backup.SegmentName;
-import dev.requorum.fabric8.controlplane.Await;
 import dev.requorum.ports.backup.LogProof;
 import dev.requorum.ports.backup.LogProof.Result;
 import dev.requorum.ports.record.Replayed;
 import dev.requorum.ports.task.BackupDescription;
 import dev.requorum.ports.task.BackupReport;
-import dev.requorum.ports.task.Compression;
-import dev.requorum.ports.task.Destination;
 import dev.requorum.ports.task.FetchOrder;
 import dev.requorum.ports.task.FetchResult;
 import dev.requorum.ports.task.Moment;
 import dev.requorum.ports.task.ProofOrder;
-import dev.requorum.ports.task.ShipOrder;
-import dev.requorum.programs.bucket.Bucket;
 import dev.requorum.programs.bucket.Catalog;
 import dev.requorum.programs.fetch.FetchBackupCommand;
-import dev.requorum.programs.log.LoneEtcd;
 import dev.requorum.programs.log.RefutedRevisions;
-import dev.requorum.programs.log.StoredLog;
-import dev.requorum.programs.packing.AgeKeys;
 import dev.requorum.programs.pod.Json;
 import dev.requorum.programs.pod.PodFiles;
-import dev.requorum.programs.ship.LogShipper;
-import io.etcd.jetcd.api.CompactionRequest;
-import io.etcd.jetcd.api.DeleteRangeRequest;
-import io.etcd.jetcd.api.KVGrpc;
+import dev.requorum.programs.ship.LoggedEtcd;
 import io.etcd.jetcd.api.PutRequest;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -44,15 +34,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -62,34 +46,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("The proof of a real etcd's log")
 class LogProverTest {
-  private static final Duration LIMIT = Duration.ofMinutes(2);
-  private static final String TIMELINE =
-      SegmentName.timeline(LoneEtcd.CLUSTER, "uid", Optional.empty());
-
-  private final Path directory;
-  private final Path claim;
-  private final Destination destination;
-  private final ExecutorService pod = Executors.newSingleThreadExecutor();
-  @AutoClose private final Bucket bucket;
-  @AutoClose private LoneEtcd etcd;
-  private KVGrpc.KVBlockingStub keys;
+  @TempDir private Path directory;
+  @AutoClose private LoggedEtcd log;
   private BackupDescription former;
   private long stored;
   private Duration limit = LIMIT;
   private String notCompared = "";
-
-  LogProverTest(@TempDir Path directory, @TempDir Path claim) {
-    this.directory = directory;
-    this.claim = claim;
-    destination = new Destination("claim backups", "", "fs", Map.of("root", claim.toString()));
-    bucket = new Bucket(destination);
-  }
-
-  @AfterEach
-  void endPod() throws InterruptedException {
-    pod.shutdownNow();
-    assertThat(pod.awaitTermination(1, TimeUnit.MINUTES)).isTrue();
-  }
 
   @ParameterizedTest(name = "etcd {0}")
   @ValueSource(strings = {"3.5.36", "3.6.16"})
@@ -99,18 +61,18 @@ class LogProverTest {
     ship(Duration.ofMillis(500));
     put("kept", "1");
     put("old", "2");
-    long deleted = delete("gone");
+    long deleted = log.deleteAll("gone");
     put("old", "3");
     assertThat(prove(LIMIT).result()).isEqualTo(Result.PROVEN);
 
-    compact(deleted);
+    log.compact(deleted);
     assertThat(prove(LIMIT).result()).isEqualTo(Result.PROVEN);
-    long last = delete("kept");
+    long last = log.deleteAll("kept");
     awaitStored(last);
-    compact(last);
+    log.compact(last);
     former = backUp();
     awaitStored(put("kept", "again"));
-    compact(last + 1);
+    log.compact(last + 1);
 
     assertThat(prove(LIMIT))
         .extracting("result", "after", "why")
@@ -133,17 +95,17 @@ class LogProverTest {
     awaitStored(put("key", "2"));
     awaitStored(put("key", "3"));
 
-    Files.delete(segment(base + 3));
+    Files.delete(log.segment(base + 3));
     assertProof(
         Result.BROKEN,
         "it ends at revision %d, although it was stored up to %d".formatted(base + 2, base + 3));
-    Files.writeString(segment(base + 2), "damage");
+    Files.writeString(log.segment(base + 2), "damage");
     assertProof(Result.BROKEN, "is damaged");
-    Files.delete(segment(base + 1));
+    Files.delete(log.segment(base + 1));
     assertProof(Result.BROKEN, "are missing in the log");
-    Files.writeString(claim.resolve(former.file()), "damage");
+    Files.writeString(log.claim.resolve(former.file()), "damage");
     assertProof(Result.BROKEN, "the former backup cannot be restored");
-    Files.delete(claim.resolve(former.file()));
+    Files.delete(log.claim.resolve(former.file()));
     assertProof(Result.BROKEN, "the former backup cannot be restored");
   }
 
@@ -161,7 +123,7 @@ class LogProverTest {
     // Without a compaction, only the history has the difference. With one, only the keys have.
     awaitStored(put(compacted ? "other" : "key", "later"));
     if (compacted) {
-      compact(stored);
+      log.compact(stored);
     }
 
     notCompared = "demo-1 did not answer";
@@ -184,54 +146,29 @@ class LogProverTest {
   }
 
   private void start(String version) throws IOException {
-    etcd = new LoneEtcd(version, directory.resolve("source"));
-    keys = KVGrpc.newBlockingStub(etcd.channel).withDeadlineAfter(5, TimeUnit.MINUTES);
+    log = new LoggedEtcd(version, directory);
     put("old", "1");
     stored = put("gone", "1");
     former = backUp();
   }
 
   private void ship(Duration every) {
-    var order =
-        new ShipOrder(
-            LoneEtcd.CLUSTER,
-            TIMELINE,
-            etcd.confirmed().cluster(),
-            former.revision(),
-            every,
-            Map.of("demo-0", etcd.endpoint.clientUrl()),
-            destination,
-            Compression.GZIP,
-            Optional.empty());
-    Future<String> unused =
-        pod.submit(new LogShipper(order, etcd.channels, LogShipper.Patience.USUAL)::run);
-  }
-
-  private StoredLog log() {
-    return new StoredLog(bucket, TIMELINE, AgeKeys.none());
+    log.every = every;
+    log.ship(former.revision());
   }
 
   private void awaitStored(long revision) {
-    Await.until(
-        "the log has it", LIMIT, () -> log().reaches(revision), () -> bucket.list(TIMELINE));
-    stored = revision;
-  }
-
-  private Path segment(long first) {
-    return bucket.list(TIMELINE).stream()
-        .filter(path -> SegmentName.of(path).orElseThrow().first() == first)
-        .map(claim::resolve)
-        .findAny()
-        .orElseThrow();
+    stored = log.awaitStored();
+    assertThat(stored).isEqualTo(revision);
   }
 
   /** As a member with a damaged database would have sent it. */
   private void falsify(long revision) throws IOException {
     String content;
-    try (InputStream in = new GZIPInputStream(Files.newInputStream(segment(revision)))) {
+    try (InputStream in = new GZIPInputStream(Files.newInputStream(log.segment(revision)))) {
       content = new String(in.readAllBytes(), ISO_8859_1);
     }
-    try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(segment(revision)))) {
+    try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(log.segment(revision)))) {
       out.write(content.replace("right", "wrong").getBytes(ISO_8859_1));
     }
   }
@@ -241,19 +178,19 @@ class LogProverTest {
   }
 
   private BackupDescription backUp(PodFiles place) throws IOException {
-    byte[] snapshot = Files.readAllBytes(etcd.snapshot(place.snapshot()));
+    byte[] snapshot = Files.readAllBytes(log.etcd.snapshot(place.snapshot()));
     Instant now = Instant.now();
     var name =
         new BackupName(
             directory.relativize(place.scratch()) + "/",
             now.truncatedTo(ChronoUnit.SECONDS),
-            etcd.confirmed().revision());
+            log.etcd.confirmed().revision());
     var file = new ByteArrayOutputStream();
     try (OutputStream out = new GZIPOutputStream(file)) {
       out.write(snapshot);
     }
-    Files.createDirectories(claim.resolve(name.directory()));
-    Files.write(claim.resolve(name.snapshot()), file.toByteArray());
+    Files.createDirectories(log.claim.resolve(name.directory()));
+    Files.write(log.claim.resolve(name.snapshot()), file.toByteArray());
     String sha256 = Hashing.sha256().hashBytes(file.toByteArray()).toString();
     var backup =
         new BackupDescription(
@@ -274,7 +211,7 @@ class LogProverTest {
             List.of(),
             Optional.of(TIMELINE),
             Optional.of(now));
-    new Catalog(bucket).add(name, backup);
+    new Catalog(log.bucket).add(name, backup);
     return backup;
   }
 
@@ -287,7 +224,7 @@ class LogProverTest {
     PodFiles place = newPod();
     var order = new ProofOrder(former.file(), former.revision(), stored, delay, limit, List.of());
     try (var progress = new BackupProgress(BackupReport.Work.STORING, place)) {
-      return new LogProver(order, destination, backUp(place), place, progress).prove();
+      return new LogProver(order, log.destination, backUp(place), place, progress).prove();
     }
   }
 
@@ -301,7 +238,7 @@ class LogProverTest {
     PodFiles place = newPod();
     var order =
         new FetchOrder(
-            destination,
+            log.destination,
             Optional.of(backup.file()),
             Optional.empty(),
             Optional.empty(),
@@ -318,17 +255,6 @@ class LogProverTest {
         PutRequest.newBuilder()
             .setKey(ByteString.copyFromUtf8(key))
             .setValue(ByteString.copyFromUtf8(value));
-    return keys.put(request.build()).getHeader().getRevision();
-  }
-
-  private long delete(String key) {
-    return keys.deleteRange(
-            DeleteRangeRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).build())
-        .getHeader()
-        .getRevision();
-  }
-
-  private void compact(long revision) {
-    keys.compact(CompactionRequest.newBuilder().setRevision(revision).setPhysical(true).build());
+    return log.keys.put(request.build()).getHeader().getRevision();
   }
 }

@@ -1,51 +1,35 @@
 package dev.requorum.programs.ship;
 
+import static dev.requorum.programs.ship.LoggedEtcd.LIMIT;
+import static dev.requorum.programs.ship.LoggedEtcd.TIMELINE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
-import dev.requorum.core.backup.SegmentName;
-import dev.requorum.fabric8.controlplane.Await;
 import dev.requorum.jetcd.MemberRevisions;
+import dev.requorum.jetcd.Revision;
 import dev.requorum.jetcd.RevisionStream;
-import dev.requorum.ports.record.Replayed;
-import dev.requorum.ports.task.Compression;
 import dev.requorum.ports.task.Destination;
-import dev.requorum.ports.task.ShipOrder;
-import dev.requorum.programs.bucket.Bucket;
 import dev.requorum.programs.bucket.SilentServerTest;
 import dev.requorum.programs.log.LoneEtcd;
-import dev.requorum.programs.log.Replay;
-import dev.requorum.programs.log.StoredLog;
-import dev.requorum.programs.packing.AgeKeys;
 import io.etcd.jetcd.api.CompactionRequest;
 import io.etcd.jetcd.api.DeleteRangeRequest;
 import io.etcd.jetcd.api.KVGrpc;
-import io.etcd.jetcd.api.LeaseGrantRequest;
-import io.etcd.jetcd.api.LeaseGrpc;
-import io.etcd.jetcd.api.LeaseRevokeRequest;
-import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.RequestOp;
 import io.etcd.jetcd.api.TxnRequest;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Map;
+import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -55,36 +39,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("The log of a real etcd")
 class ContinuousLogTest {
-  private static final Duration LIMIT = Duration.ofMinutes(2);
-  private static final String TIMELINE =
-      SegmentName.timeline(LoneEtcd.CLUSTER, "uid", Optional.empty());
-
   private final Random random = new Random(1);
-  private final ExecutorService pods = Executors.newCachedThreadPool();
-  private final Path scratch;
-  private final Path claim;
-  private Destination destination;
-  private LogShipper.Patience patience = LogShipper.Patience.USUAL;
-  @AutoClose private final Bucket bucket;
-  @AutoClose private LoneEtcd etcd;
-  private KVGrpc.KVBlockingStub keys;
-  private LogShipper shipper;
-  private Future<String> end;
-  private Path snapshot;
+  @TempDir private Path scratch;
+  @AutoClose private LoggedEtcd log;
+  private LoneEtcd etcd;
   private long base;
-
-  ContinuousLogTest(@TempDir Path scratch, @TempDir Path claim) {
-    this.scratch = scratch;
-    this.claim = claim;
-    destination = new Destination("claim backups", "", "fs", Map.of("root", claim.toString()));
-    bucket = new Bucket(destination);
-  }
-
-  @AfterEach
-  void endPods() throws InterruptedException {
-    pods.shutdownNow();
-    assertThat(pods.awaitTermination(1, TimeUnit.MINUTES)).isTrue();
-  }
 
   @ParameterizedTest(name = "etcd {0}")
   @ValueSource(strings = {"3.5.36", "3.6.16"})
@@ -96,47 +55,52 @@ class ContinuousLogTest {
     etcd.stop();
     etcd.start();
     work(150);
-    end.cancel(true);
-    ship(base + 20);
-    long lease = grant(3600);
-    put("leased", 10, lease);
-    long keyless = grant(1800);
-    awaitStored();
+    log.end.cancel(true);
+    log.ship(base + 20);
+    long lease = log.grant(3600);
+    log.put("leased", 10, lease);
+    long keyless = log.grant(1800);
+    log.awaitComplete();
     long small = etcd.confirmed().revision();
-    put("large", 10_000_000, 0);
-    long last = awaitStored();
+    log.put("large", 10_000_000, 0);
+    long last = log.awaitComplete();
 
     for (long revision : random.longs(100, base, small + 1).toArray()) {
-      assertThat(LoneEtcd.changesIn(replay(revision, revision))).isEqualTo(etcd.keysAt(revision));
+      log.assertReplayed(revision);
     }
-    try (LoneEtcd restored = LoneEtcd.restoring(version, replay(last, last))) {
+    try (LoneEtcd restored = LoneEtcd.restoring(version, log.assertReplayed(last))) {
       assertThat(restored.keysAt(last)).isEqualTo(etcd.keysAt(last));
       assertThat(new MemberRevisions(restored.channels, restored.endpoint).grantedTtl(lease))
           .isEqualTo(3600);
       assertThat(new MemberRevisions(restored.channels, restored.endpoint).grantedTtl(keyless))
           .isEqualTo(1800);
-      keys = KVGrpc.newBlockingStub(restored.channel);
-      deleteAll("");
-      keys.compact(CompactionRequest.newBuilder().setRevision(last + 1).setPhysical(true).build());
-      put("after", 10, 0);
+      var again = KVGrpc.newBlockingStub(restored.channel);
+      ByteString all = ByteString.copyFrom(new byte[1]);
+      again.deleteRange(DeleteRangeRequest.newBuilder().setKey(all).setRangeEnd(all).build());
+      again.compact(CompactionRequest.newBuilder().setRevision(last + 1).setPhysical(true).build());
+      again.put(log.request("after", 10, 0));
       LoneEtcd.restoring(version, restored.snapshot(scratch.resolve("used.db"))).close();
     }
   }
 
   @Test
-  @DisplayName("has a revision that etcd sends in fragments as a whole")
-  void fragments() throws IOException {
+  @DisplayName("gives a revision as a whole to a library that asks for fragments")
+  void fragments() throws Exception {
     start("3.6.16");
-    end.cancel(true);
     for (int i = 0; i < 15; i++) {
-      put("key-" + i + "x".repeat(900_000), 1, 0);
+      log.put("long-" + i + "x".repeat(900_000), 1, 0);
     }
-    deleteAll("key-");
-    ship(base);
+    long last = log.deleteAll("long-");
+    List<Revision> got = new ArrayList<>();
 
-    long last = awaitStored();
+    try (var stream =
+        new RevisionStream(etcd.channels, etcd.endpoint, last, 16 << 20, InstantSource.system())) {
+      for (int answers = 0; answers < 3 && got.isEmpty(); answers++) {
+        got.addAll(stream.next(LIMIT));
+      }
+    }
 
-    assertThat(LoneEtcd.changesIn(replay(last, last))).isEqualTo(etcd.keysAt(last));
+    assertThat(got).map(one -> one.changes().size()).containsExactly(15);
   }
 
   @Test
@@ -144,10 +108,10 @@ class ContinuousLogTest {
   void quiet() throws IOException {
     start("3.6.16");
 
-    grant(600);
-    assertThat(awaitStored()).isEqualTo(base);
-    assertThat(claim).isEmptyDirectory();
-    assertThat(shipper.progress().revisionOfUsers()).isPresent();
+    log.grant(600);
+    assertThat(log.awaitComplete()).isEqualTo(base);
+    assertThat(log.claim).isEmptyDirectory();
+    assertThat(log.progress().revisionOfUsers()).isPresent();
   }
 
   @Test
@@ -156,68 +120,70 @@ class ContinuousLogTest {
   void compacted() throws IOException {
     start("3.6.16");
     work(20);
-    long last = awaitStored();
-    keys.compact(CompactionRequest.newBuilder().setRevision(last).build());
+    long last = log.awaitComplete();
+    log.keys.compact(CompactionRequest.newBuilder().setRevision(last).build());
 
-    end.cancel(true);
-    ship(base);
-    put("later", 1, 0);
-    assertThat(awaitStored()).isEqualTo(last + 1);
-    bucket.list(TIMELINE).forEach(bucket::delete);
-    ship(last - 1);
+    log.end.cancel(true);
+    log.ship(base);
+    log.put("later", 1, 0);
+    assertThat(log.awaitComplete()).isEqualTo(last + 1);
+    log.bucket.list(TIMELINE).forEach(log.bucket::delete);
+    log.ship(last - 1);
 
-    assertThat(end)
+    assertThat(log.end)
         .succeedsWithin(LIMIT)
         .isEqualTo("etcd has compacted its history up to revision " + last);
   }
 
   @Test
   @DisplayName(
-      "says why the bucket fails, proves nothing and leaves etcd alone meanwhile, and goes on afterwards")
+      "says why the bucket fails, proves nothing meanwhile, and needs nothing from etcd again afterwards")
   void brokenBucket() throws IOException {
     start("3.6.16");
-    Path obstacle = Files.createFile(claim.resolve("default"));
-    put("key", 1, 0);
-    Await.until(
-        "it says why", LIMIT, () -> shipper.progress().trouble().isPresent(), shipper::progress);
-    assertThat(shipper.progress().revision()).isEqualTo(base);
+    Path obstacle = log.breakBucket();
+    log.put("key", 1, 0);
+    log.await("it says why", () -> log.progress().trouble().isPresent());
+    assertThat(log.progress().revision()).isEqualTo(base);
 
     assertThat(etcd.watchers()).isOne();
     fillBacklog();
-    Await.until("it no longer watches", LIMIT, () -> etcd.watchers() == 0, shipper::progress);
+    long last = log.put("last", 1, 0);
+    log.compact(last);
 
     Files.delete(obstacle);
 
-    long last = etcd.confirmed().revision();
-    assertThat(awaitStored()).isEqualTo(last);
-    assertThat(LoneEtcd.changesIn(replay(last, last))).isEqualTo(etcd.keysAt(last));
+    assertThat(log.awaitComplete()).isEqualTo(last);
+    log.assertReplayed(last);
+    assertThat(etcd.watches()).isOne();
   }
 
   @Test
-  @DisplayName("has limits: for requests without an answer, for a full backlog, and for one change")
+  @DisplayName("has limits: for requests without an answer, for a full spool, and for one change")
   void limits() throws IOException, InterruptedException, RevisionStream.Unavailable {
     start("3.6.16");
-    end.cancel(true);
-    Destination files = destination;
+    log.end.cancel(true);
+    Destination files = log.destination;
     try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
-      destination = SilentServerTest.bucketAt(silent);
-      patience =
+      log.destination = SilentServerTest.bucketAt(silent);
+      log.patience =
           new LogShipper.Patience(
               Duration.ofMillis(50), Duration.ofMillis(50), Duration.ZERO, LIMIT);
-      put("key", 1, 0);
-      ship(base);
-      assertThat(end)
+      log.put("key", 1, 0);
+      log.ship(base);
+      assertThat(log.end)
           .failsWithin(LIMIT)
           .withThrowableThat()
           .withMessageContaining("did not answer");
     }
 
-    destination = files;
-    patience = new LogShipper.Patience(LIMIT, Duration.ofMillis(50), Duration.ZERO, LIMIT);
-    Files.createFile(claim.resolve("default"));
+    log.destination = files;
+    log.spoolBytes = 1;
+    log.patience = new LogShipper.Patience(LIMIT, Duration.ofMillis(50), Duration.ZERO, LIMIT);
+    log.breakBucket();
     fillBacklog();
-    ship(base);
-    assertThat(end).succeedsWithin(LIMIT).asString().startsWith("the bucket did not take it");
+    log.ship(base);
+    assertThat(log.end).succeedsWithin(LIMIT).asString().startsWith("the bucket did not take it");
+    log.await("it no longer watches", () -> etcd.watchers() == 0);
 
     long last = etcd.confirmed().revision();
     try (var stream =
@@ -231,22 +197,22 @@ class ContinuousLogTest {
   @DisplayName("watches again if the connection of its watch is dropped without a word")
   void droppedWatch() throws IOException {
     start("3.6.16");
-    end.cancel(true);
-    patience = new LogShipper.Patience(LIMIT, LIMIT, Duration.ZERO, Duration.ofMillis(50));
+    log.end.cancel(true);
+    log.patience = new LogShipper.Patience(LIMIT, LIMIT, Duration.ZERO, Duration.ofMillis(50));
     try (var firewall = new ForgetfulFirewall(etcd.endpoint.clientUrl(), "forgotten", 1)) {
-      Await.until("the first pod has ended", LIMIT, () -> etcd.watchers() == 0, shipper::progress);
-      ship(base, firewall.url());
+      log.await("the first pod has ended", () -> etcd.watchers() == 0);
+      log.ship(base, List.of(firewall.url()));
 
-      put("forgotten", 1, 0);
+      log.put("forgotten", 1, 0);
 
-      assertThat(awaitStored()).isEqualTo(base + 1);
+      assertThat(log.awaitComplete()).isEqualTo(base + 1);
       assertThat(firewall.hasDropped()).isTrue();
     }
   }
 
   private void fillBacklog() {
-    for (int i = 0; i < 4; i++) {
-      put("large", Backlog.SEGMENT_BYTES, 0);
+    for (int i = 0; i < 8; i++) {
+      log.put("large", Backlog.SEGMENT_BYTES, 0);
     }
   }
 
@@ -255,92 +221,38 @@ class ContinuousLogTest {
   void gaps() throws IOException {
     start("3.6.16");
     for (int i = 0; i < 3; i++) {
-      put("key", 1, 0);
-      awaitStored();
+      log.put("key", 1, 0);
+      log.awaitComplete();
     }
-    Path second =
-        claim.resolve(
-            bucket.list(TIMELINE).stream()
-                .filter(path -> SegmentName.of(path).orElseThrow().first() == base + 2)
-                .findAny()
-                .orElseThrow());
+    Path second = log.segment(base + 2);
     Files.write(second, Arrays.copyOf(Files.readAllBytes(second), (int) Files.size(second) - 1));
-    assertThat(replay(snapshot, Long.MAX_VALUE).stoppedBy())
+    assertThat(log.replay(Long.MAX_VALUE).stoppedBy())
         .get()
         .asString()
         .endsWith("is damaged: it ends too early");
 
     Files.delete(second);
-    assertThat(replay(snapshot, Long.MAX_VALUE))
+    assertThat(log.replay(Long.MAX_VALUE))
         .extracting("revision", "stoppedBy")
         .containsExactly(
             base + 1,
             Optional.of("the revisions %1$d to %1$d are missing in the log".formatted(base + 2)));
 
     try (LoneEtcd other = new LoneEtcd("3.6.16", scratch.resolve("other"))) {
-      keys = KVGrpc.newBlockingStub(other.channel);
-      LongStream.rangeClosed(1, base).forEach(any -> put("other", 1, 0));
+      var others = KVGrpc.newBlockingStub(other.channel);
+      LongStream.rangeClosed(1, base).forEach(any -> others.put(log.request("other", 1, 0)));
       Path foreign = other.snapshot(scratch.resolve("other.db"));
-      assertThat(replay(foreign, Long.MAX_VALUE).stoppedBy())
+      assertThat(log.replay(foreign, Long.MAX_VALUE).stoppedBy())
           .contains("log and backup differ in revision " + (base + 1));
     }
   }
 
   private void start(String version) throws IOException {
-    etcd = new LoneEtcd(version, scratch.resolve("source"));
-    keys =
-        KVGrpc.newBlockingStub(etcd.channel)
-            .withWaitForReady()
-            .withDeadlineAfter(5, TimeUnit.MINUTES);
+    log = new LoggedEtcd(version, scratch);
+    etcd = log.etcd;
     work(30);
-    snapshot = etcd.snapshot(scratch.resolve("base.db"));
-    base = etcd.confirmed().revision();
-    ship(base);
-  }
-
-  private void ship(long after) {
-    ship(after, etcd.endpoint.clientUrl());
-  }
-
-  private void ship(long after, URI member) {
-    var order =
-        new ShipOrder(
-            LoneEtcd.CLUSTER,
-            TIMELINE,
-            etcd.confirmed().cluster(),
-            after,
-            Duration.ofMillis(50),
-            Map.of("demo-0", member),
-            destination,
-            Compression.GZIP,
-            Optional.empty());
-    shipper = new LogShipper(order, etcd.channels, patience);
-    end = pods.submit(shipper::run);
-  }
-
-  /** Waits until the log is proven to have all that was written, and returns its revision. */
-  private long awaitStored() {
-    Instant now = Instant.now();
-    Await.until(
-        "all is stored",
-        LIMIT,
-        () -> shipper.progress().completeAt().filter(now::isBefore).isPresent(),
-        () -> shipper.progress() + " " + end);
-    return shipper.progress().revision();
-  }
-
-  private Path replay(long upTo, long expected) throws IOException {
-    assertThat(replay(snapshot, upTo))
-        .extracting("revision", "stoppedBy")
-        .containsExactly(expected, Optional.empty());
-    return scratch.resolve("replayed.db");
-  }
-
-  private Replayed replay(Path onto, long upTo) throws IOException {
-    Path target = scratch.resolve("replayed.db");
-    Files.deleteIfExists(target);
-    return Replay.onto(
-        onto, new StoredLog(bucket, TIMELINE, AgeKeys.none()), one -> one.number() <= upTo, target);
+    base = log.backUp();
+    log.ship(base);
   }
 
   /** Puts, transactions, range deletes, and leases that are revoked. */
@@ -348,52 +260,22 @@ class ContinuousLogTest {
     for (int step = 0; step < steps; step++) {
       String key = "key-" + random.nextInt(100);
       switch (random.nextInt(10)) {
-        case 0 -> deleteAll(key);
+        case 0 -> log.deleteAll(key);
         case 1 ->
-            keys.txn(
+            log.keys.txn(
                 TxnRequest.newBuilder()
-                    .addSuccess(RequestOp.newBuilder().setRequestPut(request(key, 10, 0)))
-                    .addSuccess(RequestOp.newBuilder().setRequestPut(request("both", 0, 0)))
+                    .addSuccess(RequestOp.newBuilder().setRequestPut(log.request(key, 10, 0)))
+                    .addSuccess(RequestOp.newBuilder().setRequestPut(log.request("both", 0, 0)))
                     .build());
-        case 2 -> put(key, 10, grant(600));
+        case 2 -> log.put(key, 10, log.grant(600));
         case 3 -> {
-          long lease = grant(600);
-          put(key, 10, lease);
-          put("session", 10, lease);
-          LeaseGrpc.newBlockingStub(etcd.channel)
-              .leaseRevoke(LeaseRevokeRequest.newBuilder().setID(lease).build());
+          long lease = log.grant(600);
+          log.put(key, 10, lease);
+          log.put("session", 10, lease);
+          log.revoke(lease);
         }
-        default -> put(key, random.nextInt(6000), 0);
+        default -> log.put(key, random.nextInt(6000), 0);
       }
     }
-  }
-
-  private long grant(long ttl) {
-    return LeaseGrpc.newBlockingStub(etcd.channel)
-        .withWaitForReady()
-        .leaseGrant(LeaseGrantRequest.newBuilder().setID(random.nextLong()).setTTL(ttl).build())
-        .getID();
-  }
-
-  private void put(String key, int size, long lease) {
-    keys.put(request(key, size, lease));
-  }
-
-  private PutRequest request(String key, int size, long lease) {
-    byte[] value = new byte[size];
-    random.nextBytes(value);
-    return PutRequest.newBuilder()
-        .setKey(ByteString.copyFromUtf8(key))
-        .setValue(ByteString.copyFrom(value))
-        .setLease(lease)
-        .build();
-  }
-
-  private void deleteAll(String prefix) {
-    keys.deleteRange(
-        DeleteRangeRequest.newBuilder()
-            .setKey(ByteString.copyFromUtf8(prefix + "!"))
-            .setRangeEnd(ByteString.copyFromUtf8(prefix + "~"))
-            .build());
   }
 }

@@ -1,34 +1,17 @@
 package dev.requorum.programs.ship;
 
+import static dev.requorum.programs.ship.LoggedEtcd.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.ByteString;
-import dev.requorum.core.backup.SegmentName;
-import dev.requorum.fabric8.controlplane.Await;
-import dev.requorum.ports.task.Compression;
-import dev.requorum.ports.task.Destination;
-import dev.requorum.ports.task.ShipOrder;
-import dev.requorum.programs.bucket.Bucket;
-import dev.requorum.programs.log.LoneEtcd;
-import dev.requorum.programs.log.Replay;
-import dev.requorum.programs.log.StoredLog;
-import dev.requorum.programs.packing.AgeKeys;
-import io.etcd.jetcd.api.DeleteRangeRequest;
-import io.etcd.jetcd.api.KVGrpc;
-import io.etcd.jetcd.api.PutRequest;
-import io.etcd.jetcd.api.RequestOp;
-import io.etcd.jetcd.api.TxnRequest;
+import dev.requorum.core.backup.CatchUp;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Map;
+import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
+import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -36,167 +19,108 @@ import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("A log that is behind a real etcd")
 class LogCatchUpTest {
-  private static final Duration LIMIT = Duration.ofMinutes(2);
-  private static final String TIMELINE =
-      SegmentName.timeline(LoneEtcd.CLUSTER, "uid", Optional.empty());
+  @AutoClose private final LoggedEtcd log;
+  private final long base;
 
-  private final ExecutorService pods = Executors.newCachedThreadPool();
-  private final Path scratch;
-  private final Destination destination;
-  private final KVGrpc.KVBlockingStub keys;
-  private final Path snapshot;
-  private long base;
-  @AutoClose private final LoneEtcd etcd;
-  private LogShipper shipper;
-  private Future<String> end;
-
-  LogCatchUpTest(@TempDir Path scratch, @TempDir Path claim) throws IOException {
-    this.scratch = scratch;
-    destination = new Destination("claim backups", "", "fs", Map.of("root", claim.toString()));
-    etcd = new LoneEtcd("3.6.16", scratch.resolve("source"), 1536 << 10);
-    keys = KVGrpc.newBlockingStub(etcd.channel).withWaitForReady();
-    put("first", 1);
-    snapshot = etcd.snapshot(scratch.resolve("base.db"));
-    base = etcd.confirmed().revision();
-  }
-
-  @AfterEach
-  void endPods() throws InterruptedException {
-    pods.shutdownNow();
-    assertThat(pods.awaitTermination(1, TimeUnit.MINUTES)).isTrue();
+  LogCatchUpTest(@TempDir Path scratch) throws IOException {
+    log = new LoggedEtcd("3.6.16", scratch, "--max-request-bytes=1572864");
+    log.put("first", 1, 0);
+    base = log.backUp();
   }
 
   @Test
-  @DisplayName("gets more large values than one answer takes, an import, and its deletion")
+  @DisplayName("gets large values, an import and its deletion with one watch")
   void catchesUp() throws IOException {
-    putLargeValues(14);
-    ship(etcd.endpoint.clientUrl(), LogShipper.Patience.USUAL.watch());
-    awaitStored();
-    importKeys();
-    awaitStored();
-    deleteJobs();
+    IntStream.range(0, 14).forEach(any -> log.put("large", 1_400_000, 0));
+    log.importKeys("/jobs/queue/", 120_000);
+    long deleted = log.deleteAll("/jobs/");
 
-    assertReplayed(awaitStored());
+    log.ship(base);
+
+    log.assertReplayed(log.awaitStored());
+    log.assertReplayed(deleted - 1);
+    assertThat(log.etcd.watches()).isOne();
   }
 
   @Test
   @DisplayName("names a trouble for as long as it gets no revision, although its member answers")
   void stalled() throws IOException {
-    try (var firewall = new ForgetfulFirewall(etcd.endpoint.clientUrl(), "forgotten", 2)) {
-      put("forgotten", 1);
-      ship(firewall.url(), Duration.ofMillis(1500));
-      Await.until("it says why", LIMIT, () -> trouble().isPresent(), shipper::progress);
-
-      Await.until("the trouble is over", LIMIT, () -> trouble().isEmpty(), shipper::progress);
+    try (var firewall = shipThroughFirewall(2, Duration.ofMillis(1500))) {
+      log.await("it says why", () -> log.progress().trouble().isPresent());
+      log.await("the trouble is over", () -> log.progress().trouble().isEmpty());
 
       assertThat(firewall.hasDropped()).isTrue();
       assertThat(firewall.hasPassed()).isTrue();
-      assertReplayed(awaitStored());
+      log.assertReplayed(log.awaitStored());
     }
   }
 
   @Test
-  @DisplayName("ends if etcd twice does not get a revision out in fragments")
-  void fragmentsNeverCome() throws IOException {
-    try (var firewall =
-        new ForgetfulFirewall(etcd.endpoint.clientUrl(), "forgotten", Integer.MAX_VALUE)) {
-      putLargeValues(1);
-      put("forgotten", 1);
-      putLargeValues(13);
+  @DisplayName("asks for a revision three times, and then goes on after it")
+  void neverComes() throws IOException {
+    try (var firewall = shipThroughFirewall(Integer.MAX_VALUE, Duration.ofMillis(50))) {
+      assertGap(base + 1, "3 watches brought no revision after " + base);
 
-      ship(firewall.url(), Duration.ofMillis(50));
-
-      assertThat(end).succeedsWithin(LIMIT).asString().startsWith("etcd takes too long to send");
+      assertThat(firewall.hasPassed()).isFalse();
     }
   }
 
   @Test
-  @DisplayName("can begin after a revision that is too large for it")
-  void afterLargeRevision() {
+  @DisplayName("does not ask for more revisions than its limit, and goes on after them")
+  void tooFarBehind() throws IOException {
+    log.catchUp = new CatchUp(5);
+    IntStream.range(0, 6).forEach(any -> log.put("missed", 1, 0));
+
+    log.ship(base);
+
+    assertGap(base + 6, "it was 6 revisions behind");
+    assertThat(log.etcd.watches()).isOne();
+  }
+
+  @Test
+  @DisplayName("stores a revision that is larger than a segment, and another pod goes on after it")
+  void largeRevision() throws IOException {
+    Random random = new Random(1);
     for (int i = 0; i < 13; i++) {
-      put("/jobs/" + i + "x".repeat(1_400_000), 1);
+      byte[] name = new byte[1_000_000];
+      random.nextBytes(name);
+      log.put("/jobs/" + Base64.getEncoder().encodeToString(name), 1, 0);
     }
-    deleteJobs();
-    base = etcd.confirmed().revision();
-    put("later", 1);
+    log.ship(log.backUp());
+    long deleted = log.deleteAll("/jobs/");
+    log.assertReplayed(log.awaitStored());
+    log.end.cancel(true);
+    log.backUp();
 
-    ship(etcd.endpoint.clientUrl(), LIMIT);
+    log.ship(deleted - 1);
+    log.put("later", 1, 0);
 
-    assertThat(awaitStored()).isEqualTo(base + 1);
+    log.assertReplayed(log.awaitStored());
   }
 
-  private void putLargeValues(int count) {
-    for (int i = 0; i < count; i++) {
-      put("large", 1_400_000);
-    }
+  private ForgetfulFirewall shipThroughFirewall(int drops, Duration silence) throws IOException {
+    var firewall = new ForgetfulFirewall(log.etcd.endpoint.clientUrl(), "forgotten", drops);
+    log.put("forgotten", 1, 0);
+    log.patience = new LogShipper.Patience(LIMIT, LIMIT, Duration.ZERO, silence);
+    log.ship(base, List.of(firewall.url()));
+    return firewall;
   }
 
-  private void put(String key, int size) {
-    keys.put(request(key, size));
-  }
+  /** The former backup gets nothing from after the gap, and a new one gets all. */
+  private void assertGap(long last, String why) throws IOException {
+    log.await("it reports a gap", () -> log.report().gap().isPresent());
+    log.put("later", 1, 0);
+    assertThat(log.awaitComplete()).isEqualTo(last + 1);
 
-  private void importKeys() {
-    for (int i = 0; i < 1000; i++) {
-      var txn = TxnRequest.newBuilder();
-      for (int k = 0; k < 120; k++) {
-        String key = "/jobs/queue/" + (10_000_000 + i * 120 + k);
-        txn.addSuccess(RequestOp.newBuilder().setRequestPut(request(key, 1)));
-      }
-      keys.txn(txn.build());
-    }
-  }
-
-  private void deleteJobs() {
-    keys.deleteRange(
-        DeleteRangeRequest.newBuilder()
-            .setKey(ByteString.copyFromUtf8("/jobs/"))
-            .setRangeEnd(ByteString.copyFromUtf8("/jobs0"))
-            .build());
-  }
-
-  private static PutRequest request(String key, int size) {
-    return PutRequest.newBuilder()
-        .setKey(ByteString.copyFromUtf8(key))
-        .setValue(ByteString.copyFrom(new byte[size]))
-        .build();
-  }
-
-  private void ship(URI member, Duration silence) {
-    var order =
-        new ShipOrder(
-            LoneEtcd.CLUSTER,
-            TIMELINE,
-            etcd.confirmed().cluster(),
-            base,
-            Duration.ofMillis(50),
-            Map.of("demo-0", member),
-            destination,
-            Compression.GZIP,
-            Optional.empty());
-    var patience = new LogShipper.Patience(LIMIT, LIMIT, Duration.ZERO, silence);
-    shipper = new LogShipper(order, etcd.channels, patience);
-    end = pods.submit(shipper::run);
-  }
-
-  private Optional<String> trouble() {
-    return shipper.progress().trouble();
-  }
-
-  private long awaitStored() {
-    long last = etcd.confirmed().revision();
-    Await.until(
-        "all is stored",
-        LIMIT,
-        () -> shipper.progress().revision() == last,
-        () -> shipper.progress() + " " + end);
-    return last;
-  }
-
-  private void assertReplayed(long last) throws IOException {
-    Path target = scratch.resolve("replayed.db");
-    try (Bucket bucket = new Bucket(destination)) {
-      Replay.onto(snapshot, new StoredLog(bucket, TIMELINE, AgeKeys.none()), any -> true, target);
-    }
-    assertThat(LoneEtcd.changesIn(target)).isEqualTo(etcd.keysAt(last));
+    assertThat(log.report().gap().orElseThrow().last()).isEqualTo(last);
+    assertThat(log.report().gap().orElseThrow().why()).startsWith(why);
+    assertThat(log.report().progress())
+        .extracting("revision", "completeAt")
+        .containsExactly(base, Optional.empty());
+    assertThat(log.replay(last + 1).stoppedBy())
+        .contains("the revisions %d to %d are missing in the log".formatted(base + 1, last));
+    log.backUp();
+    log.put("last", 1, 0);
+    log.assertReplayed(log.awaitStored());
   }
 }
