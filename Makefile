@@ -57,7 +57,7 @@ help:
 	@echo 'make bench-rebuild  measures only rebuilds on our own cluster, beside BESIDE_RELEASE=20269f0, and prints where the time goes.'
 	@echo '                    GRACE_SECONDS=60 is the longer of two grace periods, REBUILD_MIB=1024 the size of the large cluster'
 	@echo 'make bench-fleet    measures only the 1,000 clusters: calm, and with hourly backups, for FLEET_SECONDS=60 each'
-	@echo 'make bench-log      measures only the continuous log: its cost, its losses, and the replay of LOG_REVISIONS=1000000'
+	@echo 'make bench-log      measures only the continuous log: its cost under hard use, its losses, and a replay. LOG_PARTS=delete,outage chooses'
 	@echo 'make binaries       downloads or builds etcd and Kubernetes into ~/.cache/requorum'
 	@echo 'make clean          removes what the build made, except for ~/.cache/requorum'
 	@echo
@@ -203,7 +203,7 @@ scenarios: world-tools binaries
 	@e2e/binaries/ensure.sh --for versions etcd etcdctl etcdutl >/dev/null || true
 	@scripts/example all
 	@REQUORUM_BIN="$$(cat $(BIN_FILE))" scripts/maven target/scenarios.log test -pl e2e -am -Dspotless.check.skip \
-	  '-Dscenario.groups=assurance | rule-off | prerequisite' '-Dtest=**/e2e/**/*Test' -Dsurefire.failIfNoSpecifiedTests=false
+	  '-Dscenario.groups=assurance | rule-off | prerequisite' -Dprograms.excluded=none '-Dtest=**/e2e/**/*Test,HardLifeTest,ReplayTest' -Dsurefire.failIfNoSpecifiedTests=false
 
 ipv6: world-tools binaries
 	@REQUORUM_NETWORK=ipv6 REQUORUM_BIN="$$(cat $(BIN_FILE))" scripts/maven target/ipv6.log test -pl e2e -am -Dspotless.check.skip \

@@ -1,16 +1,15 @@
 package dev.requorum.e2e.application;
 
+import com.google.common.hash.Hashing;
 import com.google.common.util.concurrent.Futures;
 import com.google.common.util.concurrent.UncheckedExecutionException;
 import com.google.protobuf.ByteString;
 import dev.requorum.e2e.fixture.TestCluster;
 import io.etcd.jetcd.api.DeleteRangeRequest;
-import io.etcd.jetcd.api.HashKVRequest;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.LeaseGrantRequest;
 import io.etcd.jetcd.api.LeaseGrpc;
 import io.etcd.jetcd.api.LeaseRevokeRequest;
-import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.RequestOp;
@@ -124,11 +123,23 @@ public final class BusyClient implements AutoCloseable {
         .toByteArray();
   }
 
-  /** The hash that a member gives for this revision. */
+  /** A hash of all keys at this revision, with their values, revisions, versions and leases. */
   public long hash(long revision) {
-    var request = HashKVRequest.newBuilder().setRevision(revision).build();
-    return Integer.toUnsignedLong(
-        insisting(to -> to.ask(MaintenanceGrpc.getHashKVMethod(), request)).getHash());
+    return insisting(to -> hash(to, revision));
+  }
+
+  /** The same for another etcd, with one try. */
+  public static long hash(Endpoint etcd, long revision) {
+    try (Connection to = new Connection(etcd, PATIENCE)) {
+      return hash(to, revision);
+    }
+  }
+
+  private static long hash(Connection to, long revision) {
+    ByteString all = ByteString.copyFrom(new byte[1]);
+    var request = RangeRequest.newBuilder().setKey(all).setRangeEnd(all).setRevision(revision);
+    var keys = to.ask(KVGrpc.getRangeMethod(), request.build()).toBuilder().clearHeader().build();
+    return Hashing.murmur3_128().hashBytes(keys.toByteArray()).asLong();
   }
 
   private <T> T insisting(Function<Connection, T> request) {

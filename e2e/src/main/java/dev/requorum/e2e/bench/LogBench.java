@@ -1,11 +1,13 @@
 package dev.requorum.e2e.bench;
 
+import com.google.common.base.Splitter;
+import com.google.common.collect.Lists;
 import com.google.common.util.concurrent.Uninterruptibles;
 import dev.requorum.e2e.application.BusyClient;
 import dev.requorum.e2e.fixture.LocalSite;
 import dev.requorum.e2e.fixture.LogInBucket;
 import dev.requorum.e2e.fixture.Program;
-import dev.requorum.e2e.fixture.Repeater;
+import dev.requorum.e2e.fixture.Site;
 import dev.requorum.e2e.fixture.TestCluster;
 import dev.requorum.e2e.world.BackupBucket;
 import dev.requorum.e2e.world.World;
@@ -13,24 +15,26 @@ import dev.requorum.e2e.world.WorldPod;
 import dev.requorum.fabric8.task.TaskResult;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * {@code make bench-log}: what a continuous log costs, how fast a long one is replayed, and how
- * much is lost with it.
+ * much is lost with it. docs/assurance.md has its settings.
  */
 public final class LogBench {
   private static final int RUNS = Program.count("RUNS", 3);
   private static final int REVISIONS =
       Program.number("LOG_REVISIONS", 1, 9_999_999).orElse(1_000_000L).intValue();
 
-  /** With fewer revisions it only shows that it works, on one cluster of one member. */
+  /** With fewer revisions it only shows that it works, on clusters of one member. */
   private static final int WORTH_MEASURING = 10_000;
 
-  private static final boolean WHOLE = REVISIONS >= WORTH_MEASURING;
+  static final boolean WHOLE = REVISIONS >= WORTH_MEASURING;
+  static final String SIZE = WHOLE ? "size: 3" : "size: 1, recovery: {gracePeriod: 1s}";
+  static final Duration EVERY = WHOLE ? LogLoss.EVERY : Duration.ofSeconds(1);
   private static final Duration WRITING = Duration.ofMillis(WHOLE ? 20_000 : 250);
-  private static final Duration SAMPLE_EVERY = Duration.ofMillis(100);
 
   /** As docs/continuous-log.md advises. The application's own compactions would end the log. */
   private static final String COMPACTION = "etcdOptions: null, compaction: {keep: 10m}";
@@ -46,23 +50,43 @@ public final class LogBench {
   }
 
   public static void main(String[] args) {
-    Program.run(() -> new LogBench(new Bench(LocalSite.in(World.start()))).run());
+    List<String> all = Lists.newArrayList("replay", "losses");
+    Stream.of(HardLife.Use.values()).map(HardLife.Use::part).forEach(all::add);
+    List<String> parts =
+        Site.setting("LOG_PARTS")
+            .map(Splitter.on(',')::splitToList)
+            .orElse(WHOLE ? all : List.of("replay", HardLife.Use.DELETE.part()));
+    if (!all.containsAll(parts)) {
+      System.err.printf(
+          "LOG_PARTS must be some of %s, not '%s'%n",
+          String.join(",", all), String.join(",", parts));
+      System.exit(2);
+    }
+    all.stream()
+        .filter(one -> !parts.contains(one))
+        .forEach(one -> System.out.println("left out: LOG_PARTS=" + one));
+    Program.run(() -> new LogBench(new Bench(LocalSite.in(World.start()))).run(parts));
   }
 
-  private void run() {
-    LogInBucket log = start("long");
-    measureCost(log);
-    measureReplay(log);
-    bench.applications.delete(log.cluster());
-    if (WHOLE) {
+  private void run(List<String> parts) {
+    for (HardLife.Use use : HardLife.Use.values()) {
+      if (parts.contains(use.part())) {
+        new HardLife(bench, bucket, use).measure(RUNS);
+      }
+    }
+    if (parts.contains("replay")) {
+      LogInBucket log = start("long");
+      measureCost(log);
+      measureReplay(log);
+      bench.applications.delete(log.cluster());
+    }
+    if (parts.contains("losses")) {
       for (int i = 1; i <= RUNS; i++) {
         strike("lost-" + i, podLives::loseAllDisks);
         strike("lost-with-pod-" + i, podDies::loseAllDisks);
         strike("stale-" + i, podLives::loseAllButStaleMember);
         strike("stale-with-pod-" + i, podDies::loseAllButStaleMember);
       }
-    } else {
-      System.out.println("left out: all other losses, which need LOG_REVISIONS=" + WORTH_MEASURING);
     }
     podLives.print();
     podDies.print();
@@ -71,11 +95,7 @@ public final class LogBench {
   private LogInBucket start(String name) {
     TestCluster cluster = bench.cluster(name);
     bench.applications.start(
-        cluster,
-        Bench.SPEC,
-        COMPACTION,
-        "storageSpec: {volumeSizeRequest: 8Gi}",
-        WHOLE ? "size: 3" : "size: 1, recovery: {gracePeriod: 1s}");
+        cluster, Bench.SPEC, COMPACTION, "storageSpec: {volumeSizeRequest: 8Gi}", SIZE);
     return new LogInBucket(cluster, bucket);
   }
 
@@ -99,8 +119,8 @@ public final class LogBench {
           cluster.await("the log is gone", () -> cluster.status().backup.log == null);
         }
         without.add(slowWrites(writer));
-        log.begin(WHOLE ? LogLoss.EVERY : Duration.ofSeconds(1));
-        memory.add(megabytes(log.pod(), () -> with.add(slowWrites(writer))));
+        log.begin(EVERY);
+        sample(log.pod(), memory, () -> with.add(slowWrites(writer)));
       }
     }
     with.printRatio("99th percentile of writes with a continuous log", "without", without, 1.2);
@@ -124,13 +144,13 @@ public final class LogBench {
     Figure time = new Figure("s");
     Instant begun = Instant.now();
     try (BusyClient client = new BusyClient(cluster)) {
-      shipping.add(
-          megabytes(
-              log.pod(),
-              () -> {
-                client.flood(REVISIONS);
-                log.awaitStored();
-              }));
+      sample(
+          log.pod(),
+          shipping,
+          () -> {
+            client.flood(REVISIONS);
+            log.awaitStored();
+          });
     }
     long pace = REVISIONS * 1000L / Duration.between(begun, Instant.now()).toMillis();
     shipping.printWorst("the log's pod at %d revisions a second: memory".formatted(pace), 96);
@@ -140,10 +160,10 @@ public final class LogBench {
     var ended =
         pod.informOnCondition(pods -> pods.stream().anyMatch(TaskResult::hasEnded))
             .thenApply(any -> Instant.now());
-    restoring.add(
-        megabytes(
-            bench.site.world().pod(cluster.namespace(), cluster.name() + "-restore"),
-            () -> podLives.loseAllDisks(log)));
+    sample(
+        bench.site.world().pod(cluster.namespace(), cluster.name() + "-restore"),
+        restoring,
+        () -> podLives.loseAllDisks(log));
     time.add(Duration.between(created.join(), ended.join()).toMillis() / 1e3);
 
     long replayed = cluster.recovery().restore.replayed.revision - backedUp;
@@ -153,14 +173,10 @@ public final class LogBench {
     restoring.printWorst(what + ": memory, without the page cache", 512);
   }
 
-  /** The most that the pod has meanwhile. */
-  private static double megabytes(WorldPod pod, Runnable meanwhile) {
-    AtomicLong most = new AtomicLong();
-    Repeater samples =
-        new Repeater(SAMPLE_EVERY, () -> most.accumulateAndGet(pod.anonymousBytes(), Math::max));
+  private static void sample(WorldPod pod, Figure megabytes, Runnable meanwhile) {
+    PeakMemory samples = new PeakMemory(List.of(pod), megabytes);
     try (samples) {
       meanwhile.run();
     }
-    return most.get() / 1e6;
   }
 }

@@ -65,6 +65,11 @@ public final class BackupBucket implements AutoCloseable {
         .formatted(every, NAME, server.endpoint(), tls ? ", caSecret: s3" : "");
   }
 
+  /** Starts its server again after {@link #close}. */
+  public void restart() {
+    server.restart();
+  }
+
   @Override
   public void close() {
     server.close();

@@ -5,6 +5,7 @@ import static dev.requorum.e2e.scenario.data.RestoredHashes.BUCKET;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.requorum.core.backup.CatchUp;
 import dev.requorum.e2e.application.BusyClient;
 import dev.requorum.e2e.fixture.AgeKey;
 import dev.requorum.e2e.fixture.Repeater;
@@ -80,7 +81,7 @@ class LogUnderFaultsTest extends Scenario {
   @Test
   @Order(1)
   @DisplayName(
-      "gives the hash of the source at 100 random revisions, after its pod, each member and the bucket were killed")
+      "gives the keys of the source at 100 random revisions, after its pod, each member and the bucket were killed")
   void killed() throws IOException {
     // The source must still have each revision, so only the tests compact.
     start(
@@ -131,7 +132,8 @@ class LogUnderFaultsTest extends Scenario {
 
   @Test
   @Order(3)
-  @DisplayName("begins again with a backup if a compaction overtakes it while the bucket is dead")
+  @DisplayName(
+      "begins again with a backup if its pod is lost after a compaction, while the bucket is dead")
   void overtaken() throws IOException {
     long after = log().after;
 
@@ -143,6 +145,7 @@ class LogUnderFaultsTest extends Scenario {
           member(0)
               .etcdctl(
                   "compact", "--physical", "--command-timeout=15s", "" + busy.write("much", 1));
+          killPod();
         },
         versitygw::restart);
 
@@ -155,6 +158,27 @@ class LogUnderFaultsTest extends Scenario {
 
   @Test
   @Order(4)
+  @DisplayName(
+      "leaves a gap instead of catching up from far, and its pod goes on through a new backup")
+  void farBehind() throws IOException {
+    long after = log().after;
+    outage(
+        versitygw::close,
+        () -> {
+          busy.flood((int) CatchUp.USUAL.mostBehind() + 1);
+          killPod();
+        },
+        versitygw::restart);
+    String pod = client.pods().withName(LOG_POD).require().getMetadata().getUid();
+
+    cluster.await("the log has begun again", () -> log().after > after && log().ended == null);
+
+    assertSameHashes(versitygw.endpoint(), LongStream.of(awaitProven()));
+    assertThat(client.pods().withName(LOG_POD).require().getMetadata().getUid()).isEqualTo(pod);
+  }
+
+  @Test
+  @Order(5)
   @DisplayName("moves to garage, and goes on after that was killed")
   void garage() throws IOException {
     assumeTrue(GarageServer.isThere(), "garage is missing: e2e/binaries/ensure.sh garage");

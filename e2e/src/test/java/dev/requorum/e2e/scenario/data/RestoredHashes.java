@@ -3,7 +3,8 @@ package dev.requorum.e2e.scenario.data;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.requorum.e2e.application.BusyClient;
+import dev.requorum.e2e.application.Endpoint;
 import dev.requorum.e2e.fixture.TestCluster;
 import dev.requorum.e2e.world.Command;
 import dev.requorum.e2e.world.S3Server;
@@ -17,7 +18,6 @@ import dev.requorum.ports.task.TaskCommands;
 import dev.requorum.programs.BackupCommands;
 import dev.requorum.programs.pod.Json;
 import dev.requorum.programs.pod.PodFiles;
-import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -32,8 +32,7 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Restores a cluster at a revision as the first container of a restore does, but in this process,
- * and asks a real etcd for the hash of the result. {@code etcdutl hashkv} panics if a key has a
- * lease.
+ * and hashes the keys that a real etcd then has.
  *
  * @param keys a directory with the key of age
  */
@@ -68,19 +67,12 @@ record RestoredHashes(TestCluster cluster, URI server, Path keys, Path scratch) 
                 "--heartbeat-interval=10",
                 "--election-timeout=100"));
     try (etcd) {
-      List<String> ask =
-          List.of(
-              program("etcdctl").toString(),
-              "--endpoints=" + URL,
-              "endpoint",
-              "hashkv",
-              "--rev=" + revision,
-              "-w",
-              "json");
-      AtomicReference<String> answer = new AtomicReference<>();
+      var restored = Endpoint.inPlainText(URI.create(URL));
+      AtomicReference<Long> answer = new AtomicReference<>();
       cluster.await(
-          "the restored etcd answers", () -> answer.compareAndSet(null, Command.run(ask)));
-      return Serialization.unmarshal(answer.get(), JsonNode.class).findPath("hash").asLong();
+          "the restored etcd answers",
+          () -> answer.compareAndSet(null, BusyClient.hash(restored, revision)));
+      return answer.get();
     }
   }
 
