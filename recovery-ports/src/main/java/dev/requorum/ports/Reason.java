@@ -192,6 +192,8 @@ public enum Reason implements Worded {
   LOG_NOT_PROVEN,
   /** The newest backup is recent, and found the continuous log before it incomplete or wrong. */
   LOG_BROKEN,
+  /** The continuous log began again with a backup, and may lack the moments before that. */
+  LOG_INTERRUPTED,
   /** The first backup is not made yet. */
   BACKUP_AWAITED,
   /** The newest backup is older than twice the interval. */

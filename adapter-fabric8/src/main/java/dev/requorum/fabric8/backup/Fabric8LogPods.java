@@ -16,6 +16,7 @@ import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Fact;
 import dev.requorum.ports.Outcome;
 import dev.requorum.ports.PortFailure;
+import dev.requorum.ports.backup.LogGap;
 import dev.requorum.ports.backup.LogOrder;
 import dev.requorum.ports.backup.LogPod;
 import dev.requorum.ports.backup.LogPods;
@@ -23,6 +24,7 @@ import dev.requorum.ports.backup.LogProgress;
 import dev.requorum.ports.kubernetes.RestoreView.State;
 import dev.requorum.ports.task.KnownStarts;
 import dev.requorum.ports.task.LogReport;
+import dev.requorum.ports.task.LogReportWithGap;
 import dev.requorum.ports.task.ShipOrder;
 import dev.requorum.ports.task.TaskCommands;
 import dev.requorum.ports.task.TaskPaths;
@@ -41,6 +43,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /**
  * Stores each log with a pod {@code <name>-log}, and asks it over HTTP how far it is.
@@ -100,51 +103,65 @@ public final class Fabric8LogPods implements LogPods {
   private LogPod view(ClusterRef cluster, Pod pod) {
     TaskResult run = TaskResult.of(pod);
     LogPod.State state = LogPod.State.UNDER_WAY;
-    Fact<LogProgress> progress;
+    Fact<LogReportWithGap> report;
     if (run.state() != State.UNDER_WAY && run.state() != State.STALLED) {
       state =
           run.exitCode().equals(OptionalInt.of(TaskCommands.LOG_ENDED))
               ? LogPod.State.LOG_ENDED
               : LogPod.State.GONE;
-      progress = Fact.unknown(Causes.quote(run.failure()));
+      report = Fact.unknown(Causes.quote(run.failure()));
     } else if (pod.isMarkedForDeletion()) {
       state = LogPod.State.GONE;
-      progress = Fact.unknown("its pod was deleted");
+      report = Fact.unknown("its pod was deleted");
     } else if (TaskResult.runs(pod) && Pods.status(pod).getPodIP() != null) {
-      progress = ask(pod);
+      report = ask(pod);
     } else {
       ClientSecret.create(api, pod, settings);
-      progress =
+      report =
           Fact.unknown(
               "its pod does not start: "
                   + new ClusterReader(api, cluster).startTrouble(pod).orElse(run.why()));
     }
     Map<String, String> notes = pod.getMetadata().getAnnotations();
     return new LogPod(
-        pod.getMetadata().getUid(),
-        Instant.parse(pod.getMetadata().getCreationTimestamp()),
-        notes.getOrDefault(TIMELINE, ""),
-        Set.copyOf(Splitter.on(',').splitToList(notes.getOrDefault(MEMBERS, ""))),
-        !hash().equals(notes.get(MADE_FOR)),
-        state,
-        progress);
+            pod.getMetadata().getUid(),
+            Instant.parse(pod.getMetadata().getCreationTimestamp()),
+            notes.getOrDefault(TIMELINE, ""),
+            Set.copyOf(Splitter.on(',').splitToList(notes.getOrDefault(MEMBERS, ""))),
+            !hash().equals(notes.get(MADE_FOR)),
+            state,
+            report.map(LogReportWithGap::progress))
+        .withGap(report.value().flatMap(LogReportWithGap::gap));
   }
 
-  private Fact<LogProgress> ask(Pod pod) {
+  private Fact<LogReportWithGap> ask(Pod pod) {
     Instant asked = clock.instant();
     try {
-      LogProgress said = PodReport.of(pod, LogReport.class, LIMIT).askedAt(asked);
+      var said = PodReport.of(pod, LogReportWithGap.class, LIMIT);
+      UnaryOperator<LogProgress> heard =
+          one -> quoted(new LogReport(said.at(), one).askedAt(asked));
       return Fact.known(
-          new LogProgress(
-              said.revision(),
-              said.completeAt(),
-              said.revisionOfUsers(),
-              said.trouble().map(Causes::quote)));
+          new LogReportWithGap(
+              asked,
+              heard.apply(said.progress()),
+              said.gap()
+                  .map(
+                      gap ->
+                          new LogGap(
+                              gap.last(), Causes.quote(gap.why()), heard.apply(gap.since())))));
     } catch (IOException e) {
       return Fact.unknown(
           "its pod does not answer at port %d: %s"
               .formatted(TaskPaths.LOG_PORT, Causes.quote(String.valueOf(e.getMessage()))));
     }
+  }
+
+  private static LogProgress quoted(LogProgress said) {
+    return new LogProgress(
+        said.revision(),
+        said.completeAt(),
+        said.revisionOfUsers(),
+        said.trouble().map(Causes::quote));
   }
 
   /**

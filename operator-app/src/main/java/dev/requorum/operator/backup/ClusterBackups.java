@@ -5,7 +5,6 @@ import static dev.requorum.operator.status.Finding.Type.BACKED_UP;
 import dev.requorum.core.backup.BackupCondition;
 import dev.requorum.core.backup.BackupEngine;
 import dev.requorum.core.backup.BackupTurn;
-import dev.requorum.core.backup.ContinuousLog;
 import dev.requorum.core.backup.LogCondition;
 import dev.requorum.core.backup.LogDecision;
 import dev.requorum.core.backup.LogProofs;
@@ -227,6 +226,7 @@ public final class ClusterBackups {
         logs.turn(asked, asked.podSettings(identities, tokens), backups, members);
     report.backup(status(turn, decision.backups(), decision.next()));
     logs.describe(asked, decision.backups(), decision.next(), members, report);
+    ClusterLogs.warnOfGap(asked.cluster(), decision, report);
     if (decision.discard().isPresent() || !decision.backups().equals(backups)) {
       report.busy();
     }

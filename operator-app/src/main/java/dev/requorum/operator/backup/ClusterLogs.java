@@ -10,6 +10,7 @@ import dev.requorum.core.backup.LogCondition;
 import dev.requorum.core.backup.LogDecision;
 import dev.requorum.core.backup.LogEngine;
 import dev.requorum.core.backup.LogObservation;
+import dev.requorum.core.backup.MissingMoments;
 import dev.requorum.core.engine.Turn;
 import dev.requorum.fabric8.backup.BackupPodSettings;
 import dev.requorum.fabric8.backup.Fabric8LogPods;
@@ -118,6 +119,19 @@ final class ClusterLogs {
                     "log-behind-" + cluster.getMetadata().getResourceVersion(),
                     now.reason(),
                     now.message()));
+  }
+
+  /** Makes one Event each time that the log has begun again. */
+  static void warnOfGap(EtcdCluster cluster, LogDecision decision, StatusReport report) {
+    MissingMoments.between(
+            cluster.logRecord().orElseGet(LogRecord::empty),
+            decision.next().orElseGet(LogRecord::empty))
+        .ifPresent(
+            message ->
+                report.warn(
+                    "log-gap-" + Integer.toHexString(message.hashCode()),
+                    Reason.LOG_INTERRUPTED,
+                    message));
   }
 
   private LogEngine engine(BackupPodSettings settings, Optional<Duration> every) {

@@ -6,6 +6,7 @@ import dev.requorum.core.quorum.Verdict;
 import dev.requorum.core.quorum.Voter;
 import dev.requorum.ports.backup.BackupPlace;
 import dev.requorum.ports.backup.BackupRecord;
+import dev.requorum.ports.backup.LogGap;
 import dev.requorum.ports.backup.LogOrder;
 import dev.requorum.ports.backup.LogPod;
 import dev.requorum.ports.backup.LogProgress;
@@ -123,17 +124,41 @@ public final class ContinuousLog {
     return running().filter(one -> one.timeline().equals(pod.timeline())).isPresent();
   }
 
+  /**
+   * A pod that has left a gap goes on while the next backup is made. On a busy cluster, a new one
+   * would be too far behind that backup again. One look without an answer does not change that.
+   */
+  private boolean bridges(LogPod pod) {
+    return (pod.gap().isPresent() || !pod.progress().isKnown())
+        && pod.state() == LogPod.State.UNDER_WAY
+        && !pod.outdated()
+        && chain.map(Chain::timeline).equals(Optional.of(pod.timeline()))
+        && seen.cluster().map(seen.goal()::timeline).stream().allMatch(pod.timeline()::equals)
+        && seen.goal()
+            .place()
+            .value()
+            .map(BackupPlace::location)
+            .equals(chain.map(Chain::location));
+  }
+
   private void listen(LogPod pod) {
     if (pod.state() == LogPod.State.LOG_ENDED) {
       end(pod.progress().why().orElse("its pod has ended it"));
       return;
     }
+    Optional<LogGap> missed = pod.gap().filter(gap -> gap.last() > chain.orElseThrow().revision());
+    if (missed.isPresent()) {
+      pod.progress().value().ifPresent(this::note);
+      end(missed.get().why());
+      return;
+    }
+    Optional<LogProgress> progress = pod.gap().map(LogGap::since).or(pod.progress()::value);
     trouble =
         pod.progress()
             .why()
             .filter(any -> pod.state() == LogPod.State.GONE || isSilent(pod))
-            .or(() -> pod.progress().value().map(LogProgress::trouble).orElse(trouble));
-    pod.progress().value().ifPresent(this::note);
+            .or(() -> progress.map(LogProgress::trouble).orElse(trouble));
+    progress.ifPresent(this::note);
   }
 
   private void note(LogProgress progress) {
@@ -247,7 +272,7 @@ public final class ContinuousLog {
       chain = chain.map(one -> ChainStart.withBackup(one, awaited.get()));
       snapshotDueAfter = Optional.empty();
       trouble = trouble.filter(why -> !why.equals(WAITING));
-    } else if (awaited.isPresent() && seen.pod().isEmpty()) {
+    } else if (awaited.isPresent() && seen.pod().stream().allMatch(this::bridges)) {
       Backup first = awaited.get();
       begin(
           new Chain(
@@ -320,7 +345,7 @@ public final class ContinuousLog {
                                             .withStart(ChainStart.toStore(of)))));
   }
 
-  /** The leader first, which has each revision soonest. */
+  /** The leader first, because it runs. The pod follows it only if no other member answers. */
   private static Map<String, URI> members(Turn turn) {
     Map<String, URI> members = new LinkedHashMap<>();
     turn.assessment().voters().stream()
@@ -334,7 +359,7 @@ public final class ContinuousLog {
 
   /** Without a quorum, a pod stays: it may have revisions that no disk has. */
   private boolean isUseless(LogPod pod) {
-    return !isOfChain(pod)
+    return !(isOfChain(pod) || bridges(pod))
         || isBeingForced()
         || pod.state() != LogPod.State.UNDER_WAY
         || quorate()

@@ -143,6 +143,7 @@ record Event(Kind kind, int a, int b, int c) {
         "the machine with the pod of the log does not reach the API server",
         (w, e) -> w.shippers.machine().ifPresent(one -> w.net.cut(one.place, Network.API))),
     OVERTAKE_LOG("a compaction overtakes the log", (w, e) -> w.shippers.overtake()),
+    STALL_LOG("the log's watches bring no revision", (w, e) -> w.shippers.stall()),
     LOSE_SEGMENT(
         "the revision of the log that has %d later ones is deleted", (w, e) -> w.logs.lose(e.a)),
     SILENCE_BUCKET(

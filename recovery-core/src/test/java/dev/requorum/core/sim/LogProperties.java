@@ -2,10 +2,13 @@ package dev.requorum.core.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.requorum.core.backup.MissingMoments;
 import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.internal.incident.Incidents;
+import dev.requorum.core.model.Look;
 import dev.requorum.core.sim.Event.Kind;
 import dev.requorum.ports.Reason;
+import dev.requorum.ports.backup.LogPod;
 import dev.requorum.ports.backup.LogRecord;
 import dev.requorum.ports.record.DataLoss;
 import dev.requorum.ports.record.Incident;
@@ -290,6 +293,39 @@ class LogProperties {
     assertThat(world.leaders().get(0).data.writes).isEqualTo(kept);
   }
 
+  @Property
+  @Tag("L02")
+  @Label(
+      "A log that leaves a gap says which moments it lacks, and begins again with a backup and the same pod. A later rebuild loses no write")
+  void gap(
+      @ForAll @IntRange(min = 1, max = 5) int missed,
+      @ForAll @IntRange(min = 1, max = 3) int gaps) {
+    given(Strategy.RESTORE, true);
+    Optional<String> pod = world.shippers.find(Look.CLUSTER).map(LogPod::uid);
+    for (int i = 0; i < gaps; i++) {
+      long stored = logged(1);
+      happens(Kind.STALL_LOG);
+      IntStream.range(0, missed).forEach(any -> world.write());
+      until(() -> world.logs.chain().orElseThrow().ended());
+      LogRecord ended = world.logs.record.orElseThrow();
+      assertThat(ended.chain().orElseThrow().revision()).isEqualTo(stored);
+      awaitLogged(revision());
+      assertThat(MissingMoments.between(ended, world.logs.record.orElseThrow()).orElseThrow())
+          .contains(
+              "from %s to %s"
+                  .formatted(
+                      ended.chain().orElseThrow().completeAt(),
+                      world.logs.chain().orElseThrow().since()),
+              "3 watches");
+    }
+    long latest = logged(2);
+    assertThat(world.shippers.find(Look.CLUSTER).map(LogPod::uid)).isEqualTo(pod);
+
+    loseAllBut(-1);
+
+    assertThat(recovered(1).retainedRevision()).isEqualTo(latest);
+  }
+
   /** The log has three writes after it. */
   private void givenLastBackup() {
     given(Strategy.RESTORE, true);
@@ -324,6 +360,7 @@ class LogProperties {
         Kind.POWER_OFF_LOG,
         Kind.CUT_OFF_LOG,
         Kind.OVERTAKE_LOG,
+        Kind.STALL_LOG,
         Kind.SILENCE_BUCKET,
         Kind.LOSE_BUCKET,
         Kind.CHANGE_BUCKET,

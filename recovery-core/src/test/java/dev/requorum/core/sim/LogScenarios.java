@@ -79,7 +79,7 @@ record LogScenarios(StoryBuilder story) {
       case 0 -> story.event(Kind.KILL_LOG);
       case 1 -> story.event(Kind.POWER_OFF_LOG);
       case 2 -> story.event(Kind.CUT_OFF_LOG);
-      case 3 -> story.event(Kind.OVERTAKE_LOG);
+      case 3 -> story.event(story.onceIn(2) ? Kind.OVERTAKE_LOG : Kind.STALL_LOG);
       case 4 -> story.event(Kind.LOSE_SEGMENT, story.below(6));
       case 5 -> story.event(Kind.SILENCE_BUCKET);
       case 6 -> story.event(Kind.WAKE_BUCKET);

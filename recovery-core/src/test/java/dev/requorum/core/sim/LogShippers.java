@@ -1,10 +1,12 @@
 package dev.requorum.core.sim;
 
+import dev.requorum.core.backup.CatchUp;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Fact;
 import dev.requorum.ports.Outcome;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.backup.BackupPlace;
+import dev.requorum.ports.backup.LogGap;
 import dev.requorum.ports.backup.LogOrder;
 import dev.requorum.ports.backup.LogPod;
 import dev.requorum.ports.backup.LogPod.State;
@@ -32,6 +34,14 @@ final class LogShippers implements LogPods {
     Optional<Instant> confirmedAt = Optional.empty();
     Optional<Instant> completeAt = Optional.empty();
     Optional<TimelineStart> start;
+    Optional<LogProgress> beforeGap = Optional.empty();
+    Optional<String> whyGap = Optional.empty();
+    long leftOut;
+
+    /** Whether its watches bring nothing, until it leaves a gap. */
+    boolean stalls;
+
+    int failedWatches;
     long stored;
     boolean runs;
     State actual = State.UNDER_WAY;
@@ -51,7 +61,7 @@ final class LogShippers implements LogPods {
     }
 
     long received() {
-      return last.map(StoredLogs.Revision::number).orElse(order.after());
+      return last.map(StoredLogs.Revision::number).orElse(Math.max(order.after(), leftOut));
     }
 
     void end(State state, String cause) {
@@ -84,21 +94,28 @@ final class LogShippers implements LogPods {
     return current.map(
         one ->
             new LogPod(
-                one.uid,
-                one.createdAt,
-                one.order.timeline(),
-                one.order.members().keySet(),
-                !one.place.equals(world.buckets.current),
-                one.reported,
-                progress(one)));
+                    one.uid,
+                    one.createdAt,
+                    one.order.timeline(),
+                    one.order.members().keySet(),
+                    !one.place.equals(world.buckets.current),
+                    one.reported,
+                    answers(one)
+                        ? Fact.known(one.beforeGap.orElse(progress(one)))
+                        : Fact.unknown(one.why))
+                .withGap(
+                    one.whyGap
+                        .filter(any -> answers(one))
+                        .map(why -> new LogGap(one.leftOut, why, progress(one)))));
   }
 
-  private Fact<LogProgress> progress(Shipper pod) {
-    return pod.runs && isInTouch(pod)
-        ? Fact.known(
-            new LogProgress(
-                pod.stored, pod.completeAt, OptionalLong.of(revisionOfUsers), Optional.empty()))
-        : Fact.unknown(pod.why);
+  private boolean answers(Shipper pod) {
+    return pod.runs && isInTouch(pod);
+  }
+
+  private LogProgress progress(Shipper pod) {
+    return new LogProgress(
+        pod.stored, pod.completeAt, OptionalLong.of(revisionOfUsers), Optional.empty());
   }
 
   @Override
@@ -128,6 +145,10 @@ final class LogShippers implements LogPods {
 
   void overtake() {
     current.ifPresent(pod -> pod.end(State.LOG_ENDED, "etcd has compacted its history"));
+  }
+
+  void stall() {
+    current.ifPresent(pod -> pod.stalls = true);
   }
 
   Optional<Machine> machine() {
@@ -207,12 +228,30 @@ final class LogShippers implements LogPods {
       pod.end(State.LOG_ENDED, "the cluster has another history than before");
       return false;
     }
+    if (pod.stalls && data.revision > pod.received()) {
+      CatchUp.USUAL
+          .whyNot(pod.received(), data.revision, pod.failedWatches++)
+          .ifPresent(why -> leaveGap(pod, data.revision, why));
+      return false;
+    }
     for (StoredLogs.Revision next : has.tailMap(pod.received(), false).values()) {
       pod.backlog.add(next);
       pod.last = Optional.of(next);
     }
     pod.confirmedAt = Optional.of(world.now());
     return true;
+  }
+
+  private void leaveGap(Shipper pod, long last, String why) {
+    pod.beforeGap = pod.beforeGap.or(() -> Optional.of(progress(pod)));
+    pod.whyGap = Optional.of(why);
+    pod.leftOut = last;
+    pod.stored = last;
+    pod.last = Optional.empty();
+    pod.confirmedAt = Optional.empty();
+    pod.completeAt = Optional.empty();
+    pod.stalls = false;
+    pod.failedWatches = 0;
   }
 
   /** Returns whether the bucket has the start of its order. */

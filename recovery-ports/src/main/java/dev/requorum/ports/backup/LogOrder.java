@@ -15,7 +15,7 @@ import java.util.Optional;
  * What the pod of a log is to do.
  *
  * @param after the last revision that is proven to be stored
- * @param members the client URLs of all voters by their names, first the one to follow
+ * @param members the client URLs of all voters by their names, first one that runs
  * @param additions holds {@link #start}
  */
 public record LogOrder(

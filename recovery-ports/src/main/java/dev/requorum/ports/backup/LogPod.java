@@ -1,7 +1,9 @@
 package dev.requorum.ports.backup;
 
+import dev.requorum.ports.Additions;
 import dev.requorum.ports.Fact;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -19,7 +21,11 @@ public record LogPod(
     Set<String> members,
     boolean outdated,
     State state,
-    Fact<LogProgress> progress) {
+    Fact<LogProgress> progress,
+    Additions additions) {
+
+  private static final Additions.Key<LogGap> GAP = new Additions.Key<>("gap", LogGap.class);
+
   public enum State {
     /** It runs, or has yet to start. */
     UNDER_WAY,
@@ -31,5 +37,27 @@ public record LogPod(
 
   public LogPod {
     members = Set.copyOf(members);
+  }
+
+  /** Creates one without additions. */
+  public LogPod(
+      String uid,
+      Instant createdAt,
+      String timeline,
+      Set<String> members,
+      boolean outdated,
+      State state,
+      Fact<LogProgress> progress) {
+    this(uid, createdAt, timeline, members, outdated, state, progress, Additions.none());
+  }
+
+  /** The last one that it reports. Its {@link #progress} ends before the first one. */
+  public Optional<LogGap> gap() {
+    return additions.get(GAP);
+  }
+
+  public LogPod withGap(Optional<LogGap> gap) {
+    return new LogPod(
+        uid, createdAt, timeline, members, outdated, state, progress, additions.with(GAP, gap));
   }
 }

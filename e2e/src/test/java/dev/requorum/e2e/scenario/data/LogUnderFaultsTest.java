@@ -175,6 +175,11 @@ class LogUnderFaultsTest extends Scenario {
 
     assertSameHashes(versitygw.endpoint(), LongStream.of(awaitProven()));
     assertThat(client.pods().withName(LOG_POD).require().getMetadata().getUid()).isEqualTo(pod);
+    cluster.await(
+        "an Event names the gap",
+        () ->
+            cluster.events("LogInterrupted").stream()
+                .anyMatch(one -> one.getMessage().contains("revisions behind")));
   }
 
   @Test
