@@ -86,6 +86,8 @@ public final class LogBench {
         strike("lost-with-pod-" + i, podDies::loseAllDisks);
         strike("stale-" + i, podLives::loseAllButStaleMember);
         strike("stale-with-pod-" + i, podDies::loseAllButStaleMember);
+        strike("twice-" + i, one -> podDies.loseTwice(one, List.of(0, 1, 2)));
+        strike("twice-survivor-" + i, one -> podDies.loseTwice(one, List.of(0, 2)));
       }
     }
     podLives.print();

@@ -9,7 +9,6 @@ import dev.requorum.core.backup.LogCondition;
 import dev.requorum.core.backup.LogDecision;
 import dev.requorum.core.backup.LogProofs;
 import dev.requorum.core.backup.RestorableBackups;
-import dev.requorum.core.backup.Timelines;
 import dev.requorum.core.engine.Turn;
 import dev.requorum.fabric8.BackupSource;
 import dev.requorum.fabric8.backup.BackupPodSettings;
@@ -131,7 +130,9 @@ public final class ClusterBackups {
                         asked.podSettings(identities, tokens),
                         RestorableBackups.of(cluster.backupRecord(), cluster.logRecord(), recovery),
                         cluster.logRecord().flatMap(LogRecord::chain))
-                    .withStarts(Timelines.onRecord(ref, cluster.uid(), recovery)));
+                    .withStarts(
+                        RestorableBackups.starts(
+                            ref, cluster.uid(), cluster.backupRecord(), recovery)));
   }
 
   /** Whether {@link #reconcile} should be called, though no object of the cluster has changed. */

@@ -2,12 +2,14 @@ package dev.requorum.core.backup;
 
 import dev.requorum.core.internal.PlannedData;
 import dev.requorum.core.internal.account.Revisions;
+import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.record.Backup;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.Replayed;
 import dev.requorum.ports.record.RestoreTry;
+import dev.requorum.ports.task.TimelineStart;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -80,5 +82,13 @@ record PastRebuild(Incident incident, RecoveryPlan plan) {
                     one.name(),
                     plan.request().isPresent() ? incident.detectedAt() : one.takenAt(),
                     revision()));
+  }
+
+  /** The start of its timeline, linked to this data. */
+  TimelineStart start(ClusterRef cluster, String uid, Optional<Backup> data) {
+    return new TimelineStart(
+        SegmentName.timeline(cluster, uid, incident.newDirectory()),
+        at(),
+        data.map(one -> new TimelineStart.Link(one.name(), one.revision(), raisedTo())));
   }
 }

@@ -1,11 +1,13 @@
 package dev.requorum.core.backup;
 
+import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.backup.BackupRecord;
 import dev.requorum.ports.backup.LogRecord;
 import dev.requorum.ports.backup.LogRecord.Chain;
 import dev.requorum.ports.backup.StoredBackup;
 import dev.requorum.ports.record.Backup;
 import dev.requorum.ports.record.RecoveryRecord;
+import dev.requorum.ports.task.TimelineStart;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,11 +21,23 @@ public final class RestorableBackups {
 
   /**
    * The newest first. Each backup that the log continues counts as one of the end of the log. None
-   * has data that a requested restore has discarded, if its pod gets {@link Timelines#onRecord}.
+   * has data that a requested restore has discarded, if its pod gets the {@link #starts}.
    */
   public static List<Backup> of(
       BackupRecord backups, Optional<LogRecord> log, RecoveryRecord recovery) {
     return withChain(backups, log.flatMap(LogRecord::chain), recovery);
+  }
+
+  /**
+   * {@link Timelines#onRecord}, and links that stop the replay onto each earlier backup before what
+   * was discarded.
+   */
+  public static List<TimelineStart> starts(
+      ClusterRef cluster, String uid, BackupRecord backups, RecoveryRecord recovery) {
+    return Stream.concat(
+            Timelines.onRecord(cluster, uid, recovery).stream(),
+            new DiscardedData(PastRebuild.in(recovery), backups).limits(cluster, uid))
+        .toList();
   }
 
   static List<Backup> withChain(
@@ -32,11 +46,7 @@ public final class RestorableBackups {
         chain
             .map(log -> withLog(backups, log))
             .orElseGet(() -> backups.backups().stream().map(StoredBackup::backup).toList());
-    return PastRebuild.in(recovery).stream()
-        .filter(one -> one.plan().request().isPresent())
-        .findFirst()
-        .map(wentBack -> withoutDiscarded(all, wentBack))
-        .orElse(all);
+    return new DiscardedData(PastRebuild.in(recovery), backups).removeFrom(all);
   }
 
   private static List<Backup> withLog(BackupRecord backups, Chain chain) {
@@ -79,15 +89,7 @@ public final class RestorableBackups {
     return new Backup(backup.name(), chain.completeAt(), chain.revision());
   }
 
-  /** The data that the cluster went back to takes the place of all from before. */
-  private static List<Backup> withoutDiscarded(List<Backup> all, PastRebuild wentBack) {
-    List<Backup> later = all.stream().filter(one -> one.revision() >= wentBack.raisedTo()).toList();
-    return later.size() >= Retention.ALWAYS_KEPT
-        ? later
-        : eachFileOnce(Stream.concat(later.stream(), wentBack.restored().stream()));
-  }
-
-  private static List<Backup> eachFileOnce(Stream<Backup> backups) {
+  static List<Backup> eachFileOnce(Stream<Backup> backups) {
     Map<String, Backup> byName = new LinkedHashMap<>();
     backups.forEach(one -> byName.putIfAbsent(one.name(), one));
     return List.copyOf(byName.values());

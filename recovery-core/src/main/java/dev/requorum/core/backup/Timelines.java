@@ -49,16 +49,7 @@ public record Timelines(List<TimelineStart> stored, List<TimelineStart> known) {
   public static List<TimelineStart> onRecord(
       ClusterRef cluster, String uid, RecoveryRecord record) {
     return PastRebuild.in(record).stream()
-        .map(
-            one ->
-                new TimelineStart(
-                    SegmentName.timeline(cluster, uid, one.incident().newDirectory()),
-                    one.at(),
-                    one.restored()
-                        .map(
-                            data ->
-                                new TimelineStart.Link(
-                                    data.name(), data.revision(), one.raisedTo()))))
+        .map(one -> one.start(cluster, uid, one.restored()))
         .toList();
   }
 

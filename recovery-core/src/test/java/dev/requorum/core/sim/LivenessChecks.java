@@ -265,7 +265,10 @@ record LivenessChecks(World world) {
                   .isEmpty();
       case BACKUP_UNUSABLE ->
           world.buckets.remembered().stream()
-              .allMatch(one -> world.buckets.defect(one.name()).isPresent());
+              .allMatch(
+                  one ->
+                      world.buckets.defect(one.name()).isPresent()
+                          || world.restores.discarded(one));
       case SINGLE_MEMBER -> (onlyOneVoted() || votersData().isEmpty()) && !onlyABackupIsLeft();
       case SURVIVOR_VOLUME_DOOMED ->
           kube.claims.values().stream().anyMatch(claim -> claim.terminating);

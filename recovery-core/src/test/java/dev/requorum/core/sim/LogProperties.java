@@ -326,6 +326,25 @@ class LogProperties {
     assertThat(recovered(1).retainedRevision()).isEqualTo(latest);
   }
 
+  @Property(tries = 1)
+  @Tag("L02")
+  @Tag("S27")
+  @Label(
+      "If the backup that a cluster went back to is damaged, a rebuild takes an earlier one, and its log up to the discarded writes")
+  void earlierAfterGoingBack() {
+    givenLastBackup();
+    long kept = revision();
+    happens(Kind.BACK_UP);
+    logged(2);
+    world.restores.ask(0, 0, world.now());
+    world.restores.approve();
+    until(() -> world.durability.newest.number > 0 && world.record().ongoing().isEmpty());
+    world.buckets.damage(0);
+    loseAllBut(-1);
+
+    assertThat(recovered(3).retainedRevision()).isEqualTo(kept);
+  }
+
   /** The log has three writes after it. */
   private void givenLastBackup() {
     given(Strategy.RESTORE, true);

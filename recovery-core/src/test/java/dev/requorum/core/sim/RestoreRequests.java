@@ -82,13 +82,25 @@ final class RestoreRequests {
     Optional<RestoreOrder> order =
         Optional.ofNullable(orders.get(life)).filter(one -> one.backup().isPresent());
     if (order.filter(one -> one.upToRevision().isPresent()).isPresent()) {
-      world.disks.all().forEach(any -> discarded.or(any.writes));
+      discarded.or(life.origin.orElseThrow().parent().required);
     } else if (order.isPresent() && !discarded.isEmpty()) {
       world.report.count("losses of all disks after going back");
       world.forbid(
           data.writes.intersects(discarded), "%s has writes that a human had discarded", life);
     }
     discarded.andNot(data.writes);
+  }
+
+  /** Whether the cluster went back to before this backup, so that no rebuild may use it. */
+  boolean discarded(Backup backup) {
+    DataDir data = world.buckets.contentOf(backup.name());
+    return data.writes.intersects(discarded)
+        || orders.entrySet().stream()
+            .anyMatch(
+                one ->
+                    one.getKey().established
+                        && one.getKey().number > data.epoch.number
+                        && one.getValue().upToRevision().orElse(Long.MAX_VALUE) < data.revision);
   }
 
   void committed(RecoveryPlan plan) {

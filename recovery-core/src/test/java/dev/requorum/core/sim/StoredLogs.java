@@ -1,5 +1,6 @@
 package dev.requorum.core.sim;
 
+import dev.requorum.core.backup.RestorableBackups;
 import dev.requorum.core.backup.Timelines;
 import dev.requorum.ports.backup.BackupPlace;
 import dev.requorum.ports.backup.LogRecord;
@@ -166,7 +167,10 @@ final class StoredLogs {
   Optional<Replayed> replay(
       DataDir copy, BackupPlace place, String backup, Optional<String> own, long upTo) {
     Timelines.Route route =
-        new Timelines(startsIn(place), Timelines.onRecord(World.CLUSTER, "uid", world.record()))
+        new Timelines(
+                startsIn(place),
+                RestorableBackups.starts(
+                    World.CLUSTER, "uid", world.buckets.record, world.record()))
             .route(backup, new Moment(Optional.empty(), OptionalLong.of(upTo)));
     if (own.isEmpty() && route.through().isEmpty()) {
       return Optional.empty();
