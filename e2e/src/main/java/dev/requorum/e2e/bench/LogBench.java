@@ -50,7 +50,7 @@ public final class LogBench {
   }
 
   public static void main(String[] args) {
-    List<String> all = Lists.newArrayList("replay", "losses");
+    List<String> all = Lists.newArrayList("replay", "losses", "twice");
     Stream.of(HardLife.Use.values()).map(HardLife.Use::part).forEach(all::add);
     List<String> parts =
         Site.setting("LOG_PARTS")
@@ -86,6 +86,10 @@ public final class LogBench {
         strike("lost-with-pod-" + i, podDies::loseAllDisks);
         strike("stale-" + i, podLives::loseAllButStaleMember);
         strike("stale-with-pod-" + i, podDies::loseAllButStaleMember);
+      }
+    }
+    if (parts.contains("twice")) {
+      for (int i = 1; i <= RUNS; i++) {
         strike("twice-" + i, one -> podDies.loseTwice(one, List.of(0, 1, 2)));
         strike("twice-survivor-" + i, one -> podDies.loseTwice(one, List.of(0, 2)));
       }

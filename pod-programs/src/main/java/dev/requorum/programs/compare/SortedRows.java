@@ -107,7 +107,8 @@ public final class SortedRows implements Closeable {
 
   /** A sorted part of the file. */
   private final class Run {
-    private final ByteBuffer buffer;
+    private final int bytesAtOnce;
+    private ByteBuffer buffer = ByteBuffer.allocate(0);
     private final long end;
     private long position;
     private Row head;
@@ -115,15 +116,14 @@ public final class SortedRows implements Closeable {
     Run(long start, long end, int rowsAtOnce) throws IOException {
       this.position = start;
       this.end = end;
-      buffer =
-          ByteBuffer.allocate((int) Math.min(end - start, (long) rowsAtOnce * ROW_BYTES)).limit(0);
+      bytesAtOnce = rowsAtOnce * ROW_BYTES;
       head = read();
     }
 
     private Row read() throws IOException {
       if (!buffer.hasRemaining()) {
         InputStream in = Channels.newInputStream(file.position(position));
-        buffer.clear().limit(in.readNBytes(buffer.array(), 0, buffer.capacity()));
+        buffer = ByteBuffer.wrap(in.readNBytes(bytesAtOnce));
       }
       position += ROW_BYTES;
       return new Row(buffer.getLong(), buffer.getLong(), buffer.getLong());

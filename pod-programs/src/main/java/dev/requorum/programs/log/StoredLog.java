@@ -10,7 +10,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -45,9 +44,7 @@ public record StoredLog(Bucket bucket, String timeline, AgeKeys keys) implements
             segment.last().receivedAt(),
             format);
     ByteArrayOutputStream file = new ByteArrayOutputStream();
-    try (OutputStream out = new SnapshotFile(format, keys).packing(file)) {
-      segment.writeTo(out);
-    }
+    segment.pack(new SnapshotFile(format, keys), file);
     bucket.put(name.path(), file.toByteArray());
   }
 

@@ -76,6 +76,15 @@ class LogUnderFaultsTest extends Scenario {
     encrypted =
         "backup: {compression: zstd, %s}".formatted(key.storeIn(cluster, "backup-key", "key.txt"));
     busy = new BusyClient(cluster);
+    // The source must still have each revision, so only the tests compact.
+    start(
+        "etcdOptions: [--max-request-bytes=12000000], compaction: {keep: 1h}",
+        PATIENT,
+        TLS,
+        encrypted,
+        destination(versitygw.endpoint()),
+        "backup: {every: 30d, continuous: {every: 1s}}");
+    awaitProven();
   }
 
   @Test
@@ -83,14 +92,7 @@ class LogUnderFaultsTest extends Scenario {
   @DisplayName(
       "gives the keys of the source at 100 random revisions, after its pod, each member and the bucket were killed")
   void killed() throws IOException {
-    // The source must still have each revision, so only the tests compact.
-    start(
-        "etcdOptions: [--max-request-bytes=12000000], compaction: {keep: 1h}",
-        PATIENT,
-        encrypted,
-        destination(versitygw.endpoint()),
-        "backup: {every: 30d, continuous: {every: 1s}}");
-    awaitProven();
+
     LogStatus before = log();
     Runnable bucket = () -> outage(versitygw::close, () -> {}, versitygw::restart);
     List<Long> large = new ArrayList<>();
