@@ -1,6 +1,5 @@
 package dev.requorum.jetcd;
 
-import com.google.common.collect.Iterators;
 import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -14,6 +13,7 @@ import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -117,7 +117,7 @@ public final class ChangeCollector implements AutoCloseable {
 
     @Override
     public Revision.Change get(int index) {
-      return Iterators.get(iterator(), index);
+      return stream().skip(Objects.checkIndex(index, size)).findFirst().orElseThrow();
     }
 
     @Override

@@ -1,7 +1,6 @@
 package dev.requorum.jetcd;
 
 import com.google.common.base.Throwables;
-import com.google.common.util.concurrent.Futures;
 import com.google.protobuf.ByteString;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
@@ -42,6 +41,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
@@ -105,21 +105,20 @@ final class StreamedCall extends InputStream {
       headers.add(
           name, request.headers().get(Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER)));
     }
-    return Futures.getUnchecked(
-        connection
-            .eventLoop()
-            .submit(
-                () -> {
-                  tls.ifPresent(
-                      one ->
-                          connection
-                              .pipeline()
-                              .addLast(one.newGrpcHandler(connection.alloc(), url.getPort())));
-                  StreamedCall call = new StreamedCall(connection, clock);
-                  call.send(headers, request.message().toByteArray());
-                  connection.config().setAutoRead(true);
-                  return call;
-                }));
+    return CompletableFuture.supplyAsync(
+            () -> {
+              tls.ifPresent(
+                  one ->
+                      connection
+                          .pipeline()
+                          .addLast(one.newGrpcHandler(connection.alloc(), url.getPort())));
+              StreamedCall call = new StreamedCall(connection, clock);
+              call.send(headers, request.message().toByteArray());
+              connection.config().setAutoRead(true);
+              return call;
+            },
+            connection.eventLoop())
+        .join();
   }
 
   private static Channel connect(EventLoopGroup io, URI url) throws IOException {

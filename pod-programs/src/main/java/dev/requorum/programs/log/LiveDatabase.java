@@ -15,8 +15,8 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Map;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -96,7 +96,7 @@ final class LiveDatabase implements Replay.Receiver, Closeable {
   }
 
   private void writeMeta(long revision, BoltFile.Entries out) throws IOException {
-    SortedMap<ByteBuffer, ByteBuffer> meta = new TreeMap<>();
+    Map<ByteBuffer, ByteBuffer> meta = new TreeMap<>();
     snapshot.forEach(META, meta::put);
     for (String name : SnapshotData.COMPACTIONS) {
       meta.put(UTF_8.encode(name), SnapshotData.position(revision, 0, false));

@@ -1,7 +1,6 @@
 package dev.requorum.programs.ship;
 
 import com.google.common.base.Stopwatch;
-import com.google.common.collect.Iterables;
 import dev.requorum.core.backup.CatchUp;
 import dev.requorum.jetcd.MemberRevisions;
 import dev.requorum.jetcd.Revision;
@@ -200,7 +199,7 @@ final class LogFollower {
     if (!later.isEmpty()) {
       ttls.add(later, member, backlog);
       last += later.size();
-      lastRevision = Optional.of(Iterables.getLast(later));
+      lastRevision = Optional.of(later.get(later.size() - 1));
       noteProgress();
     }
   }

@@ -128,7 +128,7 @@ public final class LoggedEtcd implements AutoCloseable {
   }
 
   void await(String what, BooleanSupplier condition) {
-    Await.until(what, LIMIT, condition::getAsBoolean, () -> report() + " " + end);
+    Await.until(what, LIMIT, condition, () -> report() + " " + end);
   }
 
   /** Waits until the bucket has all that was written, and returns its revision. */
