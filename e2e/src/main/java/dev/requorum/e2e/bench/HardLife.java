@@ -69,6 +69,16 @@ final class HardLife {
     this.use = use;
   }
 
+  /** Until Java has compiled the client, it would slow the first run, which has no log. */
+  static void warmUp(Bench bench) {
+    TestCluster cluster = bench.cluster("warm-up");
+    cluster.start(Bench.SPEC, "size: 1");
+    try (PacedClient client = new PacedClient(cluster, any -> {})) {
+      client.repeat(7000, 500, i -> client.lockAndRelease("lock-" + i));
+    }
+    cluster.delete();
+  }
+
   void measure(int runs) {
     for (int i = 1; i <= runs; i++) {
       run(bench.cluster(use.part() + "-plain-" + i), false);

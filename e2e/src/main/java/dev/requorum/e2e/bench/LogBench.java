@@ -69,11 +69,11 @@ public final class LogBench {
   }
 
   private void run(List<String> parts) {
-    for (HardLife.Use use : HardLife.Use.values()) {
-      if (parts.contains(use.part())) {
-        new HardLife(bench, bucket, use).measure(RUNS);
-      }
+    var uses = Stream.of(HardLife.Use.values()).filter(use -> parts.contains(use.part())).toList();
+    if (WHOLE && !uses.isEmpty()) {
+      HardLife.warmUp(bench);
     }
+    uses.forEach(use -> new HardLife(bench, bucket, use).measure(RUNS));
     if (parts.contains("replay")) {
       LogInBucket log = start("long");
       measureCost(log);
