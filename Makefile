@@ -36,7 +36,7 @@ rebuilds = scripts/bench rebuild scripts/on-cluster scripts/beside-release $(BES
 fleet = REQUORUM_BIN="$$(cat $(BIN_FILE))" scripts/bench fleet scripts/fleet $(FLEET) $(FLEET_NODES) $(FLEET_SECONDS)
 
 .PHONY: help demo picture check test bench bench-rebuild bench-fleet bench-log binaries package ready image format lint clean tools world-tools cluster cluster-down cluster-tools e2e
-.PHONY: release install-library assurance scenarios ipv6 recipes sim sim-mutants disks histories chaos crashpoints upgrades smallest mutation coverage api
+.PHONY: release install-library assurance scenarios ipv6 recipes sim sim-faults sim-mutants disks histories chaos crashpoints upgrades smallest mutation coverage api
 
 help:
 	@echo 'make demo           a real cluster loses its quorum and comes back'
@@ -72,6 +72,7 @@ help:
 	@echo 'make ipv6           a rebuild, a backup and a restore over TLS, on a network that has only IPv6'
 	@echo 'make recipes        Go clients, Patroni and a kube-apiserver through recoveries (docs/recipes.md). Needs what make cluster needs'
 	@echo 'make sim            10,000 simulated stories of failures. SEED=n tells one of them, SEEDS= and SEED_FROM= choose others'
+	@echo 'make sim-faults     simulates each single fault at each point of a rebuild, of growth and of a replacement'
 	@echo 'make sim-mutants    plants mistakes, and counts the stories until the simulator finds them'
 	@echo 'make disks          compares the disk reader with real etcd on damaged files. CASES=2000 for each version, SEED=n is the first'
 	@echo 'make histories      checks what clients see during a recovery. N=20 sets how many, SEED=1 the first, AT_ONCE=2, KEEP=1. Needs Go'
@@ -247,6 +248,9 @@ sim: tools
 
 disks: tools
 	@scripts/disks
+
+sim-faults: tools
+	@scripts/sim faults
 
 sim-mutants: tools
 	@scripts/sim mutants

@@ -49,6 +49,13 @@ final class OtherReleases {
     }
   }
 
+  /** Earlier releases refuse {@code abandonedAt} beside a data loss. The step says the same. */
+  static void dropAbandonedAt(IncidentStatus status) {
+    if (status.dataLoss != null) {
+      status.abandonedAt = null;
+    }
+  }
+
   static void dropDefaults(RecoveryStatus.LastKnown known) {
     if (!known.diverged) {
       known.diverged = null;
@@ -63,8 +70,13 @@ final class OtherReleases {
   /** Adds the fields that another release did not store, or stored elsewhere. */
   static void upgrade(ObjectNode incident) {
     derive(incident, "stepSince", "/completedAt", "/startedAt", "/detectedAt");
-    // No loss is recorded before the point of no return.
-    derive(incident, "noReturnAt", "/armedAt", "/dataLoss/recoveredAt");
+    if (incident.has("dataLoss") && incident.path("step").asText().equals(Step.ABANDON.word())) {
+      derive(incident, "abandonedAt", "/stepSince");
+      incident.remove("noReturnAt");
+    } else {
+      // No loss is recorded before the point of no return.
+      derive(incident, "noReturnAt", "/armedAt", "/dataLoss/recoveredAt");
+    }
     if (incident.path("step").asText().equals("Release")) {
       derive(incident.put("step", Step.ABANDON.word()), "abandonedAt", "/stepSince");
     }

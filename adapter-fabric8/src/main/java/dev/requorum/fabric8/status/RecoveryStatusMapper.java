@@ -46,6 +46,7 @@ public final class RecoveryStatusMapper {
     incident.newDirectory().ifPresent(name -> status.restore.directory = name);
     OtherReleases.addFormerFields(status);
     OtherReleases.dropDefaults(status);
+    OtherReleases.dropAbandonedAt(status);
   }
 
   /**

@@ -7,15 +7,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.requorum.ports.record.Incident;
+import dev.requorum.ports.record.SampleRecords;
 import dev.requorum.ports.record.Step;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -46,6 +49,16 @@ class StoredFormatsTest {
       }
     }
     return all.build();
+  }
+
+  @Test
+  @DisplayName("has no abandonedAt beside a data loss, which earlier releases would refuse")
+  void lostDirectory() {
+    RecoveryStatus stored = RecoveryStatusMapper.toStatus(SampleRecords.lostDirectory());
+
+    assertThat(stored.history.get(0).abandonedAt).isNull();
+    assertThat(RecoveryStatusMapper.toRecord(Optional.of(stored)))
+        .isEqualTo(SampleRecords.lostDirectory());
   }
 
   @ParameterizedTest(name = "format {0}: {1}")

@@ -65,7 +65,10 @@ final class StatusWatch implements AutoCloseable {
 
   /** The accounts of all losses up to now, oldest first. */
   synchronized List<Loss> losses() {
-    return withLoss().map(i -> Loss.of(i, detectedAt.get(i.id), committedAt.get(i.id))).toList();
+    return withLoss()
+        .filter(i -> i.dataLoss.clusterIdAfter != null)
+        .map(i -> Loss.of(i, detectedAt.get(i.id), committedAt.get(i.id)))
+        .toList();
   }
 
   /** Empty if no report was taken back, each rebuild was counted, and each loss announced once. */

@@ -7,6 +7,7 @@ import dev.requorum.core.engine.TurnListener;
 import dev.requorum.e2e.fixture.TestCluster;
 import dev.requorum.fabric8.controlplane.Await;
 import dev.requorum.operator.OperatorMain;
+import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.RecoveryRecord;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
 /** The operator as it is shipped, unless its environment takes rules away or names a gate. */
 public final class SafetyOperator {
   private static final String GATE = "GATE_AFTER_COMMITMENT";
+  private static final String LATE_GATE = "GATE_AT_NO_RETURN";
 
   private SafetyOperator() {}
 
@@ -31,6 +33,11 @@ public final class SafetyOperator {
     Map<String, String> settings = new HashMap<>(without(without));
     settings.put(GATE, gate.toString());
     return settings;
+  }
+
+  /** The settings of an operator that waits for a file at the point of no return. */
+  public static Map<String, String> waitingAtNoReturn(Path gate) {
+    return Map.of(LATE_GATE, gate.toString());
   }
 
   public static void main(String[] arguments) throws InterruptedException {
@@ -50,8 +57,17 @@ public final class SafetyOperator {
   private static final class Gate implements TurnListener {
     @Override
     public void recorded(Observation observation, RecoveryRecord before, Decision decision) {
-      String file = System.getenv(GATE);
-      if (file != null && decision.next().attempts() > before.attempts()) {
+      if (decision.next().attempts() > before.attempts()) {
+        await(GATE);
+      }
+      if (decision.next().ongoing().flatMap(Incident::noReturnAt).isPresent()) {
+        await(LATE_GATE);
+      }
+    }
+
+    private static void await(String gate) {
+      String file = System.getenv(gate);
+      if (file != null) {
         Await.until(
             "the gate opens", TestCluster.LIMIT, () -> Files.exists(Path.of(file)), () -> file);
       }

@@ -232,6 +232,27 @@ final class Explanation {
   /** The one before it is shown when this one is acknowledged. */
   private void loss(Incident incident, int earlier) {
     DataLoss loss = incident.dataLoss().orElseThrow();
+    if (incident.served()) {
+      rebuild(incident, loss);
+    } else {
+      line("Lost", "%s.", loss.message());
+    }
+    if (earlier > 0) {
+      line(
+          "Lost",
+          "Earlier losses that are not acknowledged: %d. The next one is shown after this one.",
+          earlier);
+    }
+    line(
+        "To do",
+        "%s the loss. This deletes the former data:",
+        isComplete(incident)
+            ? "Acknowledge"
+            : "Decide what to do about the lost writes. Then acknowledge");
+    annotate(EtcdCluster.ACKNOWLEDGE_DATA_LOSS, incident.id());
+  }
+
+  private void rebuild(Incident incident, DataLoss loss) {
     line(
         "Lost",
         "%s at %s and was rebuilt from %s. Everything up to revision %d is kept.",
@@ -253,7 +274,7 @@ final class Explanation {
         .restore()
         .flatMap(RestoreTry::whyNotDrained)
         .ifPresent(why -> line("Lost", "The end of its log was not kept: %s", why));
-    boolean complete = loss.lostAtLeast() == 0 && kept.equals(Optional.of(Kept.ALL_ACKNOWLEDGED));
+    boolean complete = isComplete(incident);
     if (kept.isPresent() && !complete) {
       line("Lost", "Everything that this disk held is kept.");
     }
@@ -269,17 +290,12 @@ final class Explanation {
     List<String> members = loss.lastSeen().stream().map(Explanation::seen).toList();
     line("Lost", "Before the loss: %s", String.join(", ", members));
     loss.original().ifPresent(where -> line("Lost", "The original data is kept: %s", where));
-    if (earlier > 0) {
-      line(
-          "Lost",
-          "Earlier losses that are not acknowledged: %d. The next one is shown after this one.",
-          earlier);
-    }
-    line(
-        "To do",
-        "%s the loss. This deletes the former data:",
-        complete ? "Acknowledge" : "Decide what to do about the lost writes. Then acknowledge");
-    annotate(EtcdCluster.ACKNOWLEDGE_DATA_LOSS, incident.id());
+  }
+
+  private static boolean isComplete(Incident incident) {
+    return incident.served()
+        && incident.dataLoss().orElseThrow().lostAtLeast() == 0
+        && incident.restore().flatMap(RestoreTry::kept).equals(Optional.of(Kept.ALL_ACKNOWLEDGED));
   }
 
   private void unusableBackups(String label, Incident incident) {

@@ -99,6 +99,16 @@ class ExplainCommandTest {
   }
 
   @Test
+  @DisplayName("claims nothing as kept of a rebuild that lost its new directory")
+  void lostDirectory() {
+    RecoveryRecord record = SampleRecords.lostDirectory();
+
+    assertThat(explain(Turns.healthy().record(record).report()))
+        .contains("acknowledge-data-loss=" + record.history().get(0).id())
+        .doesNotContain("Everything up to revision");
+  }
+
+  @Test
   @DisplayName("says why a plan omits the log, and how to keep the log or approve the plan")
   void omittedLog() {
     RecoveryRecord record = SampleRecords.fromEarlierBackup();

@@ -24,7 +24,7 @@ record PastRebuild(Incident incident, RecoveryPlan plan) {
     record
         .incidents()
         .filter(one -> one.restore().isPresent())
-        .filter(one -> one.dataLoss().isPresent() || wentBackUnseen(one, record))
+        .filter(one -> one.served() || wentBackUnseen(one, record))
         .forEach(one -> all.add(0, new PastRebuild(one, one.plan().orElseThrow())));
     return all;
   }
@@ -42,7 +42,7 @@ record PastRebuild(Incident incident, RecoveryPlan plan) {
             .filter(one -> one.detectedAt().equals(restore.detectedAt()))
             .anyMatch(
                 one ->
-                    one.dataLoss().isPresent()
+                    one.served()
                         ? one.plan().flatMap(RecoveryPlan::backup).isPresent()
                         : record.ongoing().equals(Optional.of(one)));
   }

@@ -29,7 +29,7 @@ final class RememberedBackups {
   static BackupRecord reviewed(
       BackupRecord record, BackupPlace current, Optional<RecoveryRecord> recovery) {
     Optional<Incident> rebuilt =
-        recovery.flatMap(RecoveryRecord::incident).filter(one -> one.dataLoss().isPresent());
+        recovery.flatMap(RecoveryRecord::incident).filter(Incident::served);
     return record.withBackups(
         record.backups().stream()
             .filter(one -> rebuilt.filter(incident -> incident.isUnusable(one.backup())).isEmpty())

@@ -33,7 +33,9 @@ record MajorityProof(MemberDisks disks, RecoveryRecord record) {
             .isPresent();
   }
 
-  /** The record does not say whether a survivor was lost before or after its start. */
+  /**
+   * Records of earlier releases do not say whether a survivor was lost before or after its start.
+   */
   private boolean rebuildMayHaveServed() {
     return SameLoss.earlierIncidents(record)
         .anyMatch(one -> one.reason() == Reason.SURVIVOR_LOST && one.restore().isPresent());

@@ -69,10 +69,23 @@ public record MemberDisks(Observation seen, RecoveryRecord record) {
                 own ->
                     "%d %d %s".formatted(own.raftTerm(), own.raftIndex(), own.leader().isPresent()))
             .orElse("");
-    String facts =
-        String.join(
-            "\n", member, record.lastKnown().dataDirectory().orElse(""), volume, pod, answer);
+    String facts = String.join("\n", member, directory(member).orElse(""), volume, pod, answer);
     return Sha256.shortened(facts, STAMP_DIGITS);
+  }
+
+  /** The directory that a reading of this member is about. */
+  Optional<String> directory(String member) {
+    return newDirectory(member).or(record.lastKnown()::dataDirectory);
+  }
+
+  /** Empty unless it is the survivor of a rebuild after the point of no return, and has a pod. */
+  Optional<String> newDirectory(String member) {
+    return record
+        .incident()
+        .filter(one -> one.phase() == Phase.REBUILDING && one.noReturnAt().isPresent())
+        .filter(one -> one.survivor().orElseThrow().name().equals(member))
+        .filter(any -> seen.workload().pod(member).isPresent())
+        .flatMap(Incident::newDirectory);
   }
 
   /** The reading that counts, under way or finished. */
@@ -121,6 +134,17 @@ public record MemberDisks(Observation seen, RecoveryRecord record) {
   /** Whether the member's disk is shown to be damaged or empty, so that it cannot come back. */
   public boolean isDamaged(MemberId id) {
     return of(id).filter(disk -> disk.state() != DiskContent.State.WHOLE).isPresent();
+  }
+
+  /** What is wrong with the survivor's new directory, whichever id it has there. */
+  public Optional<String> damageOfNewDirectory(MemberId survivor) {
+    return record
+        .lastKnown()
+        .member(survivor)
+        .filter(member -> newDirectory(member.name()).isPresent())
+        .flatMap(this::found)
+        .filter(disk -> !disk.state().equals(DiskContent.State.WHOLE))
+        .map(DiskWords::state);
   }
 
   /**

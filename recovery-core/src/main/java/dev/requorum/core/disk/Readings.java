@@ -25,7 +25,8 @@ import java.util.stream.Stream;
  * Decides which disks are read, and which readings are discarded. A disk is read
  *
  * <ul>
- *   <li>if the member's etcd has crashed, and does not run;
+ *   <li>if the member's etcd has crashed, and does not run. In a rebuild, that applies only to the
+ *       survivor's new directory;
  *   <li>during a loss of quorum also if it runs, to rank the voters;
  *   <li>without a pod, if the volumes cannot be one history;
  *   <li>once more while a rebuild makes its new directory, when no member can run. A requested
@@ -54,7 +55,7 @@ public record Readings(MemberDisks disks, Assessment assessment) {
         .filter(member -> disks.reading(member.name()).isEmpty() && hasMountableVolume(member))
         .flatMap(
             member ->
-                (rebuild.isPresent()
+                (rebuild.isPresent() && disks.newDirectory(member.name()).isEmpty()
                         ? behindFence(member, rebuild.get())
                         : besidePod(member).or(() -> neverStarted(member)))
                     .stream())
@@ -76,7 +77,7 @@ public record Readings(MemberDisks disks, Assessment assessment) {
     boolean inUse =
         workload()
             .told()
-            .filter(told -> told.directory().equals(known().dataDirectory()))
+            .filter(told -> told.directory().equals(disks.directory(member.name())))
             .isPresent();
     return workload()
         .pod(member.name())
@@ -99,6 +100,7 @@ public record Readings(MemberDisks disks, Assessment assessment) {
   /** Only the disk of a single voter tells for whose vote it waits. */
   private boolean isToRank(KnownMember member) {
     return assessment.verdict() == Verdict.LOST
+        && disks.newDirectory(member.name()).isEmpty()
         && (disks.record().ongoing().isPresent() || assessment.voters().size() == 1)
         && assessment
             .voter(member.id())
@@ -143,7 +145,7 @@ public record Readings(MemberDisks disks, Assessment assessment) {
     return new ReadOrder(
         name,
         workload().volume(name).orElseThrow().uid(),
-        known().dataDirectory(),
+        disks.directory(name),
         node,
         thorough,
         disks.stamp(name));

@@ -222,12 +222,15 @@ public final class RecoveryEngine {
         : seen;
   }
 
-  /** A survivor that serves no clients cannot be asked what its etcd lets the operator do. */
+  /**
+   * A survivor that serves no clients, or only as a learner, cannot be asked what its etcd lets the
+   * operator do.
+   */
   private Fact<Optional<String>> rehearse(Observation seen, Decision decision) {
     RecoveryPlan plan = decision.next().incident().flatMap(Incident::plan).orElseThrow();
     return seen.etcd()
         .answer(plan.survivor().name())
-        .filter(answer -> answer.status().isKnown())
+        .filter(answer -> answer.status().value().filter(own -> !own.learner()).isPresent())
         .map(answer -> ports.membership().denial(answer.endpoint()))
         .filter(denial -> !denial.equals(Fact.known(Optional.empty())))
         .orElseGet(() -> ports.restoration().rehearse(seen.goal().cluster(), plan.strategy()));

@@ -190,7 +190,7 @@ public final class Restores {
 
   private RestoreAnswer report(Incident incident) {
     boolean current = turn.record().ongoing().equals(Optional.of(incident));
-    Phase over = incident.dataLoss().isPresent() ? Phase.SUCCEEDED : Phase.FAILED;
+    Phase over = incident.served() ? Phase.SUCCEEDED : Phase.FAILED;
     String message =
         incident
             .dataLoss()

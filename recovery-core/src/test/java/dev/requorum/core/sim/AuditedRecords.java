@@ -4,6 +4,7 @@ import dev.requorum.ports.Announcement;
 import dev.requorum.ports.Announcer;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Reason;
+import dev.requorum.ports.kubernetes.PersistentVolumeView.Reach;
 import dev.requorum.ports.record.DataLoss;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.Phase;
@@ -108,12 +109,34 @@ final class AuditedRecords implements RecoveryRecords, Announcer {
       world.forbid(changed, "the account of incident %s is another one by now", id);
     } else if (incident.dataLoss().isPresent()) {
       firstAccounts.put(id, incident.dataLoss().get());
+      if (incident.dataLoss().get().clusterAfter().isEmpty()) {
+        mustHaveLostNewDirectory(incident);
+        return;
+      }
       Optional<Epoch> life = world.durability.of(id);
       world.forbid(life.isEmpty(), "incident %s has an account, and nothing was rebuilt", id);
       life.ifPresent(epoch -> mustBeTrue(incident, epoch));
       life.filter(any -> incident.request().isPresent())
           .ifPresent(epoch -> world.restores.accounted(incident, epoch));
     }
+  }
+
+  /** Whether a human was told that all writes of this life are lost. */
+  boolean toldLossOf(Epoch life) {
+    return life.origin
+        .map(from -> firstAccounts.get(from.incident()))
+        .filter(told -> told.clusterAfter().isEmpty())
+        .isPresent();
+  }
+
+  private void mustHaveLostNewDirectory(Incident incident) {
+    world.report.count("new directories lost, and told");
+    boolean left =
+        world.kube.claims.values().stream()
+            .filter(claim -> world.kube.reachOf(claim.volume) != Reach.GONE)
+            .flatMap(claim -> claim.data(incident.newDirectory()).stream())
+            .anyMatch(data -> !data.isDamaged() && !data.foreign);
+    world.forbid(left, "told that the new directory of %s is lost, but it is whole", incident.id());
   }
 
   /** What is said to be kept is kept, and what is said to be lost is lost. */

@@ -328,7 +328,7 @@ final class ControlPlane {
     apply(new Pod.Template(incident, template.serving(), template.number()));
   }
 
-  private void apply(Pod.Template next) {
+  void apply(Pod.Template next) {
     template = next;
     generation++;
   }

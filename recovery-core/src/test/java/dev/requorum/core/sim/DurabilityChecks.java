@@ -1,6 +1,6 @@
 package dev.requorum.core.sim;
 
-import dev.requorum.ports.record.Incident;
+import dev.requorum.ports.kubernetes.PersistentVolumeView.Reach;
 import dev.requorum.ports.record.Kept;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -13,7 +13,7 @@ import java.util.Set;
 
 /**
  * Checks what clients were promised. Only a rebuild may lose an acknowledged write, and no former
- * life of the cluster may go on after it.
+ * life of the cluster may go on while a later one could.
  */
 final class DurabilityChecks {
 
@@ -39,18 +39,30 @@ final class DurabilityChecks {
 
   /**
    * Begins a life with the survivor's data, which had this revision in its own life. If a later
-   * life was lost and abandoned before an operator saw it, the new one follows that, and loses its
-   * writes.
+   * life has died out, the new one follows that, and loses its writes.
    */
   Epoch rebuild(Epoch ofData, String incident, String survivor, long retained) {
-    boolean abandoned =
-        newest
-            .origin
-            .flatMap(from -> world.incident(from.incident()))
-            .filter(Incident::abandoned)
-            .isPresent();
-    Epoch parent = abandoned && newest.isOrDescendsFrom(ofData) ? newest : ofData;
+    Epoch parent = hasDiedOut(newest) && newest.isOrDescendsFrom(ofData) ? newest : ofData;
     return begin(Optional.of(new Epoch.Origin(parent, incident, survivor, retained)));
+  }
+
+  /** Whether none of its members runs, or has a claim with data on which it could start. */
+  boolean hasDiedOut(Epoch life) {
+    return world.running().noneMatch(one -> one.data.epoch == life)
+        && world.kube.claims.values().stream()
+            .filter(claim -> world.kube.reachOf(claim.volume) != Reach.GONE)
+            .noneMatch(claim -> claim.holds(data -> data.epoch == life && !data.isDamaged()));
+  }
+
+  /** A former life may go on if all later ones have died out, and a human was told of each. */
+  private void resume(Epoch former) {
+    List<Epoch> later =
+        rebuilt().stream().filter(one -> !former.isOrDescendsFrom(one) && !one.givenUp).toList();
+    if (later.stream().allMatch(one -> hasDiedOut(one) && world.records.toldLossOf(one))) {
+      world.report.count("former lives that went on");
+      later.forEach(one -> one.givenUp = true);
+      newest = former;
+    }
   }
 
   /** A new directory was made of this data. */
@@ -92,6 +104,9 @@ final class DurabilityChecks {
       epoch.established = true;
       newest = epoch.number > newest.number ? epoch : newest;
     }
+    if (epoch != newest) {
+      resume(epoch);
+    }
     mustNotBeSuperseded(epoch, "elected " + winner.name);
     mustHaveAllWrites(winner);
   }
@@ -107,8 +122,9 @@ final class DurabilityChecks {
   }
 
   private void mustNotBeSuperseded(Epoch epoch, String what) {
+    world.forbid(epoch.givenUp, "%s %s although a former life had gone on", epoch, what);
     for (Epoch other : epochs) {
-      boolean fork = other.established && !epoch.isOrDescendsFrom(other);
+      boolean fork = other.established && !other.givenUp && !epoch.isOrDescendsFrom(other);
       world.forbid(fork, "%s %s although %s had begun", epoch, what, other);
     }
   }

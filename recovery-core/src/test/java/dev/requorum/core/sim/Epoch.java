@@ -26,6 +26,9 @@ final class Epoch {
   /** True once a leader was elected in it. */
   boolean established;
 
+  /** True once it has died out, and a former life has gone on. */
+  boolean givenUp;
+
   /** The highest revision that was ever committed in it. */
   long committed;
 

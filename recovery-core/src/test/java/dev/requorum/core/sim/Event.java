@@ -135,6 +135,8 @@ record Event(Kind kind, int a, int b, int c) {
     UNTIL_LOG(
         e -> e.who() + " takes turns until the pod of the log follows a member",
         (w, e) -> w.operator(e.a).stepUntil(w.shippers::follows)),
+    NEGLECT_LOG(
+        "the rounds of the operator end before they come to the log", (w, e) -> w.keepsLog = false),
     KILL_LOG("the pod of the log is killed", (w, e) -> w.shippers.kill()),
     POWER_OFF_LOG(
         "the machine with the pod of the log loses power",

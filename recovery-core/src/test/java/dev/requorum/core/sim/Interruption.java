@@ -44,8 +44,11 @@ record Interruption(Point point, boolean after, How how, int amount) {
 
   /** The event that stops an operator before or after a call, while the other one takes turns. */
   static Event otherTurns(int operator, Point point, boolean after, int turns) {
-    int code =
-        16 * (turns - 1) + 2 * List.of(How.values()).indexOf(How.OTHER_TURNS) + (after ? 1 : 0);
+    return new Interruption(point, after, How.OTHER_TURNS, turns).planFor(operator);
+  }
+
+  Event planFor(int operator) {
+    int code = 16 * (amount - 1) + 2 * List.of(How.values()).indexOf(how) + (after ? 1 : 0);
     return Event.of(Event.Kind.INTERRUPT, operator, List.of(Point.values()).indexOf(point), code);
   }
 

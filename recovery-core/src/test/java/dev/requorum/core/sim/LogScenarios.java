@@ -2,6 +2,7 @@ package dev.requorum.core.sim;
 
 import dev.requorum.core.sim.Event.Kind;
 import dev.requorum.ports.record.Step;
+import dev.requorum.ports.record.Strategy;
 import java.util.Collections;
 import java.util.List;
 
@@ -19,9 +20,14 @@ record LogScenarios(StoryBuilder story) {
     story.event(Kind.KEEP_LOG);
     story.event(Kind.UNTIL_LOG, 0);
     story.turns(story.below(10), 2);
-    for (int losses = story.setup().size() > 2 ? story.below(3) : 0; losses > 0; losses--) {
+    int losses = story.setup().size() > 2 ? story.below(3) : 0;
+    if (losses > 1 && story.onceIn(4)) {
+      story.event(Kind.NEGLECT_LOG);
+    }
+    for (; losses > 0; losses--) {
       leaveBehind();
     }
+    story.event(Kind.KEEP_LOG);
     if (story.onceIn(3)) {
       chain();
     }
@@ -70,6 +76,10 @@ record LogScenarios(StoryBuilder story) {
     story.each(
         Kind.LOSE_VOLUME, story.everybody().stream().filter(one -> one != survivor).toList());
     story.event(Kind.HEAL_ALL);
+    if (story.setup().strategy() == Strategy.FORCE_NEW_CLUSTER && story.onceIn(4)) {
+      story.event(Kind.UNTIL, 0, List.of(Step.values()).indexOf(Step.DISARM), 60);
+      story.event(Kind.DAMAGE_WAL, survivor);
+    }
     story.event(Kind.UNTIL, 0, Step.values().length, 60);
     story.turns(story.below(40), story.onceIn(2) ? 0 : 5);
   }

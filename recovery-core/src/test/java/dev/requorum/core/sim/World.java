@@ -284,6 +284,17 @@ final class World {
     return one.serves && isCurrent(data) && data.isVoter() && !data.corrupt && hasClaim(one);
   }
 
+  /** Whether etcd can run on it as a voter of this cluster, and it has no wrong value. */
+  boolean isUsable(DataDir data) {
+    return !data.foreign
+        && data.base.isPresent()
+        && data.isVoter()
+        && !data.isDamaged()
+        && !data.corrupt
+        && !data.wentBack
+        && !removedMembers().contains(data.id);
+  }
+
   boolean hasClaim(Etcd one) {
     return member(one.name).data().equals(Optional.of(one.data));
   }

@@ -11,6 +11,7 @@ import dev.requorum.ports.record.Strategy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Label;
 import net.jqwik.api.Property;
@@ -151,6 +152,23 @@ class GraceWindowProperties extends OperatedCluster {
     assertThat(plan().passedOver()).hasSize(comesBack ? 0 : 1);
     assertThat(world.claimUid(3)).isEqualTo(claim);
     assertThat(world.keepsFormerData(claim, incident().id())).isTrue();
+  }
+
+  @Example
+  @Tag("S01")
+  @Label(
+      "The grace period stands still while a missing voter may be alive, even if a majority is gone")
+  void pausesForUnreachable() {
+    given(new Loss(5, Set.of(0, 1, 2), Set.of(), Set.of()));
+    operator.steps(3);
+    Duration before = observedLost();
+    world.mute(3);
+
+    assertThat(doesNothingFor(30).reason()).isEqualTo(Reason.MEMBER_UNREACHABLE);
+    assertThat(observedLost()).isEqualTo(before);
+
+    world.unmute(3);
+    endsWellAfterAttempts(1);
   }
 
   private Duration observedLost() {

@@ -4,7 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.core.model.Loss;
 import dev.requorum.core.model.Watcher.Point;
+import dev.requorum.ports.Reason;
+import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.Step;
+import dev.requorum.ports.record.Strategy;
+import java.util.List;
 import java.util.Set;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Label;
@@ -95,6 +99,38 @@ class LostSurvivorProperties extends OperatedCluster {
     assertThat(survivor().ordinal()).isEqualTo(SURVIVOR);
     assertThat(world.record().attempts()).isOne();
     assertThat(world.acts()).doesNotContain("Arm demo-" + OTHER);
+  }
+
+  @Property
+  @Tag("S06")
+  @Tag("S20")
+  @Label(
+      "If the new directory is damaged before the survivor was seen to serve, and no other voter has its volume, the cluster is rebuilt from the original data again. Both rebuilds report a loss")
+  void damagedDirectory(@ForAll Strategy strategy, @ForAll boolean anotherIsLeft) {
+    givenReadable(5).by(strategy);
+    world.write();
+    operator.steps(3);
+    (anotherIsLeft ? List.of(0, 1, 2) : List.of(0, 1, 2, OTHER)).forEach(world::loseVolume);
+    pass(1);
+    until("the point of no return", one -> one.noReturnAt().isPresent());
+    operator.steps(2);
+    world.damageDatabase(SURVIVOR);
+    pass(1);
+    if (anotherIsLeft) {
+      until(
+          "the advice",
+          one -> one.message().contains("put the volumes of the other members aside"));
+      assertThat(doesNothingFor(20).reason()).isEqualTo(Reason.VERIFYING);
+      world.loseVolume(OTHER);
+    }
+
+    endsWellAfterAttempts(2);
+
+    assertThat(survivor().ordinal()).isEqualTo(SURVIVOR);
+    assertThat(world.record().incidents())
+        .allMatch(Incident::unacknowledged)
+        .extracting(Incident::served)
+        .containsExactly(false, true);
   }
 
   private void givenRebuildAt(Step step, Set<Integer> behind) {

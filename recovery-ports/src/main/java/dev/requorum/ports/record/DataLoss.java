@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reports what a recovery kept and may have lost. Written once per incident.
+ * Reports what a recovery kept and may have lost. Written once per incident. If that incident is
+ * {@link Incident#abandoned abandoned}, its new directory was lost unseen, and the revision is the
+ * planned one.
  *
  * @param survivor the survivor's member id before the rebuild
  * @param retainedRevision the survivor's newest revision, without the revision bump; if it could

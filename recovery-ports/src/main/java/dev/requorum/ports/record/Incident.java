@@ -162,6 +162,11 @@ public record Incident(
     return reason() == Reason.RESTORE_CALLED_OFF;
   }
 
+  /** Whether the survivor was seen to serve in its new directory. */
+  public boolean served() {
+    return dataLoss.isPresent() && !abandoned();
+  }
+
   /** Whether the survivor was abandoned. The message says why. */
   public boolean abandoned() {
     return commitment.flatMap(Commitment::abandonedAt).isPresent();

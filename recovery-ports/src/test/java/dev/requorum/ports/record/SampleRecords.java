@@ -142,6 +142,26 @@ public final class SampleRecords {
     return committed(Phase.SCALING_OUT, empty(), false);
   }
 
+  /** The former quorum is back, after a rebuild has lost its new directory unseen. */
+  public static RecoveryRecord lostDirectory() {
+    Incident was = scalingOut().incident().orElseThrow();
+    Instant at = T0.plusSeconds(9);
+    Incident lost =
+        new Incident(
+            was.id(),
+            was.detectedAt(),
+            new Progress(
+                Phase.REBUILDING, Optional.of(Step.ABANDON), at, Reason.SURVIVOR_LOST, "lost"),
+            was.evidence(),
+            was.plan(),
+            Optional.of(
+                new Commitment(
+                    was.startedAt().orElseThrow(), was.restore(), empty(), Optional.of(at))),
+            Optional.of(new DataLoss(SURVIVOR, 41, 0, at, "demo-2 lost its data")),
+            empty());
+    return scalingOut().withIncident(empty()).withHistory(List.of(lost));
+  }
+
   /** Every field set: a completed, acknowledged incident, with an earlier one behind it. */
   public static RecoveryRecord completed() {
     RecoveryRecord last = committed(Phase.COMPLETED, empty(), true);

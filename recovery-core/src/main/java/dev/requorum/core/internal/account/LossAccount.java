@@ -96,6 +96,21 @@ public final class LossAccount {
         message + sessions(seen, tried, kept));
   }
 
+  /**
+   * Returns the data loss of a rebuild whose new directory was lost before it was seen to serve.
+   */
+  public static DataLoss ofLostDirectory(Observation seen, RecoveryRecord record) {
+    RecoveryPlan plan = record.incident().flatMap(Incident::plan).orElseThrow();
+    Recipient survivor = Recipient.of(plan);
+    return new DataLoss(
+        survivor.id(),
+        new PlannedData(plan).revision(),
+        0,
+        seen.at(),
+        "%s lost its data after a rebuild from %s, before the operator saw it serve. If it accepted writes, they are lost"
+            .formatted(survivor.name(), plan.source()));
+  }
+
   private static String sessions(
       Observation seen, Optional<RestoreTry> tried, Optional<Kept> kept) {
     OptionalInt ended = tried.map(RestoreTry::endedSessions).orElse(OptionalInt.empty());

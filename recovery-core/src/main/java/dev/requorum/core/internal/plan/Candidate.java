@@ -6,6 +6,7 @@ import dev.requorum.core.quorum.Voter;
 import dev.requorum.ports.disk.DiskContent;
 import dev.requorum.ports.disk.LogPosition;
 import dev.requorum.ports.etcd.MemberStatus;
+import dev.requorum.ports.record.LastKnown;
 import dev.requorum.ports.record.Survivor;
 import java.util.Comparator;
 import java.util.Optional;
@@ -42,7 +43,7 @@ record Candidate(Voter voter, Survivor survivor, LogPosition last, boolean suspe
         now.record().differing().contains(voter.id())
             || voter.status().filter(MemberStatus::isCorrupt).isPresent();
     return (voter.isUp()
-            ? answering(voter, ordinal.getAsInt())
+            ? answering(voter, ordinal.getAsInt(), now.known())
             : disk.flatMap(own -> read(voter, ordinal.getAsInt(), own)))
         .map(
             survivor ->
@@ -54,10 +55,12 @@ record Candidate(Voter voter, Survivor survivor, LogPosition last, boolean suspe
                     suspect));
   }
 
-  private static Optional<Survivor> answering(Voter voter, int ordinal) {
+  /** A member may lose its leader before it hears of a promotion that a quorum has confirmed. */
+  private static Optional<Survivor> answering(Voter voter, int ordinal, LastKnown known) {
+    boolean promoted = known.member(voter.id()).filter(one -> !one.learner()).isPresent();
     return voter
         .status()
-        .filter(has -> has.raftIndex() > 0 && has.revision() > 0 && !has.learner())
+        .filter(has -> has.raftIndex() > 0 && has.revision() > 0 && (promoted || !has.learner()))
         .map(
             has ->
                 new Survivor(

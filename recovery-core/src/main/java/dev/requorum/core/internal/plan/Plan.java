@@ -205,8 +205,11 @@ public record Plan(Optional<RecoveryPlan> plan, Optional<NextStep> hold) {
 
   private static Learners learners(Voter survivor, Situation now) {
     boolean answeredAsVoter =
-        survivor.isUp()
-            || now.known().member(survivor.id()).flatMap(KnownMember::seenAt).isPresent();
+        survivor
+            .status()
+            .map(own -> !own.learner())
+            .orElseGet(
+                () -> now.known().member(survivor.id()).flatMap(KnownMember::seenAt).isPresent());
     if (!answeredAsVoter) {
       return Learners.PERHAPS_THE_SURVIVOR;
     }

@@ -4,16 +4,12 @@ import static dev.requorum.core.internal.NextStep.first;
 
 import dev.requorum.core.Decision;
 import dev.requorum.core.internal.MemberVolume;
-import dev.requorum.core.internal.Recipient;
 import dev.requorum.core.internal.growth.StoppedVoters;
 import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.internal.plan.LastBackup;
 import dev.requorum.core.internal.plan.Plan;
 import dev.requorum.ports.Reason;
-import dev.requorum.ports.kubernetes.PodView;
 import dev.requorum.ports.record.KnownMember;
-import dev.requorum.ports.record.LastKnown;
-import dev.requorum.ports.record.Phase;
 import dev.requorum.ports.record.Step;
 import dev.requorum.ports.record.Survivor;
 import dev.requorum.ports.record.UnusableBackup;
@@ -37,10 +33,9 @@ import java.util.function.Supplier;
  * </ul>
  *
  * <p>These cases apply only before the point of no return ({@link RebuildContext#isPastNoReturn}).
- * The decision is recorded first: the survivor has not served, and never will. After that point, a
- * survivor is given up only if nothing but a backup is left. A survivor that only does not run is
- * not lost, because the rebuild stops it anyway. A {@link RequestedRestore} has other cases, and no
- * new incident follows it.
+ * The decision is recorded first: the survivor has not served, and never will. After that point,
+ * {@link LostDirectory} decides. A survivor that only does not run is not lost, because the rebuild
+ * stops it anyway. A {@link RequestedRestore} has other cases, and no new incident follows it.
  */
 record AbandonedSurvivor(RebuildContext context) {
 
@@ -51,7 +46,7 @@ record AbandonedSurvivor(RebuildContext context) {
         this::ifRecorded,
         () ->
             context.isPastNoReturn()
-                ? afterNoReturn()
+                ? new LostDirectory(context).giveUp()
                 : first(ifSourceIsUnfit, this::ifRefused, this::ifNodeFellSilent));
   }
 
@@ -59,20 +54,15 @@ record AbandonedSurvivor(RebuildContext context) {
     return context.incident.abandoned() ? Optional.of(runAllVoters()) : Optional.empty();
   }
 
-  Optional<Decision> afterNoReturn() {
-    boolean onlyBackupIsLeft = context.volumeIsLost() && LastBackup.obstacle(context.now).isEmpty();
-    if (!onlyBackupIsLeft) {
-      return Optional.empty();
-    }
-    return context.incident.dataLoss().isPresent() ? lostAfterServing() : lost();
-  }
-
   Optional<Decision> ifLost() {
     boolean isLost = context.volumeIsLost() || new Fence(context).impostor().isPresent();
-    boolean anotherCouldSurvive =
-        LastBackup.isThere(context.now)
-            || context.known.voters().stream().anyMatch(this::canReplace);
+    boolean anotherCouldSurvive = LastBackup.isThere(context.now) || canBeReplaced();
     return isLost && anotherCouldSurvive ? lost() : Optional.empty();
+  }
+
+  /** Whether another voter has its volume. */
+  boolean canBeReplaced() {
+    return context.known.voters().stream().anyMatch(this::canReplace);
   }
 
   private boolean canReplace(KnownMember member) {
@@ -82,52 +72,10 @@ record AbandonedSurvivor(RebuildContext context) {
   }
 
   Optional<Decision> lost() {
-    String how =
-        context.isPastNoReturn()
-            ? "after the point of no return, and only a backup is left"
-            : "before the point of no return, so another survivor is chosen";
-    return abandon(Reason.SURVIVOR_LOST, context.survivor.name() + " lost its data " + how);
-  }
-
-  /**
-   * The survivor has served as a cluster of one, so the former directory is out of date for good,
-   * even if a disk with it comes back. The rebuild is over, and the loss of the only member is a
-   * new incident. No pod may keep the flag, which would force that disk again.
-   */
-  private Optional<Decision> lostAfterServing() {
-    boolean hasFlag = context.pod().filter(PodView::forceFlag).isPresent();
-    return first(
-        new Adoption(context)::pointMembers,
-        () ->
-            hasFlag
-                ? context.restart(Reason.DISARMING, "without --force-new-cluster")
-                : Optional.empty(),
-        () -> Optional.of(observeLossOfOnlyMember()));
-  }
-
-  private Decision observeLossOfOnlyMember() {
-    Recipient survivor = context.survivor;
-    Optional<KnownMember> before = context.known.member(survivor.id());
-    KnownMember voter =
-        new KnownMember(
-            survivor.id(),
-            survivor.name(),
-            false,
-            before.flatMap(KnownMember::volumeUid),
-            before.flatMap(KnownMember::node),
-            Math.max(context.data.revision(), before.map(KnownMember::revision).orElse(0L)),
-            before.flatMap(KnownMember::seenAt),
-            before.flatMap(KnownMember::strandedSince));
-    LastKnown alone =
-        new LastKnown(true, context.known.clusterId(), List.of(voter), context.newDirectory());
-    String lost =
-        survivor.name() + " lost its data after it had served again, and only a backup is left";
-    Instant at = context.now.seen().at();
-    return context
-        .now
-        .knowing(alone)
-        .noting(it -> it.entering(Phase.SCALING_OUT, at).saying(Reason.SURVIVOR_LOST, lost))
-        .detect(Situation.AT_ONCE);
+    return abandon(
+        Reason.SURVIVOR_LOST,
+        context.survivor.name()
+            + " lost its data before the point of no return, so another survivor is chosen");
   }
 
   Optional<Decision> ifChosen(Predicate<String> isAnother) {

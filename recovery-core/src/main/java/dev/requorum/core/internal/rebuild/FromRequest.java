@@ -22,7 +22,9 @@ record FromRequest(RebuildContext context) implements Source {
   public Optional<Decision> obstacle() {
     AbandonedSurvivor abandoned = new AbandonedSurvivor(context);
     boolean canBeCalledOff = !context.isPastNoReturn() || context.hasFormerQuorum();
-    return abandoned.ifRecorded().or(canBeCalledOff ? this::callOff : abandoned::afterNoReturn);
+    return abandoned
+        .ifRecorded()
+        .or(canBeCalledOff ? this::callOff : new LostDirectory(context)::giveUp);
   }
 
   private Optional<Decision> callOff() {

@@ -79,8 +79,9 @@ public record Rebuild(RebuildContext context) {
         : Optional.empty();
   }
 
+  /** An incident that was abandoned with a data loss stays on record. */
   Optional<Decision> callOff() {
-    if (!context.hasFormerQuorum()) {
+    if (!context.hasFormerQuorum() || context.hasLostItsDirectory()) {
       return Optional.empty();
     }
     String message = "The quorum is back, so the rebuild was called off. No data was changed";
@@ -107,6 +108,7 @@ public record Rebuild(RebuildContext context) {
                 .flatMap(
                     any -> context.mustBeKnown("The restore pod", context.now.seen().restore())),
         () -> context.mustHaveNoRestorePod(why),
+        new LostDirectory(context)::leave,
         () -> new Adoption(context).pointBack(reason));
   }
 

@@ -146,6 +146,11 @@ final class RebuildContext {
     return isPastNoReturn() && ((runsSurvivorAlone() && !lacksFlag) || serves);
   }
 
+  /** Whether {@link LostDirectory} has abandoned the rebuild. */
+  boolean hasLostItsDirectory() {
+    return incident.abandoned() && incident.dataLoss().isPresent();
+  }
+
   /** Whether the former cluster has a quorum. Once the survivor was started, it may be its own. */
   boolean hasFormerQuorum() {
     return !isStarted() && assessment.verdict() == Verdict.QUORATE;

@@ -14,8 +14,8 @@ import dev.requorum.core.internal.quorum.QuorumRule;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.core.quorum.Verdict;
 import dev.requorum.core.quorum.Voter;
+import dev.requorum.core.quorum.WhyMissing;
 import dev.requorum.ports.Reason;
-import dev.requorum.ports.kubernetes.WorkloadView;
 import dev.requorum.ports.record.LossEvidence;
 import dev.requorum.ports.record.Missing;
 import dev.requorum.ports.record.PassedOver;
@@ -31,7 +31,8 @@ import java.util.Optional;
  *
  * <p>The window advances while the verdict is {@link Verdict#LOST}, by the time since the last
  * observation, but by no more than {@link RecoveryPolicy#longestCredit}: a clock jump, operator
- * downtime or an API server outage cannot end it. It pauses while the verdict is undetermined.
+ * downtime or an API server outage cannot end it. It pauses while the verdict is undetermined, or a
+ * missing voter may be alive.
  *
  * <p>It starts again if there was, or may have been, a quorum since the last observation:
  *
@@ -39,7 +40,9 @@ import java.util.Optional;
  *   <li>the committed raft index is higher than any seen during this loss, or the first that is
  *       seen;
  *   <li>a voter that was down answers now, and etcd serves no clients until it has seen a leader;
- *   <li>Kubernetes calls the pod of a missing voter Ready, which etcd says only with a quorum.
+ *   <li>Kubernetes calls the pod of a missing voter Ready, which etcd says only with a quorum;
+ *   <li>the loss is uncertain, and the node of a missing voter is silent. Kubernetes notices that
+ *       late, and until then repeats that its pods do not run.
  * </ul>
  *
  * @param length the longer one if it is of use to wait for a voter that is down; none if a human
@@ -52,9 +55,7 @@ record GraceWindow(Duration observed, Duration length) {
   static GraceWindow after(Situation now) {
     LossEvidence before = now.incident().evidence();
     Duration observed =
-        startsAnew(before, now.workload(), now.assessment())
-            ? Duration.ZERO
-            : before.observedLost().plus(credit(before, now));
+        startsAnew(before, now) ? Duration.ZERO : before.observedLost().plus(credit(before, now));
     return new GraceWindow(observed, length(now));
   }
 
@@ -92,6 +93,10 @@ record GraceWindow(Duration observed, Duration length) {
                     .formatted(Messages.names(members))));
   }
 
+  static boolean isPaused(Assessment now) {
+    return now.verdict() != Verdict.LOST || !now.missing(Missing.UNREACHABLE).isEmpty();
+  }
+
   boolean isOver() {
     return left().isNegative() || left().isZero();
   }
@@ -124,20 +129,27 @@ record GraceWindow(Duration observed, Duration length) {
 
   private static Duration credit(LossEvidence before, Situation now) {
     Duration since = Duration.between(before.lastLook(), now.seen().at());
-    return now.assessment().verdict() != Verdict.LOST || since.isNegative()
+    return isPaused(now.assessment()) || since.isNegative()
         ? Duration.ZERO
         : Collections.min(List.of(since, now.policy().longestCredit()));
   }
 
-  private static boolean startsAnew(LossEvidence before, WorkloadView workload, Assessment now) {
+  private static boolean startsAnew(LossEvidence before, Situation situation) {
+    Assessment now = situation.assessment();
     boolean committed = Incidents.highestIndex(now) > before.raftIndex();
     boolean sawALeader =
         before.missing().stream()
             .filter(voter -> voter.missing() == Missing.DOWN)
             .anyMatch(voter -> now.voter(voter.id()).filter(Voter::isUp).isPresent());
-    boolean ready =
+    boolean unseen =
         now.verdict() != Verdict.LOST
-            && now.missing().stream().anyMatch(voter -> workload.isReady(voter.name()));
-    return committed || sawALeader || ready;
+            && now.missing().stream().anyMatch(voter -> mayServe(voter, situation));
+    return committed || sawALeader || unseen;
+  }
+
+  private static boolean mayServe(Voter voter, Situation now) {
+    return now.workload().isReady(voter.name())
+        || WhyMissing.silentNode(voter.name(), now.known().member(voter.id()), now.workload())
+            .isPresent();
   }
 }

@@ -219,7 +219,8 @@ public final class Recovery {
     long raftIndex = now.incident().evidence().raftIndex();
     LossEvidence evidence = Incidents.evidence(assessment, window.observed(), seen.at(), raftIndex);
     Situation next = now.noting(draft -> draft.withEvidence(evidence).planning(Optional.empty()));
-    if (assessment.verdict() == Verdict.UNDETERMINED) {
+    if (assessment.verdict() == Verdict.UNDETERMINED
+        || (GraceWindow.isPaused(assessment) && !window.isOver())) {
       Duration age = Duration.between(now.incident().detectedAt(), seen.at());
       return next.within(undetermined().blockedIf(age.compareTo(policy.gracePeriod()) > 0));
     }

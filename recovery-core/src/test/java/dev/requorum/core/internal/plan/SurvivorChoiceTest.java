@@ -63,9 +63,11 @@ class SurvivorChoiceTest {
       survivor 3; choice 0 spent | 3
       survivor 3; 3 down
       survivor 1
+      # a voter on record has not heard of its promotion
+      0 down; 3 answers as a learner | 3
       # nobody
+      3 a learner; on record; 3 a member; 0 down; 3 answers as a learner
       0 at 9/0/5; 3 down
-      0 down; 3 answers as a learner
       0 3 down
       0 at 9/0/0; 3 at 3/5/0
       """)

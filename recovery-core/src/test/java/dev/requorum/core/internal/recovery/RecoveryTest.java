@@ -78,7 +78,7 @@ class RecoveryTest {
       lost | DETECTING 59 49 | DETECTING  | wait | WAITING_GRACE_PERIOD
       lost | DETECTING 59 0  | DETECTING  | wait | WAITING_GRACE_PERIOD
       # a loss that is not certain needs a human once it is older than the window
-      5 voters; lost; 2 gone; 3 unreachable        | DETECTING 59  | DETECTING | block | MEMBER_UNREACHABLE
+      5 voters; lost; 2 gone; 3 unreachable        | DETECTING 60  | DETECTING | block | MEMBER_UNREACHABLE
       no leader; 0 gone; 1 unreachable             | DETECTING 600 | DETECTING | wait  | MEMBER_UNREACHABLE
       no leader; 0 gone; 1 unreachable; after 1 ms | DETECTING 59  | DETECTING | block | MEMBER_UNREACHABLE
       no leader                                    | DETECTING 600 | DETECTING | wait  | QUORUM_UNDETERMINED
@@ -126,10 +126,12 @@ class RecoveryTest {
 
   @Table(
       """
-      no leader; 0 gone; 1 unreachable | DETECTING 59    | 59
-      # there may have been a quorum: the raft index rose, or a pod that cannot be seen became Ready
-      no leader; 0 gone; 1 unreachable | DETECTING 59 49 | 0
-      no leader; 0 gone; 1 silent      | DETECTING 59    | 0
+      no leader; 0 gone; 1 silent; 1 pod runs | DETECTING 59    | 59
+      5 voters; lost; 2 gone; 3 unreachable   | DETECTING 59    | 59
+      # there may have been a quorum: the raft index rose, a pod became Ready, or a node fell silent
+      no leader; 0 gone; 1 silent; 1 pod runs | DETECTING 59 49 | 0
+      no leader; 0 gone; 1 silent             | DETECTING 59    | 0
+      no leader; 0 gone; 1 unreachable        | DETECTING 59    | 0
       """)
   @Tag("S02")
   @DisplayName("S02: a loss that is not certain any more keeps so many of its seconds")

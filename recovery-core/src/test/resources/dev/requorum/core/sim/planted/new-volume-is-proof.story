@@ -6,6 +6,6 @@ TURN x 2             # operator A takes a turn
 REFUSE_PODS          # a quota refuses all new pods
 LOSE_VOLUME 1        # pod and claim of member 1 are deleted by force
 LOSE_VOLUME          # pod and claim of member 0 are deleted by force
-TURN x 12            # operator A takes a turn
+TURN x 5             # operator A takes a turn
 ACCEPT_PODS          # the quota is gone
-TURN x 7             # operator A takes a turn
+TURN x 13            # operator A takes a turn

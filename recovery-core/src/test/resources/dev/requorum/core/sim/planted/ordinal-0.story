@@ -1,12 +1,15 @@
-seed 739
-setup size=5 strategy=FORCE_NEW_CLUSTER mode=AUTOMATIC openEarly=true busy=40 mended=true nodes=7 operator=6 storage=ZONAL
-DOOM_VOLUME 4        # somebody deletes the claim of member 4, which is in use
+seed 846
+setup size=5 strategy=RESTORE mode=AUTOMATIC openEarly=true busy=40 mended=true nodes=5 operator=2 storage=LOCAL
 TURN                 # operator A takes a turn
-SPLIT 2              # cut off from all others, but not from the API server: machine 1
-TURN                 # operator A takes a turn
-BREAK 2              # the etcd of member 2 dies, and at each start again
-BREAK                # the etcd of member 0 dies, and at each start again
+PARTITION 1          # cut off from all others: machine 0
+TURN 1               # operator B takes a turn
 BURN 4               # machine 4 burns: its node is deleted, and another one comes
+LOSE_VOLUME 3        # pod and claim of member 3 are deleted by force
+BREAK 2              # the etcd of member 2 dies, and at each start again
+HEAL_ALL             # everybody reaches everybody again
 TURN x 4             # operator A takes a turn
+WAIT 14              # 14 seconds pass, and no operator looks
+TURN x 10            # operator A takes a turn
+TURN 1 x 4           # operator B takes a turn
+TURN                 # operator A takes a turn
 TURN 1 x 3           # operator B takes a turn
-TURN x 23            # operator A takes a turn

@@ -1,0 +1,146 @@
+package dev.requorum.core.internal.rebuild;
+
+import static dev.requorum.core.internal.NextStep.first;
+
+import dev.requorum.core.Action;
+import dev.requorum.core.Decision;
+import dev.requorum.core.internal.Recipient;
+import dev.requorum.core.internal.account.LossAccount;
+import dev.requorum.core.internal.incident.Situation;
+import dev.requorum.core.internal.plan.LastBackup;
+import dev.requorum.ports.Reason;
+import dev.requorum.ports.kubernetes.OrdinalWindow;
+import dev.requorum.ports.kubernetes.PodView;
+import dev.requorum.ports.record.DataLoss;
+import dev.requorum.ports.record.KnownMember;
+import dev.requorum.ports.record.LastKnown;
+import dev.requorum.ports.record.Phase;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Gives up a new directory after the point of no return: if its volume is lost and only a backup is
+ * left, or if it is damaged. The survivor may have served in it unseen, so that is a data loss of
+ * its own.
+ */
+record LostDirectory(RebuildContext context) {
+
+  /** Empty if the rebuild goes on, or waits for a human. */
+  Optional<Decision> giveUp() {
+    if (!context.volumeIsLost()) {
+      return ifDamaged();
+    }
+    return LastBackup.obstacle(context.now).isEmpty()
+        ? giveUp("only a backup is left")
+        : Optional.empty();
+  }
+
+  /** It goes back to the original only if no other voter could take the survivor's place. */
+  private Optional<Decision> ifDamaged() {
+    String name = context.survivor.name();
+    Optional<String> damage =
+        context
+            .now
+            .disks()
+            .damageOfNewDirectory(context.survivor.id())
+            .map("its new directory "::concat);
+    if (damage.isEmpty()
+        || context.incident.served()
+        || !new AbandonedSurvivor(context).canBeReplaced()) {
+      return damage.flatMap(this::giveUp);
+    }
+    return context.block(
+        Reason.VERIFYING,
+        "%s does not start, since %s. To begin again from its original data or a backup, put the volumes of the other members aside"
+            .formatted(name, damage.get()));
+  }
+
+  private Optional<Decision> giveUp(String why) {
+    String lost =
+        "%s lost its data after %s, and %s"
+            .formatted(
+                context.survivor.name(),
+                context.incident.served() ? "it had served again" : "the point of no return",
+                why);
+    if (context.incident.served()) {
+      return lostAfterServing(lost);
+    }
+    DataLoss loss = LossAccount.ofLostDirectory(context.now.seen(), context.now.record());
+    return new AbandonedSurvivor(context.noting(draft -> draft.withDataLoss(loss)))
+        .abandon(Reason.SURVIVOR_LOST, lost);
+  }
+
+  /**
+   * Ends the survivor's pod before it is pointed back: it may have the flag, or start in the new
+   * directory after all.
+   */
+  Optional<Decision> leave() {
+    boolean inUse =
+        context.hasLostItsDirectory()
+            && !context.knownVolumeIsLost()
+            && context
+                .workload
+                .told()
+                .filter(told -> told.directory().equals(context.newDirectory()))
+                .isPresent();
+    if (!inUse) {
+      return Optional.empty();
+    }
+    String name = context.survivor.name();
+    String message = "Stopping %s, whose new directory was given up".formatted(name);
+    if (context.statefulSet.window().replicas() > 0) {
+      Action stop =
+          new Action.Resize(context.statefulSet, new OrdinalWindow(context.survivor.ordinal(), 0));
+      return first(
+          () -> context.mustBeKnown("The volumes", context.workload.volumes()),
+          context::mustStartAgain,
+          () -> context.act(stop, Reason.STOPPING, message));
+    }
+    return context
+        .workload
+        .pod(name)
+        .filter(pod -> !context.workload.isOrphaned(pod))
+        .flatMap(pod -> context.hold(Reason.STOPPING, message));
+  }
+
+  /**
+   * The survivor has served as a cluster of one, so the former directory is out of date for good,
+   * even if a disk with it comes back. The rebuild is over, and the loss of the only member is a
+   * new incident. No pod may keep the flag, which would force that disk again.
+   */
+  private Optional<Decision> lostAfterServing(String lost) {
+    boolean hasFlag = context.pod().filter(PodView::forceFlag).isPresent();
+    return first(
+        new Adoption(context)::pointMembers,
+        () ->
+            hasFlag
+                ? context.restart(Reason.DISARMING, "without --force-new-cluster")
+                : Optional.empty(),
+        () -> Optional.of(observeLossOfOnlyMember(lost)));
+  }
+
+  private Decision observeLossOfOnlyMember(String lost) {
+    Recipient survivor = context.survivor;
+    Optional<KnownMember> before = context.known.member(survivor.id());
+    KnownMember voter =
+        new KnownMember(
+            survivor.id(),
+            survivor.name(),
+            false,
+            before.flatMap(KnownMember::volumeUid),
+            before.flatMap(KnownMember::node),
+            Math.max(context.data.revision(), before.map(KnownMember::revision).orElse(0L)),
+            before.flatMap(KnownMember::seenAt),
+            before.flatMap(KnownMember::strandedSince));
+    LastKnown alone =
+        new LastKnown(true, context.known.clusterId(), List.of(voter), context.newDirectory());
+
+    Instant at = context.now.seen().at();
+    return context
+        .now
+        .knowing(alone)
+        .noting(it -> it.entering(Phase.SCALING_OUT, at).saying(Reason.SURVIVOR_LOST, lost))
+        .detect(Situation.AT_ONCE);
+  }
+}

@@ -1,0 +1,10 @@
+# The operator waited for ever, although the original data was whole.
+seed 1
+setup size=3 strategy=FORCE_NEW_CLUSTER mode=AUTOMATIC openEarly=true busy=100 mended=false nodes=11 operator=9 storage=NETWORK
+READ_DISKS
+LOSE_VOLUME 1
+LOSE_VOLUME 2
+UNTIL 0 4 100
+TURN x 2
+WAIT 5
+DAMAGE_DATABASE 0
