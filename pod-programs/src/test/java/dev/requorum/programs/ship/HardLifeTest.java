@@ -10,6 +10,7 @@ import io.etcd.jetcd.api.AlarmRequest;
 import io.etcd.jetcd.api.AlarmType;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.MaintenanceGrpc;
+import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,9 +77,16 @@ class HardLifeTest {
     log.every = Duration.ofSeconds(5);
     log.ship(log.backUp());
     log.importKeys("/jobs/queue/", 1_000_000);
-    long deleted = log.deleteAll("/jobs/");
+    long deleted = log.awaitStored() + 1;
+    try {
+      log.deleteAll("/jobs/");
+    } catch (StatusRuntimeException e) {
+      // etcd answers so after 7 s, and still deletes them.
+      assertThat(e).hasMessageContaining("request timed out");
+    }
 
-    log.assertReplayed(log.awaitStored());
+    log.await("it has the deletion", () -> log.progress().revision() == deleted);
+    log.assertReplayed(deleted);
     log.replay(deleted - 1);
 
     try (BoltFile file = BoltFile.open(log.replayed())) {
