@@ -54,10 +54,10 @@ record LogScenarios(StoryBuilder story) {
       } else {
         story.event(Kind.EVICT_BACKUP);
         story.each(Kind.LOSE_VOLUME, story.everybody());
-        story.event(Kind.UNTIL, 0, Step.ADOPT.ordinal(), 20);
+        story.event(Kind.UNTIL, 0, List.of(Step.values()).indexOf(Step.ADOPT), 20);
         story.event(Kind.APPROVE_ASKED);
       }
-      story.event(Kind.UNTIL, 0, Step.ADOPT.ordinal(), 60);
+      story.event(Kind.UNTIL, 0, List.of(Step.values()).indexOf(Step.ADOPT), 60);
       story.event(Kind.UNTIL, 0, Step.values().length, 30);
       story.turns(story.below(6), 0);
     }

@@ -258,7 +258,8 @@ final class LogShippers implements LogPods {
   private boolean storeStart(Shipper pod, DataDir member) {
     Optional<TimelineStart> stored =
         pod.start.flatMap(one -> world.logs.addStart(pod.place, one, member));
-    if (stored.map(TimelineStart::link).equals(pod.start.map(TimelineStart::link))) {
+    if (stored.isPresent() == pod.start.isPresent()
+        && stored.flatMap(TimelineStart::link).equals(pod.start.flatMap(TimelineStart::link))) {
       pod.start = Optional.empty();
     } else if (stored.isPresent()) {
       pod.end(State.LOG_ENDED, "the cluster began with another revision");
