@@ -66,7 +66,8 @@ record LivenessChecks(World world) {
     Instant pastStepLimit = world.now().plus(Setup.POLICY.stepLimit());
     Instant lastProgress = world.now();
     for (int turn = 0;
-        (turn < TURNS || (turn < 4 * TURNS && !world.now().isAfter(pastStepLimit)))
+        turn < 4 * TURNS
+            && (turn < TURNS + world.quota.secondsToWait() || !world.now().isAfter(pastStepLimit))
             && !world.report.failed()
             && !(isOver() && unfinishedUpkeep().isEmpty());
         turn++) {

@@ -46,6 +46,9 @@ record Owner(World world) {
       String named = last.message().replaceFirst("The disk of (\\S+) .*", "$1");
       putAside(world.member(named));
     }
+    if (last.message().endsWith("take the choice back")) {
+      world.chosen = world.chosen.filter(ordinal -> world.member(ordinal).data().isPresent());
+    }
     world.approveAsked();
     if (last.reason() == Reason.MEMBER_CORRUPT
         && (!world.readsDisks || last.message().contains("other members"))) {
@@ -155,11 +158,14 @@ record Owner(World world) {
         && forEach(members().filter(one -> !world.isSurvivor(one.name())), Owner::putAside);
   }
 
-  /** After a rebuild has lost its survivor, volumes with former data hold up the backup. */
+  /**
+   * After a rebuild has lost its survivor, volumes with former data hold up the backup. They are
+   * put aside and annotated as lost, because bringing them back would only hold it up again.
+   */
   private boolean makeWayForBackup() {
     return world.rebuilding().isPresent()
         && new HoldChecks(world).aBackupIsUsable()
-        && forEach(members().filter(one -> !world.isSurvivor(one.name())), Owner::putAside);
+        && forEach(members().filter(one -> !world.isSurvivor(one.name())), Owner::giveUp);
   }
 
   private boolean bringVolumesBack() {
@@ -205,6 +211,11 @@ record Owner(World world) {
 
   private boolean putAside(Predicate<DataDir> which) {
     return forEach(with(which), Owner::putAside);
+  }
+
+  private static void giveUp(Replica member) {
+    member.volume().orElseThrow().kept = false;
+    member.loseVolume();
   }
 
   private static void putAside(Replica member) {

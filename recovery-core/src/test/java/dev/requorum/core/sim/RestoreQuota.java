@@ -67,6 +67,11 @@ final class RestoreQuota {
     }
   }
 
+  /** The operator has to wait a minute for each try that was refused. */
+  int secondsToWait() {
+    return 60 * firstRefused.size();
+  }
+
   void created(RestoreOrder order) {
     leftOut.put(order.directory(), missingIn(order));
     if (missingIn(order) != 0) {
