@@ -91,6 +91,7 @@ final class AuditedRecords implements RecoveryRecords, Announcer {
           .filter(RecoveryPlan::followsLossOfAllData)
           .flatMap(RecoveryPlan::backup)
           .ifPresent(world.decisionChecks::startsFrom);
+      world.kube.restore.ifPresent(world.restores::adopted);
     }
     boolean rebuilt = now.phase() == Phase.SCALING_OUT || now.phase() == Phase.COMPLETED;
     if (rebuilt && now.dataLoss().isEmpty()) {

@@ -77,6 +77,13 @@ final class RestoreRequests {
     orders.put(life, order);
   }
 
+  /** A request can no longer be called off. It counts even if its member never gets to lead. */
+  void adopted(RestorePod pod) {
+    if (pod.order.upToRevision().isPresent()) {
+      discarded.andNot(pod.writes);
+    }
+  }
+
   /** A life has its first leader. Only a request takes discarded writes from a bucket. */
   void began(Epoch life, DataDir data) {
     Optional<RestoreOrder> order =

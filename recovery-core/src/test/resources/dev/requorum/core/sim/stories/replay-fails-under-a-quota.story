@@ -1,4 +1,4 @@
-# never ended well: StartingLearner: Waiting for learner demo-2 to start: its pod does not exist yet
+# No fault but the simulator's: it gave no time for the minute that each refused try waits.
 seed 6700
 setup size=5 strategy=FORCE_NEW_CLUSTER mode=AUTOMATIC openEarly=false busy=40 mended=true nodes=7 operator=2 storage=LOCAL
 LIMIT_RESTORES 6     # a quota refuses restore pods with the parts 6 (1 top-up, 2 draining, 4 sessions)
