@@ -204,12 +204,12 @@ spec:
   scope: Namespaced
   versions:
   - additionalPrinterColumns:
-    - jsonPath: .metadata.creationTimestamp
-      name: Age
-      priority: 0
-      type: date
     - jsonPath: .spec.size
       name: Size
+      priority: 0
+      type: integer
+    - jsonPath: .status.readyReplicas
+      name: Ready
       priority: 0
       type: integer
     - jsonPath: .status.conditions[?(@.type=="Available")].status
@@ -224,10 +224,10 @@ spec:
       name: Version
       priority: 0
       type: string
-    - jsonPath: .status.readyReplicas
-      name: Ready
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
       priority: 0
-      type: integer
+      type: date
     name: v1alpha1
     schema:
       openAPIV3Schema:
@@ -2992,10 +2992,6 @@ spec:
                                             type: integer
                                           signerName:
                                             type: string
-                                          userAnnotations:
-                                            additionalProperties:
-                                              type: string
-                                            type: object
                                         type: object
                                       secret:
                                         properties:

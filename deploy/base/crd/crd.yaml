@@ -12,12 +12,12 @@ spec:
   scope: "Namespaced"
   versions:
   - additionalPrinterColumns:
-    - jsonPath: ".metadata.creationTimestamp"
-      name: "Age"
-      priority: 0
-      type: "date"
     - jsonPath: ".spec.size"
       name: "Size"
+      priority: 0
+      type: "integer"
+    - jsonPath: ".status.readyReplicas"
+      name: "Ready"
       priority: 0
       type: "integer"
     - jsonPath: ".status.conditions[?(@.type==\"Available\")].status"
@@ -32,10 +32,10 @@ spec:
       name: "Version"
       priority: 0
       type: "string"
-    - jsonPath: ".status.readyReplicas"
-      name: "Ready"
+    - jsonPath: ".metadata.creationTimestamp"
+      name: "Age"
       priority: 0
-      type: "integer"
+      type: "date"
     name: "v1alpha1"
     schema:
       openAPIV3Schema:
@@ -2818,10 +2818,6 @@ spec:
                                             type: "integer"
                                           signerName:
                                             type: "string"
-                                          userAnnotations:
-                                            additionalProperties:
-                                              type: "string"
-                                            type: "object"
                                         type: "object"
                                       secret:
                                         properties:
@@ -3677,8 +3673,8 @@ spec:
                     description: "The continuous log."
                     properties:
                       after:
-                        description: "The revision with which it began, or of the backup\
-                          \ that found it broken."
+                        description: "The revision with which it began, or of the\
+                          \ backup that found it broken."
                         type: "integer"
                       completeAt:
                         description: "All writes that were acknowledged before this\
@@ -3726,7 +3722,8 @@ spec:
                             description: "The time of that data."
                             type: "string"
                           linked:
-                            description: "True if the log continues that data. Otherwise it needs a new backup."
+                            description: "True if the log continues that data. Otherwise\
+                              \ it needs a new backup."
                             type: "boolean"
                           revision:
                             description: "That backup and its log give this revision."
