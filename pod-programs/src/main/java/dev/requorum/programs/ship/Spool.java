@@ -1,8 +1,10 @@
 package dev.requorum.programs.ship;
 
 import dev.requorum.core.backup.SegmentName;
+import dev.requorum.ports.disk.DiskContent;
 import dev.requorum.programs.log.Segment;
 import dev.requorum.programs.packing.SnapshotFile;
+import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -34,10 +36,14 @@ final class Spool implements AutoCloseable {
    * evicts pods.
    */
   synchronized void awaitRoom() throws InterruptedException {
-    while (!waiting.isEmpty()
-        && bytes >= Math.min(mostBytes, waiting.element().file().toFile().getUsableSpace() / 4)) {
+    while (!waiting.isEmpty() && (bytes >= mostBytes || space().hasLessThan(4 * bytes))) {
       wait();
     }
+  }
+
+  private DiskContent.Space space() {
+    File file = waiting.element().file().toFile();
+    return new DiskContent.Space(file.getTotalSpace(), file.getUsableSpace());
   }
 
   void add(Segment segment, SnapshotFile packing) throws IOException {
