@@ -4659,6 +4659,21 @@ spec:
                               type: string
                           type: object
                         type: array
+                      removed:
+                        description: Former members that may still run.
+                        items:
+                          properties:
+                            name:
+                              description: The name of its pod.
+                              type: string
+                            node:
+                              description: The node where it last ran.
+                              type: string
+                            since:
+                              description: When a quorum first did not list it.
+                              type: string
+                          type: object
+                        type: array
                     type: object
                   message:
                     description: The reason in a sentence.

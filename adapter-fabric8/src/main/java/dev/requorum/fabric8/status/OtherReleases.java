@@ -56,12 +56,6 @@ final class OtherReleases {
     }
   }
 
-  static void dropDefaults(RecoveryStatus.LastKnown known) {
-    if (!known.diverged) {
-      known.diverged = null;
-    }
-  }
-
   /** Whether any field of an incident is there. All required ones must be there then. */
   static boolean isIncident(ObjectNode fields) {
     return fields.properties().stream().anyMatch(field -> !ONLY_FORMAT_1.contains(field.getKey()));

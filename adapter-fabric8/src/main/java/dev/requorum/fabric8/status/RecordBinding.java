@@ -43,7 +43,7 @@ final class RecordBinding {
 
   static final ObjectMapper JSON =
       JsonMapper.builder()
-          .addModules(new Jdk8Module(), textTypes())
+          .addModules(new Jdk8Module(), textTypes(), StoredLastKnown.binding())
           .propertyNamingStrategy(new StoredNames())
           .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
           .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
@@ -122,7 +122,6 @@ final class RecordBinding {
         case "DataLoss.clusterAfter" -> "clusterIdAfter";
         case "DataLoss.clusterBefore" -> "clusterIdBefore";
         case "DataLoss.lostAtLeast" -> "lostRevisionsAtLeast";
-        case "LastKnown.dataDirectory" -> "directory";
         case "LastSeen.at" -> "seenAt";
         case "Progress.since" -> "stepSince";
         default -> component.getRawType() == MemberId.class ? "memberId" : name;

@@ -90,6 +90,24 @@ public class RecoveryStatus extends IncidentStatus {
 
     @JsonPropertyDescription("The members, sorted by id.")
     public List<KnownMember> members = new ArrayList<>();
+
+    @JsonPropertyDescription("Former members that may still run.")
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    public List<RemovedMember> removed = new ArrayList<>();
+  }
+
+  /** A former member whose process may not have ended. */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public static class RemovedMember {
+
+    @JsonPropertyDescription("The name of its pod.")
+    public String name;
+
+    @JsonPropertyDescription("The node where it last ran.")
+    public String node;
+
+    @JsonPropertyDescription("When a quorum first did not list it.")
+    public String since;
   }
 
   /** A member as it was last seen while the cluster had a quorum. */

@@ -33,7 +33,6 @@ public final class RecoveryStatusMapper {
       }
     }
     RecoveryStatus status = RecoveryStatusJson.read(tree).orElseThrow();
-    OtherReleases.dropDefaults(status.lastKnown);
     record.incident().ifPresent(incident -> addDerivedFields(incident, status));
     for (int i = 0; i < status.history.size(); i++) {
       addDerivedFields(record.history().get(i), status.history.get(i));
@@ -63,9 +62,6 @@ public final class RecoveryStatusMapper {
     ObjectNode tree = JSON.createObjectNode();
     for (String name : OUTLIVE_INCIDENTS) {
       tree.set(name, incident.remove(name));
-    }
-    if (tree.get("lastKnown") instanceof ObjectNode known && !known.has("diverged")) {
-      known.put("diverged", false);
     }
     if (OtherReleases.isIncident(incident)) {
       tree.set("incident", nest(incident));

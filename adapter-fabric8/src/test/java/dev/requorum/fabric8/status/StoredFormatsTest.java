@@ -11,6 +11,7 @@ import dev.requorum.ports.record.SampleRecords;
 import dev.requorum.ports.record.Step;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -40,7 +41,7 @@ class StoredFormatsTest {
 
   static Stream<Arguments> records() throws IOException {
     Stream.Builder<Arguments> all = Stream.builder();
-    for (int format = 1; format <= 9; format++) {
+    for (int format : List.of(1, 2, 3, 4, 5, 6, 7, 8, 9, 11)) {
       String file = "format-%d.json".formatted(format);
       try (InputStream stored = StoredFormatsTest.class.getResourceAsStream(file)) {
         for (Map.Entry<String, JsonNode> one : JSON.readTree(stored).properties()) {

@@ -110,12 +110,13 @@ record Owner(World world) {
       case QUORUM_UNDETERMINED, MEMBER_LIST_UNUSABLE ->
           putAside(data -> data.foreign) || putAsideNamed() || putAsideLast();
       case VERIFYING, VERIFYING_AGAIN ->
-          correctCrashes() || putAsideOthers() || putAsideUnstartable();
+          correctCrashes() || chooseFormerData() || putAsideUnstartable();
       case RESTORE_FAILED ->
           forEach(members().filter(one -> world.isSurvivor(one.name())), Owner::putAside);
       case NO_SURVIVOR, SINGLE_MEMBER ->
           correctCrashes()
               || bringVolumesBack()
+              || chooseFormerData()
               || chooseSurvivor()
               || putAsideUnstartable()
               || makeWayForBackup();
@@ -153,9 +154,9 @@ record Owner(World world) {
             Owner::putAside);
   }
 
-  private boolean putAsideOthers() {
-    return world.operator(0).last.message().contains("other members")
-        && forEach(members().filter(one -> !world.isSurvivor(one.name())), Owner::putAside);
+  private boolean chooseFormerData() {
+    return world.operator(0).last.message().endsWith("former data, choose the survivor")
+        && choose(one -> one.volumeUid().map(world.member(one.name())::hasVolumeOf).orElse(true));
   }
 
   /**
@@ -193,10 +194,14 @@ record Owner(World world) {
   }
 
   private boolean chooseSurvivor() {
+    return choose(one -> world.dataOf(one.asMember()).filter(world::isUsable).isPresent());
+  }
+
+  private boolean choose(Predicate<KnownMember> among) {
     Optional<Integer> before = world.chosen;
     world.chosen =
         world.record().lastKnown().voters().stream()
-            .filter(one -> world.dataOf(one.asMember()).filter(world::isUsable).isPresent())
+            .filter(among)
             .max(Comparator.comparing(KnownMember::revision))
             .map(one -> World.ordinal(one.name()));
     return !world.chosen.equals(before);

@@ -68,4 +68,22 @@ class LearnerProperties extends OperatedCluster {
     assertThat(decided.incident().flatMap(Incident::survivor).map(Survivor::name))
         .contains("demo-1");
   }
+
+  @Example
+  @Tag("S04")
+  @Label(
+      "After a member on a silent node was replaced, no further learner is added until that node is gone")
+  void removedMemberMayRun() {
+    givenHealthy(3).cutOff(0);
+    world.loseVolume(0);
+    endsWellAfterAttempts(0);
+
+    world.loseVolume(2);
+    operator.steps(20);
+    assertThat(doesNothingFor(30).message())
+        .startsWith("Not adding demo-2, since it could join a former demo-0");
+
+    world.deleteNode(0);
+    endsWellAfterAttempts(0);
+  }
 }

@@ -74,7 +74,7 @@ class LostSurvivorProperties extends OperatedCluster {
   @Property(tries = 50)
   @Tag("S06")
   @Label(
-      "After the point of no return no other survivor is chosen, whatever happens to the survivor and to the operator")
+      "After the point of no return the operator chooses no other survivor, whatever happens to either of them")
   void noReturn(
       @ForAll boolean losesItsVolume,
       @ForAll @IntRange(max = 4) int turnsAfter,
@@ -117,11 +117,9 @@ class LostSurvivorProperties extends OperatedCluster {
     world.damageDatabase(SURVIVOR);
     pass(1);
     if (anotherIsLeft) {
-      until(
-          "the advice",
-          one -> one.message().contains("put the volumes of the other members aside"));
+      until("the advice", one -> one.message().contains("choose the survivor"));
       assertThat(doesNothingFor(20).reason()).isEqualTo(Reason.VERIFYING);
-      world.loseVolume(OTHER);
+      world.chooseSurvivor(SURVIVOR);
     }
 
     endsWellAfterAttempts(2);
@@ -131,6 +129,25 @@ class LostSurvivorProperties extends OperatedCluster {
         .allMatch(Incident::unacknowledged)
         .extracting(Incident::served)
         .containsExactly(false, true);
+  }
+
+  @Property
+  @Tag("S06")
+  @Tag("S20")
+  @Label(
+      "If the survivor loses its volume after the point of no return, a human can choose another voter. The cluster is rebuilt from its former data, and both rebuilds report a loss")
+  void humanChoosesAnother(@ForAll @IntRange(min = 1, max = 20) int turn, @ForAll Point point) {
+    givenRebuildAt(Step.RESTORE, Set.of());
+    until("the point of no return", one -> one.noReturnAt().isPresent());
+    world.loseVolume(SURVIVOR);
+    until("the advice", one -> one.message().endsWith("choose the survivor"));
+
+    world.chooseSurvivor(OTHER);
+    operatorDies(turn, point);
+    endsWellAfterAttempts(2);
+
+    assertThat(survivor().ordinal()).isEqualTo(OTHER);
+    assertThat(world.record().incidents()).hasSize(2).allMatch(Incident::unacknowledged);
   }
 
   private void givenRebuildAt(Step step, Set<Integer> behind) {

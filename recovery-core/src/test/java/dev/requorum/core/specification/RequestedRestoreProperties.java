@@ -7,6 +7,7 @@ import dev.requorum.core.sim.Sandbox;
 import dev.requorum.ports.Announcement;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.RecoveryWish;
+import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.Step;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -84,6 +85,45 @@ class RequestedRestoreProperties extends OperatedCluster {
     assertThat(world.timesRebuilt()).isZero();
     assertThat(world.revision()).contains(backedUp + 3);
     doesNothingFor(30);
+  }
+
+  @Example
+  @Tag("B08")
+  @Label(
+      "If a member does not answer, an approved EtcdRestore lets the others run for the grace period. It is called off if that member's node turns out to be silent")
+  void memberDoesNotAnswer() {
+    givenARequestThreeWritesAfterABackup(3).breakProcess(0);
+    world.approveRestore();
+    until(Reason.FENCING);
+    doesNothingFor(2);
+    assertThat(world.write()).isTrue();
+
+    world.cutOff(0);
+    operator.until("it is called off", () -> everRecorded().anyMatch(Incident::calledOff));
+
+    assertThat(world.timesRebuilt()).isZero();
+  }
+
+  @Property
+  @Tag("B08")
+  @Label(
+      "A member that was removed holds up an EtcdRestore while its node is silent, unless that node has reported for a grace period since")
+  void removedMember(@ForAll boolean hasReported) {
+    givenARequestThreeWritesAfterABackup(4).askForSize(3);
+    operator.until("the removal", () -> !world.record().lastKnown().removed().isEmpty());
+    if (hasReported) {
+      operator.until("it is forgotten", () -> world.record().lastKnown().removed().isEmpty());
+    }
+    world.cutOff(3);
+    world.approveRestore();
+    if (!hasReported) {
+      operator.steps(60);
+      assertThat(world.record().attempts()).isZero();
+      world.deleteNode(3);
+    }
+
+    until(Step.STOP);
+    endsWellAfterAttempts(1);
   }
 
   private Sandbox givenARequestThreeWritesAfterABackup(int size) {

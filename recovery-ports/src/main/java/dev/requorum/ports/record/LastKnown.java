@@ -1,5 +1,6 @@
 package dev.requorum.ports.record;
 
+import dev.requorum.ports.Additions;
 import dev.requorum.ports.etcd.ClusterId;
 import dev.requorum.ports.etcd.MemberId;
 import java.util.Comparator;
@@ -21,7 +22,23 @@ public record LastKnown(
     Optional<ClusterId> clusterId,
     List<KnownMember> members,
     Optional<String> dataDirectory,
-    boolean diverged) {
+    boolean diverged,
+    Additions additions) {
+
+  private static final Additions.Key<Removed> REMOVED =
+      new Additions.Key<>("removed", Removed.class);
+
+  private record Removed(List<RemovedMember> members) {}
+
+  /** Creates a state without additions. */
+  public LastKnown(
+      boolean bootstrapped,
+      Optional<ClusterId> clusterId,
+      List<KnownMember> members,
+      Optional<String> dataDirectory,
+      boolean diverged) {
+    this(bootstrapped, clusterId, members, dataDirectory, diverged, Additions.none());
+  }
 
   /** Creates a state whose volumes are of one history. */
   public LastKnown(
@@ -42,7 +59,24 @@ public record LastKnown(
   }
 
   public LastKnown withMembers(List<KnownMember> next) {
-    return new LastKnown(bootstrapped, clusterId, next, dataDirectory, diverged);
+    return new LastKnown(bootstrapped, clusterId, next, dataDirectory, diverged, additions);
+  }
+
+  /** The former members that may still run, in the order of their removal. */
+  public List<RemovedMember> removed() {
+    return additions.get(REMOVED).map(Removed::members).orElse(List.of());
+  }
+
+  public LastKnown withRemoved(List<RemovedMember> next) {
+    Optional<Removed> removed =
+        next.isEmpty() ? Optional.empty() : Optional.of(new Removed(List.copyOf(next)));
+    return new LastKnown(
+        bootstrapped,
+        clusterId,
+        members,
+        dataDirectory,
+        diverged,
+        additions.with(REMOVED, removed));
   }
 
   public static LastKnown nothing() {

@@ -55,7 +55,8 @@ public final class LastKnownUpdate {
             .findFirst()
             .or(before::clusterId);
     boolean bootstrapped = before.bootstrapped() || complete(seen, members, assessment);
-    LastKnown after = new LastKnown(bootstrapped, clusterId, known, dataDirectory(seen, before));
+    LastKnown listed = new LastKnown(bootstrapped, clusterId, known, dataDirectory(seen, before));
+    LastKnown after = new RemovedMembers(seen, listed).since(before);
     boolean worthIt =
         !withoutProgress(after).equals(withoutProgress(before)) || hasFallen(after, before);
     return worthIt || progressIsDue(seen.at(), after, before, interval) ? after : before;

@@ -5,6 +5,7 @@ import static dev.requorum.core.internal.NextStep.first;
 import dev.requorum.core.Messages;
 import dev.requorum.core.internal.NextStep;
 import dev.requorum.core.internal.account.Words;
+import dev.requorum.core.internal.incident.RemovedMembers;
 import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.internal.plan.StrategyChoice.Learners;
 import dev.requorum.core.quorum.Voter;
@@ -119,7 +120,15 @@ public record Plan(Optional<RecoveryPlan> plan, Optional<NextStep> hold) {
                     .map(node -> mayBeAlive(member.name(), Words.silentNodes(List.of(node))))
                     .stream())
         .findFirst()
+        .or(() -> removedOnSilentNode(now))
         .flatMap(message -> blocked(Reason.MEMBER_UNREACHABLE, message));
+  }
+
+  private static Optional<String> removedOnSilentNode(Situation now) {
+    return new RemovedMembers(now.seen(), now.known())
+        .onSilentNode()
+        .findFirst()
+        .map(one -> mayBeAlive("a former " + one.name(), Words.silentNodes(List.of(one.node()))));
   }
 
   /** Says that these voters may be alive, with all silent nodes or the first voter's detail. */

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Abandons the survivor, runs all voters, and observes the loss again as a new incident. This
@@ -62,12 +63,15 @@ record AbandonedSurvivor(RebuildContext context) {
 
   /** Whether another voter has its volume. */
   boolean canBeReplaced() {
-    return context.known.voters().stream().anyMatch(this::canReplace);
+    return votersWithVolume().anyMatch(name -> !name.equals(context.survivor.name()));
   }
 
-  private boolean canReplace(KnownMember member) {
-    return !member.id().equals(context.survivor.id())
-        && context.workload.volume(member.name()).filter(claim -> !claim.terminating()).isPresent()
+  Stream<String> votersWithVolume() {
+    return context.known.voters().stream().filter(this::hasItsVolume).map(KnownMember::name);
+  }
+
+  private boolean hasItsVolume(KnownMember member) {
+    return context.workload.volume(member.name()).filter(claim -> !claim.terminating()).isPresent()
         && !MemberVolume.isLost(member.name(), Optional.of(member), context.workload);
   }
 

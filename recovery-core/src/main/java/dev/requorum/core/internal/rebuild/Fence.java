@@ -7,6 +7,7 @@ import dev.requorum.core.Decision;
 import dev.requorum.core.internal.MemberVolume;
 import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.internal.incident.IncidentDraft;
+import dev.requorum.core.internal.incident.RemovedMembers;
 import dev.requorum.core.internal.plan.Plan;
 import dev.requorum.core.quorum.Voter;
 import dev.requorum.ports.Reason;
@@ -152,11 +153,16 @@ record Fence(RebuildContext context) {
       Optional<NodeView> node =
           member.node().flatMap(context.workload::node).filter(NodeView::isSilent);
       if (node.isPresent() && !except.equals(Optional.of(member.name()))) {
-        String name = node.get().name();
-        return Optional.of(
-            "node %s, where %s last ran, does not report".formatted(name, member.name()));
+        return Optional.of(doesNotReport(node.get().name(), member.name()));
       }
     }
-    return Optional.empty();
+    return new RemovedMembers(context.now.seen(), context.known)
+        .onSilentNode()
+        .findFirst()
+        .map(one -> doesNotReport(one.node(), "a former " + one.name()));
+  }
+
+  private static String doesNotReport(String node, String member) {
+    return "node %s, where %s last ran, does not report".formatted(node, member);
   }
 }

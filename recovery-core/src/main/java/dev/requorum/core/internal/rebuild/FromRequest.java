@@ -48,7 +48,10 @@ record FromRequest(RebuildContext context) implements Source {
   public Optional<Decision> stop() {
     Fence fence = new Fence(context);
     return first(
-        () -> context.isPastNoReturn() ? context.mustStartAgain() : Optional.empty(),
+        () ->
+            context.isPastNoReturn()
+                ? context.mustStartAgain()
+                : new RequestedRestore(context).awaitSilentNodes(),
         fence::mustNotBeRefused,
         () -> fence.stop("Stopping all members"));
   }

@@ -8,6 +8,7 @@ import dev.requorum.core.internal.Recipient;
 import dev.requorum.core.internal.account.LossAccount;
 import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.internal.plan.LastBackup;
+import dev.requorum.core.internal.plan.Plan;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.kubernetes.OrdinalWindow;
 import dev.requorum.ports.kubernetes.PodView;
@@ -20,40 +21,76 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Gives up a new directory after the point of no return: if its volume is lost and only a backup is
- * left, or if it is damaged. The survivor may have served in it unseen, so that is a data loss of
- * its own.
+ * Gives up a new directory after the point of no return, if it is damaged or its volume is lost.
+ * The survivor may have served in it unseen, so that is a data loss of its own. If another voter
+ * has its former data, a human decides by choosing the survivor.
  */
 record LostDirectory(RebuildContext context) {
 
+  private static final String CHOOSE = "To begin again from former data, choose the survivor";
+
   /** Empty if the rebuild goes on, or waits for a human. */
   Optional<Decision> giveUp() {
-    if (!context.volumeIsLost()) {
-      return ifDamaged();
-    }
-    return LastBackup.obstacle(context.now).isEmpty()
-        ? giveUp("only a backup is left")
-        : Optional.empty();
+    return context.volumeIsLost() ? withoutVolume() : ifDamaged();
   }
 
-  /** It goes back to the original only if no other voter could take the survivor's place. */
+  private Optional<Decision> withoutVolume() {
+    if (LastBackup.obstacle(context.now).isEmpty()) {
+      return giveUp("only a backup is left");
+    }
+    return chosen()
+        .filter(name -> mayBeAlive().isEmpty())
+        .flatMap(name -> giveUp(name + " was chosen as the survivor"));
+  }
+
+  /** Says how to go on without the survivor's volume; empty if there is nothing to choose. */
+  Optional<Decision> askForChoice() {
+    if (!needsChoice()) {
+      return Optional.empty();
+    }
+    return mayBeAlive()
+        .or(
+            () ->
+                context.block(
+                    Reason.NO_SURVIVOR,
+                    "The volume of %s, the survivor, is lost, and no other member has what was written since the rebuild. Bring it back. %s"
+                        .formatted(context.survivor.name(), CHOOSE)));
+  }
+
+  /** That includes the survivor, which may serve on a silent node. */
+  private Optional<Decision> mayBeAlive() {
+    return Plan.unreachable(context.now, voter -> true).map(context.now::within);
+  }
+
   private Optional<Decision> ifDamaged() {
-    String name = context.survivor.name();
     Optional<String> damage =
         context
             .now
             .disks()
             .damageOfNewDirectory(context.survivor.id())
             .map("its new directory "::concat);
-    if (damage.isEmpty()
-        || context.incident.served()
-        || !new AbandonedSurvivor(context).canBeReplaced()) {
+    if (damage.isEmpty() || !needsChoice() || chosen().isPresent()) {
       return damage.flatMap(this::giveUp);
     }
     return context.block(
         Reason.VERIFYING,
-        "%s does not start, since %s. To begin again from its original data or a backup, put the volumes of the other members aside"
-            .formatted(name, damage.get()));
+        "%s does not start, since %s. %s".formatted(context.survivor.name(), damage.get(), CHOOSE));
+  }
+
+  private boolean needsChoice() {
+    return context.isPastNoReturn()
+        && !context.incident.served()
+        && new AbandonedSurvivor(context).canBeReplaced();
+  }
+
+  private Optional<String> chosen() {
+    return context
+        .now
+        .chosenSurvivor()
+        .filter(
+            name ->
+                needsChoice()
+                    && new AbandonedSurvivor(context).votersWithVolume().anyMatch(name::equals));
   }
 
   private Optional<Decision> giveUp(String why) {

@@ -139,6 +139,9 @@ public record Rebuild(RebuildContext context) {
     String message =
         "The volume of %s, the survivor, is lost, and %s. Restore from a backup"
             .formatted(context.survivor.name(), others);
-    return context.mustHaveNoOtherAlive().or(() -> context.block(Reason.NO_SURVIVOR, message));
+    return first(
+        new LostDirectory(context)::askForChoice,
+        context::mustHaveNoOtherAlive,
+        () -> context.block(Reason.NO_SURVIVOR, message));
   }
 }

@@ -10,16 +10,19 @@ import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.internal.plan.Plan;
 import dev.requorum.core.quorum.Verdict;
 import dev.requorum.ports.Fact;
+import dev.requorum.ports.Reason;
 import dev.requorum.ports.kubernetes.RestoreView;
 import dev.requorum.ports.kubernetes.VolumeMark;
 import dev.requorum.ports.kubernetes.VolumeMarks;
 import dev.requorum.ports.kubernetes.VolumeMarks.KeptDirectory;
 import dev.requorum.ports.record.Incident;
+import dev.requorum.ports.record.KnownMember;
 import dev.requorum.ports.record.RestoreTry;
 import dev.requorum.ports.record.Step;
 import dev.requorum.ports.restore.RestorePoint;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -47,6 +50,30 @@ record RequestedRestore(RebuildContext context) {
         this::missingPod,
         () -> context.now.seen().refusal().value().flatMap(why -> why),
         () -> new Fence(context).silentNode(Optional.empty()));
+  }
+
+  /**
+   * Kubernetes notices a silent node late, and no grace period has come before this rebuild. So the
+   * members run for that long if one of them does not answer, or was just removed.
+   */
+  Optional<Decision> awaitSilentNodes() {
+    Instant begun = context.incident.detectedAt();
+    Duration gracePeriod = context.now.policy().gracePeriod();
+    if (Duration.between(begun, context.now.seen().at()).abs().compareTo(gracePeriod) >= 0) {
+      return Optional.empty();
+    }
+    return Stream.concat(
+            context.known.members().stream()
+                .map(KnownMember::name)
+                .filter(name -> context.now.seen().etcd().status(name).isEmpty()),
+            context.known.removed().stream().map(one -> "a former " + one.name()))
+        .findFirst()
+        .flatMap(
+            name ->
+                context.hold(
+                    Reason.FENCING,
+                    "The members run until %s: %s does not answer, and Kubernetes needs time to notice if its node is silent"
+                        .formatted(begun.plus(gracePeriod).truncatedTo(ChronoUnit.SECONDS), name)));
   }
 
   private Optional<String> withdrawn() {

@@ -18,6 +18,7 @@ import dev.requorum.core.internal.growth.StoppedVoters;
 import dev.requorum.core.internal.growth.UnstartedPod;
 import dev.requorum.core.internal.incident.Incidents;
 import dev.requorum.core.internal.incident.LastKnownUpdate;
+import dev.requorum.core.internal.incident.RemovedMembers;
 import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.internal.plan.LastBackup;
 import dev.requorum.core.internal.plan.Plan;
@@ -82,9 +83,11 @@ public final class Recovery {
     this.assessment = assessment;
     this.policy = policy;
     this.health = health;
+    LastKnown known =
+        new RemovedMembers(seen, stored.lastKnown()).withoutEnded(policy.gracePeriod());
     RecoveryRecord record =
         Incidents.acknowledge(stored, seen.goal().acknowledgedIncident(), seen.at())
-            .withLastKnown(LastKnownUpdate.withNodes(seen, stored.lastKnown()));
+            .withLastKnown(LastKnownUpdate.withNodes(seen, known));
     this.now =
         new Situation(
             seen,

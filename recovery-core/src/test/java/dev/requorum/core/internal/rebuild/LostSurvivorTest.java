@@ -39,7 +39,11 @@ class LostSurvivorTest {
       3 gone; 4 new volume   | STOP  | block | STOP  | NO_SURVIVOR
       3 new volume; 3 down   | ADOPT | block | ADOPT | NO_SURVIVOR | ...written since the rebuild...
       3 new volume; 3 down; 4 unreachable | ADOPT | block | ADOPT | MEMBER_UNREACHABLE | ...demo-4 may be alive...
-      # nor does a learner
+      # after the point of no return, only a human lets one, and only if the survivor cannot serve
+      3 gone; survivor 4                | ADOPT | CallOff | ABANDON | SURVIVOR_LOST
+      3 gone; survivor 3                | ADOPT | block   | ADOPT   | NO_SURVIVOR | ...choose the survivor
+      3 gone; 3 node silent; survivor 4 | ADOPT | block   | ADOPT   | MEMBER_UNREACHABLE
+      # a learner never does
       4 a learner; on record; 4 no pod; 3 new volume; 3 down | STOP | block | STOP | NO_SURVIVOR
       # it may be alive, was told to stop, or merely does not run, however long the fence took to close
       3 pod runs; 3 silent | STOP  | wait   | STOP | SURVIVOR_NOT_HEALTHY
