@@ -36,7 +36,7 @@ rebuilds = scripts/bench rebuild scripts/on-cluster scripts/beside-release $(BES
 fleet = REQUORUM_BIN="$$(cat $(BIN_FILE))" scripts/bench fleet scripts/fleet $(FLEET) $(FLEET_NODES) $(FLEET_SECONDS)
 
 .PHONY: help demo picture check test bench bench-rebuild bench-fleet bench-log binaries package ready image format lint clean tools world-tools cluster cluster-down cluster-tools e2e
-.PHONY: release install-library assurance scenarios ipv6 recipes sim sim-faults sim-mutants disks histories chaos crashpoints upgrades smallest mutation coverage api
+.PHONY: bench-backup release install-library assurance scenarios ipv6 recipes sim sim-faults sim-mutants disks histories chaos crashpoints upgrades smallest mutation coverage api
 
 help:
 	@echo 'make demo           a real cluster loses its quorum and comes back'
@@ -56,6 +56,7 @@ help:
 	@echo '                    CLUSTER=1 measures on a real Kubernetes. The table has the figures of both'
 	@echo 'make bench-rebuild  measures only rebuilds on our own cluster, beside BESIDE_RELEASE=20269f0, and prints where the time goes.'
 	@echo '                    GRACE_SECONDS=60 is the longer of two grace periods, REBUILD_MIB=1024 the size of the large cluster'
+	@echo 'make bench-backup   measures only backups and large clusters. BACKUP_PARTS=lost,digits,sizes,text chooses'
 	@echo 'make bench-fleet    measures only the 1,000 clusters: calm, and with hourly backups, for FLEET_SECONDS=60 each'
 	@echo 'make bench-log      measures only the continuous log: its cost under hard use, its losses, and a replay. LOG_PARTS=delete,outage chooses'
 	@echo 'make binaries       downloads or builds etcd and Kubernetes into ~/.cache/requorum'
@@ -129,6 +130,10 @@ endif
 
 bench-rebuild: tools package
 	@$(rebuilds)
+	@scripts/bench
+
+bench-backup: ready
+	@scripts/bench backup env $(in_the_world) $(BACKUP_BENCH)
 	@scripts/bench
 
 bench-fleet: ready

@@ -12,11 +12,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
- * {@code make bench}: recoveries of clusters that lost all disks; then backups of two large
- * clusters by hand and by the operator in turn, while a client writes; then the rebuild of one from
- * a survivor, and its defragmentation.
+ * {@code make bench-backup}: recoveries of clusters that lost all disks, and of three sizes from a
+ * survivor; backups of two large clusters by hand and by the operator in turn, while a client
+ * writes; and a defragmentation.
  */
 public final class BackupBench {
   private static final int RUNS = Program.count("RUNS", 3);
@@ -42,26 +43,40 @@ public final class BackupBench {
   }
 
   public static void main(String[] args) {
-    Program.run(() -> new BackupBench(new Bench(LocalSite.in(World.start()))).run());
+    List<String> all = List.of("lost", "digits", "sizes", "text");
+    List<String> parts = Parts.chosen("BACKUP_PARTS", all, all);
+    Program.run(() -> new BackupBench(new Bench(LocalSite.in(World.start()))).run(parts));
   }
 
-  private void run() {
+  private void run(List<String> parts) {
+    if (parts.contains("lost")) {
+      measureLossOfAllDisks();
+    }
+    if (parts.contains("digits")) {
+      measureDigits();
+    }
+    if (parts.contains("sizes")) {
+      IntStream.of(MEBIBYTES / 2, MEBIBYTES, 2 * MEBIBYTES).forEach(this::measureRebuild);
+    }
+    if (parts.contains("text")) {
+      measureText();
+      if (MEBIBYTES >= WORTH_DEFRAGMENTING) {
+        measureDefragmentation();
+      } else {
+        System.out.println(
+            "left out: defragmentation, which needs BACKUP_MIB=" + WORTH_DEFRAGMENTING);
+      }
+    }
+    bench.applications.assertAsExpected();
+  }
+
+  private void measureLossOfAllDisks() {
     RecoveryFigures times = new RecoveryFigures(bench.applications);
     for (int i = 1; i <= RUNS; i++) {
       times.loseAllDisks(bench.cluster("lost-" + i), bucket);
     }
     times.writesBack.print("all disks lost: writes accepted again", "", 15);
     times.allVoters.print("all disks lost: three voters again", "", 25);
-    measureDigits();
-    measureText();
-    if (MEBIBYTES >= WORTH_DEFRAGMENTING) {
-      measureRebuild();
-      measureDefragmentation();
-    } else {
-      System.out.println(
-          "left out: rebuild and defragmentation, which need BACKUP_MIB=" + WORTH_DEFRAGMENTING);
-    }
-    bench.applications.assertAsExpected();
   }
 
   private void measureDigits() {
@@ -91,12 +106,23 @@ public final class BackupBench {
     return figures;
   }
 
-  private void measureRebuild() {
+  /** The disks of the local world are in memory, and a rebuild needs the data four times. */
+  private void measureRebuild(int mebibytes) {
+    TestCluster sized = bench.cluster("size-" + mebibytes);
+    bench.applications.start(
+        sized,
+        Bench.SPEC,
+        COMPACTION,
+        "etcdOptions: [--quota-backend-bytes=17179869184]",
+        "storageSpec: {volumeSizeRequest: 40Gi}");
+    Filling.KUBERNETES_TEXT.write(new Member(sized.leader()), mebibytes);
     Figure writesBack = new Figure("s");
-    RecoveryTimer timer = RecoveryTimer.loseAllBut(cluster.member(1));
-    writesBack.add(timer.writesBack());
-    writesBack.print("rebuild of %d MiB: writes accepted again".formatted(MEBIBYTES), "", 15);
-    cluster.awaitCompleted();
+    writesBack.add(RecoveryTimer.loseAllBut(sized.leader()).writesBack());
+    writesBack.print(
+        "rebuild of %d MiB: writes accepted again".formatted(mebibytes),
+        "drained: " + Boolean.TRUE.equals(sized.recovery().restore.drains),
+        12 * Math.max(1, mebibytes / 1024));
+    bench.applications.delete(sized);
   }
 
   /** Deletes three quarters of the data, and lets the operator defragment while clients write. */

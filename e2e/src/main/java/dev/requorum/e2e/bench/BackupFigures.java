@@ -96,7 +96,9 @@ final class BackupFigures {
         slowBefore.add(writer.take().millis().at(99));
         backUpByHand();
         for (Ours ours : all) {
-          backUpByOperator(writer, ours);
+          try (ClusterProfile profile = new ClusterProfile(cluster)) {
+            profile.print(backUpByOperator(writer, ours));
+          }
           System.out.printf(
               "%s up to backup %d: by hand %s, by the operator with %s %s%n",
               cluster.name(), i, byHand, ours.compression.program(), ours.time);
@@ -122,8 +124,8 @@ final class BackupFigures {
     byHand.addSecondsSince(start);
   }
 
-  /** Counts from the creation of the pod to the end of its container. */
-  private void backUpByOperator(SteadyWriter writer, Ours ours) {
+  /** Counts from the creation of the pod to the end of its container. Returns the former. */
+  private Instant backUpByOperator(SteadyWriter writer, Ours ours) {
     String name = cluster.name() + "-backup";
     PodResource pod = cluster.client().pods().withName(name);
     List<Long> before = databases(cluster);
@@ -163,6 +165,7 @@ final class BackupFigures {
     List.of(0, 1, 2).forEach(i -> ours.growth.add(100.0 * after.get(i) / before.get(i) - 100));
     requireAsAsked(podUid, ours.compression);
     cluster.change("backup: null");
+    return start;
   }
 
   private void requireAsAsked(String podUid, Compression compression) {

@@ -99,7 +99,7 @@ public final class RebuildBench {
     TestMember survivor = cluster.leader();
     List<TestMember> lost = cluster.membersExcept(survivor);
     List<Integer> ordinals = lost.stream().map(TestMember::ordinal).toList();
-    try (RebuildProfile profile = new RebuildProfile(cluster)) {
+    try (ClusterProfile profile = new ClusterProfile(cluster)) {
       Member client = new Member(survivor, () -> profile.address(survivor.name()));
       Repeater writes = new Repeater(WRITE_EVERY, () -> client.put("probe", "1"));
       try (writes) {

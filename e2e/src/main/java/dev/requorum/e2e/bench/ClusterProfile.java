@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /** Watches a cluster, and notes when the step of its recovery changes, or one of its pods. */
-final class RebuildProfile implements AutoCloseable {
+final class ClusterProfile implements AutoCloseable {
 
   private record Change(Instant at, String what) {}
 
@@ -28,7 +28,7 @@ final class RebuildProfile implements AutoCloseable {
   private final List<CompletableFuture<?>> watches;
   private List<String> pods = List.of();
 
-  RebuildProfile(TestCluster cluster) {
+  ClusterProfile(TestCluster cluster) {
     prefix = cluster.name() + "-";
     watches =
         List.of(
@@ -46,7 +46,7 @@ final class RebuildProfile implements AutoCloseable {
 
   private synchronized boolean notePods(List<Pod> all) {
     List<Pod> own = all.stream().filter(pod -> name(pod).startsWith(prefix)).toList();
-    List<String> names = own.stream().map(RebuildProfile::name).toList();
+    List<String> names = own.stream().map(ClusterProfile::name).toList();
     pods.stream().filter(name -> !names.contains(name)).forEach(name -> note(name, "is gone"));
     pods = names;
     addresses.clear();
@@ -65,7 +65,7 @@ final class RebuildProfile implements AutoCloseable {
     String containers =
         Pods.containers(pod)
             .filter(container -> container.getState().getWaiting() == null)
-            .map(RebuildProfile::state)
+            .map(ClusterProfile::state)
             .collect(Collectors.joining());
     return (pod.isMarkedForDeletion() ? "is being deleted" : "exists") + containers;
   }
