@@ -55,19 +55,25 @@ public record RestoreStart(
               .formatted(ClusterReader.claimName(order.survivor()), order.volumeUid()));
     }
     String what = "create Pod %s/%s".formatted(cluster.namespace(), RestorePod.name(cluster));
-    return api.create(what, pod(set, order))
-        ? Outcome.done()
-        : Outcome.refused(what + ": somebody else made it meanwhile");
+    Pod pod = pod(set, order);
+    try {
+      return api.create(what, pod)
+          ? Outcome.done()
+          : Outcome.refused(what + ": somebody else made it meanwhile");
+    } catch (PortRefusal refusal) {
+      throw new PortRefusal("create Pod", shortened(refusal.getMessage().replace(what + ": ", "")));
+    }
+  }
+
+  /** A message has little room, and must still name the quota or the policy. */
+  private String shortened(String refusal) {
+    return refusal.replace("pods \"%s\" is forbidden: ".formatted(RestorePod.name(cluster)), "");
   }
 
   /** Returns why the pod of this order is refused; empty if it is not. Creates nothing. */
   public Optional<String> rehearse(StatefulSet set, RestoreOrder order) {
     try {
-      // A message has little room, and must still name the quota or the policy.
-      String preamble = "pods \"%s\" is forbidden: ".formatted(RestorePod.name(cluster));
-      return new DryRun(api, cluster, set)
-          .creation(pod(set, order))
-          .map(why -> why.replace(preamble, ""));
+      return new DryRun(api, cluster, set).creation(pod(set, order)).map(this::shortened);
     } catch (PortRefusal refusal) {
       return Optional.of(refusal.getMessage());
     }

@@ -17,8 +17,8 @@ import java.util.Optional;
 /** Carries out what a turn decided, through the ports. */
 record Effects(Ports ports) {
 
-  /** {@code refusal} is that of a server, and not of a precondition. */
-  record Result(Optional<Turn.Trouble> trouble, Optional<PortRefusal> refusal) {}
+  /** {@code refusedByServer} tells such trouble from a precondition that does not hold. */
+  record Result(Optional<Turn.Trouble> trouble, boolean refusedByServer) {}
 
   Result act(Observation seen, Assessment quorum, Action action) {
     try {
@@ -26,13 +26,10 @@ record Effects(Ports ports) {
           perform(seen, quorum, action) instanceof Outcome.Refused refused
               ? Optional.of(new Turn.Trouble(true, refused.why()))
               : Optional.empty(),
-          Optional.empty());
-    } catch (PortRefusal refusal) {
-      return new Result(
-          Optional.of(new Turn.Trouble(true, refusal.getMessage())), Optional.of(refusal));
+          false);
     } catch (PortFailure failure) {
-      return new Result(
-          Optional.of(new Turn.Trouble(false, failure.getMessage())), Optional.empty());
+      boolean refused = failure instanceof PortRefusal;
+      return new Result(Optional.of(new Turn.Trouble(refused, failure.getMessage())), refused);
     }
   }
 

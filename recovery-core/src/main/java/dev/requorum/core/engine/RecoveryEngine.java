@@ -21,7 +21,6 @@ import dev.requorum.ports.ClusterGoal;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Fact;
 import dev.requorum.ports.PortFailure;
-import dev.requorum.ports.PortRefusal;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.etcd.EtcdView;
 import dev.requorum.ports.kubernetes.RestoreOrder;
@@ -118,8 +117,8 @@ public final class RecoveryEngine {
 
   /** The record on which a turn decides, and the orders whose pods it has failed to create. */
   private record Basis(RecoveryRecord record, Rehearsals refused) {
-    Basis refusing(RestoreOrder order, PortRefusal refusal) {
-      return new Basis(record, refused.with(order, Fact.known(Optional.of(refusal.getMessage()))));
+    Basis refusing(RestoreOrder order, Turn.Trouble refusal) {
+      return new Basis(record, refused.with(order, Fact.known(Optional.of(refusal.message()))));
     }
   }
 
@@ -148,9 +147,9 @@ public final class RecoveryEngine {
     listener.recorded(seen, before, decision);
     Effects.Result result = effects.act(seen, recovery.assessment(), decision.action());
     listener.acted(seen, before, decision);
-    if (decision.action() instanceof Action.Restore restore && result.refusal().isPresent()) {
+    if (decision.action() instanceof Action.Restore restore && result.refusedByServer()) {
       // The rehearsal was wrong, or the adapter has none.
-      Basis corrected = basis.refusing(restore.order(), result.refusal().get());
+      Basis corrected = basis.refusing(restore.order(), result.trouble().orElseThrow());
       Versioned now = ports.records().load(cluster);
       return now.record().equals(decision.next())
           ? turn(seen, now, policy, corrected)

@@ -72,7 +72,7 @@ record FaultScenarios(StoryBuilder story) {
   private void silenced() {
     List<Integer> victims = story.victims();
     story.each(Kind.BREAK, victims);
-    story.event(Kind.UNTIL, 0, List.of(Step.values()).indexOf(Step.FENCE), 45);
+    story.until(Step.FENCE, 45);
     story.event(Kind.PARTITION, Network.set(victims));
     story.turns(10, 0);
     story.each(Kind.FORCE_DELETE_POD, victims);

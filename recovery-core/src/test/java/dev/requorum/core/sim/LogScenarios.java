@@ -54,10 +54,10 @@ record LogScenarios(StoryBuilder story) {
       } else {
         story.event(Kind.EVICT_BACKUP);
         story.each(Kind.LOSE_VOLUME, story.everybody());
-        story.event(Kind.UNTIL, 0, List.of(Step.values()).indexOf(Step.ADOPT), 20);
+        story.until(Step.ADOPT, 20);
         story.event(Kind.APPROVE_ASKED);
       }
-      story.event(Kind.UNTIL, 0, List.of(Step.values()).indexOf(Step.ADOPT), 60);
+      story.until(Step.ADOPT, 60);
       story.event(Kind.UNTIL, 0, Step.values().length, 30);
       story.turns(story.below(6), 0);
     }
@@ -77,7 +77,7 @@ record LogScenarios(StoryBuilder story) {
         Kind.LOSE_VOLUME, story.everybody().stream().filter(one -> one != survivor).toList());
     story.event(Kind.HEAL_ALL);
     if (story.setup().strategy() == Strategy.FORCE_NEW_CLUSTER && story.onceIn(4)) {
-      story.event(Kind.UNTIL, 0, List.of(Step.values()).indexOf(Step.DISARM), 60);
+      story.until(Step.DISARM, 60);
       story.event(Kind.DAMAGE_WAL, survivor);
     }
     story.event(Kind.UNTIL, 0, Step.values().length, 60);

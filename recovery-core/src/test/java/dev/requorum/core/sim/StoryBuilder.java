@@ -1,6 +1,7 @@
 package dev.requorum.core.sim;
 
 import dev.requorum.core.sim.Event.Kind;
+import dev.requorum.ports.record.Step;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
@@ -13,6 +14,11 @@ record StoryBuilder(SplittableRandom chance, Setup setup, List<Event> events) {
 
   void event(Kind kind, int... figures) {
     events.add(Event.of(kind, figures));
+  }
+
+  /** The first operator takes up to so many turns, until the recovery is at this step. */
+  void until(Step step, int turns) {
+    event(Kind.UNTIL, 0, List.of(Step.values()).indexOf(step), turns);
   }
 
   void each(Kind kind, List<Integer> targets) {
