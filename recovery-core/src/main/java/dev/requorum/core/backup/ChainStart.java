@@ -110,15 +110,12 @@ record ChainStart(Chain former, BackupRecord backups, RecoveryRecord recovery, B
   static Chain withBackup(Chain chain, Backup backup) {
     return chain.start().filter(start -> start.at().equals(chain.since())).isEmpty()
         ? chain
-        : new Chain(
-            chain.timeline(),
-            chain.location(),
-            backup.takenAt(),
-            chain.after(),
-            chain.revision(),
-            chain.completeAt(),
-            chain.ended(),
-            chain.additions());
+        : chain.withSince(backup.takenAt());
+  }
+
+  /** Whether it began with a rebuild whose data only a backup can bring into the bucket. */
+  static boolean isUnlinked(Chain chain) {
+    return chain.start().filter(start -> !start.linked()).isPresent();
   }
 
   /** What the next pod has to store first. */

@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param next the record to store; empty if there is nothing to remember
  * @param backups their record, with an earlier time for the next one if the log needs it
  * @param start the order for a new pod
- * @param discard the uid of the pod to remove
+ * @param discard the uid of the pod to remove, before a new one starts
  */
 public record LogDecision(
     Optional<LogRecord> next,

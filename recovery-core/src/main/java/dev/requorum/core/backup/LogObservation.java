@@ -25,4 +25,9 @@ public record LogObservation(
   LogObservation refused(String why) {
     return new LogObservation(at, goal, every, backups, cluster, pod, Optional.of(why));
   }
+
+  /** Whether no incident is known to go on. */
+  boolean isCalm() {
+    return cluster.flatMap(turn -> turn.record().ongoing()).isEmpty();
+  }
 }

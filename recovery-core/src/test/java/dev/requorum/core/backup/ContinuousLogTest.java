@@ -356,6 +356,18 @@ class ContinuousLogTest extends BackupFixture {
   }
 
   @Test
+  @DisplayName("replaces the pod of a former timeline in one turn, unless that is being deleted")
+  void formerTimeline() {
+    LogPod former = Copy.with(POD, "timeline", "former");
+    pod = Optional.of(former);
+    assertThat(decide(RUNNING).discard()).contains("pod");
+    assertThat(decide(RUNNING).start().map(LogOrder::timeline)).contains(FIRST);
+
+    pod = Optional.of(Copy.with(former, "state", State.GONE));
+    assertThat(decide(RUNNING).start()).isEmpty();
+  }
+
+  @Test
   @DisplayName("has its pod follow the leader first")
   void leaderFirst() {
     cluster = Optional.of(Look.of("2 leads").turn());

@@ -94,6 +94,19 @@ public record LogRecord(
           additions.with(START, start));
     }
 
+    public Chain withSince(Instant time) {
+      return new Chain(timeline, location, time, after, revision, completeAt, ended, additions);
+    }
+
+    /** With another {@link #revision} and {@link #completeAt}. */
+    public Chain withProgress(long stored, Instant at) {
+      return new Chain(timeline, location, since, after, stored, at, ended, additions);
+    }
+
+    public Chain asEnded() {
+      return new Chain(timeline, location, since, after, revision, completeAt, true, additions);
+    }
+
     /** The end of the timeline of a data directory; empty stands for the first one. */
     public static String nameOf(Optional<String> directory) {
       return directory.orElse("first") + "/";
