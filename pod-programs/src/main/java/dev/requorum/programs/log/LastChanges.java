@@ -27,10 +27,13 @@ final class LastChanges implements BoltFile.Entries, Closeable {
   private static final int BUFFER = 1 << 16;
 
   private final Path scratch;
+  private final Runnable onProgress;
   private Journal journal;
   private long mostBytes;
 
-  LastChanges(Path scratch, long smallFile) throws IOException {
+  /** Reports progress each time that it gets, reads or sorts a change. */
+  LastChanges(Path scratch, long smallFile, Runnable onProgress) throws IOException {
+    this.onProgress = onProgress;
     this.scratch = scratch;
     mostBytes = smallFile;
     journal = new Journal(scratch);
@@ -38,6 +41,7 @@ final class LastChanges implements BoltFile.Entries, Closeable {
 
   @Override
   public void accept(ByteBuffer position, ByteBuffer stored) throws IOException {
+    onProgress.run();
     journal.add(position, stored);
     if (journal.bytes > mostBytes) {
       try (Journal full = journal) {
@@ -67,11 +71,13 @@ final class LastChanges implements BoltFile.Entries, Closeable {
       AtomicLong index = new AtomicLong();
       changes.writeTo(
           (position, stored) -> {
+            onProgress.run();
             ByteBuffer key =
                 ByteBuffer.wrap(Hashing.sha256().hashBytes(SnapshotData.keyOf(stored)).asBytes());
             byKey.add(key.getLong(), key.getLong(), index.getAndIncrement());
           });
       while (byKey.hasNext()) {
+        onProgress.run();
         SortedRows.Row row = byKey.next();
         if (!byKey.nextIs(
             later -> later.first() == row.first() && later.second() == row.second())) {
@@ -81,6 +87,7 @@ final class LastChanges implements BoltFile.Entries, Closeable {
       index.set(0);
       changes.writeTo(
           (position, stored) -> {
+            onProgress.run();
             long current = index.getAndIncrement();
             if (last.nextIs(row -> row.first() == current)) {
               last.next();

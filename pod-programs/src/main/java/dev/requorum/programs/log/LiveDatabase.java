@@ -34,9 +34,9 @@ final class LiveDatabase implements Replay.Receiver, Closeable {
   private final LastChanges changes;
   private final LiveLeases leases;
 
-  LiveDatabase(BoltFile snapshot, Path scratch) throws IOException {
+  LiveDatabase(BoltFile snapshot, Path scratch, Runnable onProgress) throws IOException {
     this.snapshot = snapshot;
-    changes = new LastChanges(scratch, LastChanges.SMALL_FILE);
+    changes = new LastChanges(scratch, LastChanges.SMALL_FILE, onProgress);
     leases = new LiveLeases(scratch);
     snapshot.forEach(
         LEASES,

@@ -4,9 +4,11 @@ import dev.requorum.jetcd.Revision;
 import dev.requorum.ports.record.Replayed;
 import dev.requorum.programs.bolt.BoltFile;
 import dev.requorum.programs.compare.SnapshotData;
+import dev.requorum.programs.pod.BackupFailure;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -16,6 +18,9 @@ import java.util.function.Predicate;
  * neither the number of changes nor that of leases.
  */
 public final class Replay {
+  /** For one segment, or the checksum of the result. */
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
+
   /** Gets what the log has after the snapshot, in its order. */
   interface Receiver {
     /** Gets an entry as etcd has it in its database. */
@@ -41,15 +46,27 @@ public final class Replay {
    * Writes the new snapshot as a {@link LiveDatabase}, with scratch files beside it. It ends before
    * the first revision that is not wanted, missing or damaged, and gets nothing of a log that
    * differs from the snapshot in a revision that both have.
+   *
+   * @throws BackupFailure if it hangs, after five to ten minutes
    */
   public static Replayed onto(Path snapshot, Segments log, Predicate<Revision> wanted, Path target)
       throws IOException {
-    try (BoltFile from = BoltFile.open(snapshot);
-        LiveDatabase live = new LiveDatabase(from, target.resolveSibling("."))) {
-      Replayed result = new Replay(from, wanted, live).read(log);
-      live.write(result.revision(), target);
-      return result;
-    }
+    return onto(snapshot, log, wanted, target, new Watchdog(PATIENCE));
+  }
+
+  static Replayed onto(
+      Path snapshot, Segments log, Predicate<Revision> wanted, Path target, Watchdog watchdog)
+      throws IOException {
+    Path scratch = target.resolveSibling(".");
+    return watchdog.run(
+        () -> {
+          try (BoltFile from = BoltFile.open(snapshot);
+              LiveDatabase live = new LiveDatabase(from, scratch, watchdog::noteProgress)) {
+            Replayed result = new Replay(from, wanted, live).read(log);
+            live.write(result.revision(), target);
+            return result;
+          }
+        });
   }
 
   /** Passes on all changes of the snapshot, and those of the log as far as {@link #onto} goes. */

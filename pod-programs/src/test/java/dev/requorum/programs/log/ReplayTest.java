@@ -1,7 +1,9 @@
 package dev.requorum.programs.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.util.concurrent.RateLimiter;
 import com.google.protobuf.ByteString;
 import dev.requorum.jetcd.ChangeCollector;
 import dev.requorum.jetcd.Revision;
@@ -9,6 +11,7 @@ import dev.requorum.programs.bolt.BoltFile;
 import dev.requorum.programs.bolt.BoltWriter;
 import dev.requorum.programs.compare.ChangeHash;
 import dev.requorum.programs.compare.SnapshotData;
+import dev.requorum.programs.pod.BackupFailure;
 import io.etcd.jetcd.api.KeyValue;
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.Semaphore;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -42,7 +46,7 @@ class ReplayTest {
     Random random = new Random(1);
     Map<Integer, Long> model = new HashMap<>();
     List<Long> kept = new ArrayList<>();
-    try (LastChanges changes = new LastChanges(scratch, 1);
+    try (LastChanges changes = new LastChanges(scratch, 1, () -> {});
         BoltFile snapshot = BoltFile.open(empty(directory))) {
       for (long revision = 2; revision < 20_000; revision++) {
         int key = random.nextInt(500);
@@ -57,6 +61,38 @@ class ReplayTest {
       assertThat(scratch.toFile().listFiles())
           .singleElement()
           .matches(file -> file.length() < 50_000);
+    }
+  }
+
+  @Test
+  @Tag("unit")
+  @DisplayName("goes on for as long as it gets revisions, and fails when it hangs")
+  void hangs(@TempDir Path directory) throws IOException {
+    Duration period = Duration.ofSeconds(1);
+    Semaphore stuck = new Semaphore(0);
+    Segments log =
+        (from, reader) -> {
+          RateLimiter pace = RateLimiter.create(10);
+          for (long id = 1; id <= 25; id++) {
+            pace.acquire();
+            reader.accept(lock(id));
+          }
+          stuck.acquireUninterruptibly();
+          throw new IOException("the test is over");
+        };
+    Path snapshot = empty(directory);
+    Path target = directory.resolve("replayed.db");
+
+    try {
+      assertThatThrownBy(
+              () -> Replay.onto(snapshot, log, any -> true, target, new Watchdog(period)))
+          .hasMessageContaining("made no progress for 1 s")
+          .isInstanceOfSatisfying(
+              BackupFailure.class,
+              failure -> assertThat(failure.exitCode()).as("blames no backup").isOne());
+      assertThat(stuck.hasQueuedThreads()).as("it got all revisions").isTrue();
+    } finally {
+      stuck.release();
     }
   }
 
@@ -111,8 +147,7 @@ class ReplayTest {
    */
   private static Optional<String> locks(StoredLog.Reader reader, Path file) throws IOException {
     for (long id = 1; id <= LOCKS; id++) {
-      var taken = new Revision(id + 1, Instant.EPOCH, List.of(change(id, id)));
-      reader.accept(new Segment("", new TreeMap<>(Map.of(id, 60L)), List.of(taken)));
+      reader.accept(lock(id));
     }
     try (ChangeCollector all = new ChangeCollector();
         OutputStream out = Files.newOutputStream(file)) {
@@ -125,6 +160,11 @@ class ReplayTest {
       reader.accept(Segment.read(in));
     }
     return Optional.empty();
+  }
+
+  private static Segment lock(long id) {
+    var taken = new Revision(id + 1, Instant.EPOCH, List.of(change(id, id)));
+    return new Segment("", new TreeMap<>(Map.of(id, 60L)), List.of(taken));
   }
 
   /** Without a lease, it deletes the key. */
