@@ -40,14 +40,20 @@ record FollowedMember(
 
   /** The revision that a quorum of this cluster confirms. */
   long revisionOf(ClusterId cluster) throws Leads {
-    MemberRevisions.Standing answer = ask(MemberRevisions::standing);
-    if (!answer.confirmed().cluster().equals(cluster)) {
-      throw new PortFailure("follow " + name(), "it belongs to another cluster");
-    }
+    MemberRevisions.Standing answer = ask(member -> standingIn(cluster, member));
     if (answer.leads() && !mayLead) {
       throw new Leads();
     }
     return answer.confirmed().revision();
+  }
+
+  /** Asks once, and fails if the member is not of this cluster. */
+  static MemberRevisions.Standing standingIn(ClusterId cluster, MemberRevisions questions) {
+    MemberRevisions.Standing answer = questions.standing();
+    if (!answer.confirmed().cluster().equals(cluster)) {
+      throw new PortFailure("follow " + questions.member().name(), "it belongs to another cluster");
+    }
+    return answer;
   }
 
   /**

@@ -68,20 +68,7 @@ final class StartShipper {
     while (waited.elapsed().compareTo(PATIENCE) < 0) {
       try (Bucket bucket = new Bucket(order.destination(), LogShipper.Patience.USUAL.request())) {
         StoredStarts files = new StoredStarts(bucket);
-        return files
-            .of(start.timeline())
-            .orElseGet(
-                () -> {
-                  TimelineStart checked =
-                      start
-                              .link()
-                              .filter(link -> link.raisedTo() != compacted(members.next()))
-                              .isPresent()
-                          ? start.withoutLink()
-                          : start;
-                  files.add(checked);
-                  return checked;
-                });
+        return files.of(start.timeline()).orElseGet(() -> add(start, files, members.next()));
       } catch (BackupFailure | PortFailure e) {
         trouble = Optional.of(String.valueOf(e.getMessage()));
         Thread.sleep(PAUSE.toMillis());
@@ -90,10 +77,15 @@ final class StartShipper {
     throw new BackupFailure(trouble.orElseThrow());
   }
 
+  private TimelineStart add(TimelineStart start, StoredStarts files, MemberEndpoint member) {
+    boolean wrong = start.link().filter(link -> link.raisedTo() != compacted(member)).isPresent();
+    TimelineStart checked = wrong ? start.withoutLink() : start;
+    files.add(checked);
+    return checked;
+  }
+
   private long compacted(MemberEndpoint member) {
-    if (!new MemberRevisions(channels, member).confirmed().cluster().equals(order.clusterId())) {
-      throw new PortFailure("follow " + member.name(), "it belongs to another cluster");
-    }
+    FollowedMember.standingIn(order.clusterId(), new MemberRevisions(channels, member));
     return new MemberCompaction(channels, member).revision();
   }
 }
