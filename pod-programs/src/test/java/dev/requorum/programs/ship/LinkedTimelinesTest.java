@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.hash.Hashing;
 import com.google.protobuf.ByteString;
+import dev.requorum.core.access.Authentication;
 import dev.requorum.core.backup.BackupName;
 import dev.requorum.core.backup.SegmentName;
 import dev.requorum.fabric8.controlplane.Await;
+import dev.requorum.jetcd.MemberRevisions;
 import dev.requorum.ports.record.Replayed;
 import dev.requorum.ports.task.BackupDescription;
 import dev.requorum.ports.task.Compression;
@@ -17,9 +19,11 @@ import dev.requorum.ports.task.FetchResult;
 import dev.requorum.ports.task.KnownStarts;
 import dev.requorum.ports.task.Moment;
 import dev.requorum.ports.task.ShipOrder;
+import dev.requorum.ports.task.TaskCommands;
 import dev.requorum.ports.task.TimelineStart;
 import dev.requorum.programs.bucket.Bucket;
 import dev.requorum.programs.bucket.Catalog;
+import dev.requorum.programs.disk.DiskCommands;
 import dev.requorum.programs.fetch.FetchBackupCommand;
 import dev.requorum.programs.log.LoneEtcd;
 import dev.requorum.programs.log.StoredLog;
@@ -28,8 +32,13 @@ import dev.requorum.programs.packing.AgeKeys;
 import dev.requorum.programs.pod.BackupFailure;
 import dev.requorum.programs.pod.Json;
 import dev.requorum.programs.pod.PodFiles;
+import io.etcd.jetcd.api.AuthGrpc;
+import io.etcd.jetcd.api.AuthUserAddRequest;
+import io.etcd.jetcd.api.AuthUserListRequest;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.KeyValue;
+import io.etcd.jetcd.api.LeaseGrantRequest;
+import io.etcd.jetcd.api.LeaseGrpc;
 import io.etcd.jetcd.api.PutRequest;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -37,6 +46,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +56,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
@@ -70,6 +81,7 @@ class LinkedTimelinesTest {
   private String timeline = SegmentName.timeline(LoneEtcd.CLUSTER, "uid", Optional.empty());
   private KnownStarts known = KnownStarts.NONE;
   private String backup;
+  private Consumer<String> afterRestore = directory -> {};
 
   LinkedTimelinesTest(@TempDir Path scratch, @TempDir Path claim) {
     this.scratch = scratch;
@@ -158,6 +170,42 @@ class LinkedTimelinesTest {
         .hasMessageNotContaining(".json");
   }
 
+  @Test
+  @DisplayName("keeps users across a link, and brings back no revoked login and no ended session")
+  void usersAndSessions() throws IOException, InterruptedException {
+    etcd = new LoneEtcd(version, scratch.resolve("first"), "--bcrypt-cost=4");
+    for (String user : List.of("by-hand", Authentication.ADMINISTRATOR)) {
+      AuthGrpc.newBlockingStub(etcd.channel)
+          .userAdd(AuthUserAddRequest.newBuilder().setName(user).setPassword("old").build());
+    }
+    putWithLease("lock", 300);
+    long lasting = putWithLease("cached", 3600);
+    backup = backUp();
+    String revokedAt = Instant.now().plusSeconds(1).truncatedTo(ChronoUnit.SECONDS).toString();
+    var commands = new DiskCommands(scratch.resolve("message"), System.out, System.err);
+    afterRestore =
+        data -> {
+          assertThat(commands.run(List.of(TaskCommands.REMOVE_LOGINS, data, backup, revokedAt)))
+              .isZero();
+          assertThat(commands.run(List.of(TaskCommands.END_SESSIONS, data, "300"))).isZero();
+        };
+    store(rebuild(3));
+    loggedAfter(3 + BUMP, "later");
+    List<KeyValue> served = keys();
+    assertThat(served)
+        .extracting(one -> one.getKey().toStringUtf8())
+        .containsExactly("cached", "later");
+    assertThat(LoneEtcd.changesIn(fetch(Moment.LATEST).snapshot())).isEqualTo(served);
+
+    rebuild(revision());
+
+    assertThat(keys()).isEqualTo(served);
+    assertThat(new MemberRevisions(etcd.channels, etcd.endpoint).leases()).containsExactly(lasting);
+    var users =
+        AuthGrpc.newBlockingStub(etcd.channel).userList(AuthUserListRequest.getDefaultInstance());
+    assertThat(users.getUsersList()).containsExactly("by-hand");
+  }
+
   /** Revision 4 is the mistake. The newest backup has it. */
   private void givenMistake() throws IOException {
     etcd = new LoneEtcd(version, scratch.resolve("first"));
@@ -172,7 +220,9 @@ class LinkedTimelinesTest {
     etcd.close();
     timeline = timeline(kept);
     TimelineStart start = start(kept);
-    etcd = LoneEtcd.restoring(version, data, "--bump-revision=" + BUMP, "--mark-compacted");
+    Path directory = LoneEtcd.restore(version, data, "--bump-revision=" + BUMP, "--mark-compacted");
+    afterRestore.accept(directory.toString());
+    etcd = new LoneEtcd(version, directory);
     return start;
   }
 
@@ -186,12 +236,16 @@ class LinkedTimelinesTest {
   }
 
   private void store(TimelineStart start) throws InterruptedException {
-    new StartShipper(order(), etcd.channels).store(start);
+    new StartShipper(order(revision()), etcd.channels).store(start);
   }
 
   /** The pod starts only after the writes. */
   private void logged(String... keys) {
-    var shipper = new LogShipper(order(), etcd.channels, LogShipper.Patience.USUAL);
+    loggedAfter(revision(), keys);
+  }
+
+  private void loggedAfter(long after, String... keys) {
+    var shipper = new LogShipper(order(after), etcd.channels, LogShipper.Patience.USUAL);
     Stream.of(keys).forEach(this::put);
     Future<String> pod = pods.submit(shipper::run);
     var log = new StoredLog(bucket, timeline, AgeKeys.none());
@@ -200,12 +254,12 @@ class LinkedTimelinesTest {
     pod.cancel(true);
   }
 
-  private ShipOrder order() {
+  private ShipOrder order(long after) {
     return new ShipOrder(
         LoneEtcd.CLUSTER,
         timeline,
         etcd.confirmed().cluster(),
-        revision(),
+        after,
         Duration.ofMillis(50),
         Map.of("demo-0", etcd.endpoint.clientUrl()),
         destination,
@@ -276,6 +330,16 @@ class LinkedTimelinesTest {
     KVGrpc.newBlockingStub(etcd.channel)
         .withWaitForReady()
         .put(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).build());
+  }
+
+  private long putWithLease(String key, long ttl) {
+    long lease =
+        LeaseGrpc.newBlockingStub(etcd.channel)
+            .leaseGrant(LeaseGrantRequest.newBuilder().setTTL(ttl).build())
+            .getID();
+    KVGrpc.newBlockingStub(etcd.channel)
+        .put(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).setLease(lease).build());
+    return lease;
   }
 
   private List<KeyValue> keys() {
