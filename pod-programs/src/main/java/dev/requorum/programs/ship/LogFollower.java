@@ -46,6 +46,10 @@ final class LogFollower {
   private final LeaseTtls ttls = new LeaseTtls();
   private long last;
   private int failedWatches;
+
+  /** The last revision from before the watch. Its age is not known, so it is stored at once. */
+  private long overdue;
+
   private Optional<Revision> lastRevision = Optional.empty();
   private Optional<Revision> inBucket = Optional.empty();
   private Instant leasesDue = Instant.MIN;
@@ -99,7 +103,8 @@ final class LogFollower {
 
   private void watch(FollowedMember member, Runnable confirmed)
       throws Ended, FollowedMember.Leads, InterruptedException {
-    RevisionStream stream = member.watchFrom(start(confirm(member)));
+    overdue = confirm(member);
+    RevisionStream stream = member.watchFrom(start(overdue));
     long before = last;
     try (stream) {
       read(stream, member, confirmed);
@@ -198,6 +203,9 @@ final class LogFollower {
     }
     if (!later.isEmpty()) {
       ttls.add(later, member, backlog);
+      if (last < overdue && overdue <= last + later.size()) {
+        backlog.hurry();
+      }
       last += later.size();
       lastRevision = Optional.of(later.get(later.size() - 1));
       noteProgress();

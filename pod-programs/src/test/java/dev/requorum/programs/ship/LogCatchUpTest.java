@@ -29,6 +29,17 @@ class LogCatchUpTest {
   }
 
   @Test
+  @DisplayName("stores at once what was written before its pod began, however long `every` is")
+  void overdue() throws IOException {
+    log.every = Duration.ofHours(1);
+    log.put("early", 1, 0);
+
+    log.ship(base);
+
+    log.assertReplayed(log.awaitStored());
+  }
+
+  @Test
   @DisplayName("gets large values, an import and its deletion with one watch")
   void catchesUp() throws IOException {
     IntStream.range(0, 14).forEach(any -> log.put("large", 1_400_000, 0));
