@@ -4,9 +4,11 @@ import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
+import com.google.common.util.concurrent.RateLimiter;
 import dev.requorum.jetcd.MemberRevisions;
 import dev.requorum.jetcd.Revision;
 import dev.requorum.ports.PortFailure;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,9 +23,25 @@ final class LeaseTtls {
   /** No revision is read meanwhile. The next search goes on with the rest. */
   private static final int MOST_ASKED = 200;
 
+  /** A follower passes each question on to the leader, but lists leases by itself. */
+  private static final int LISTED_FOR_ONE_QUESTION = 20;
+
+  private static final int MANY_PER_SECOND = 50;
+
   /** Those that the backlog has got. */
   private final Cache<Long, Long> known =
       CacheBuilder.newBuilder().maximumSize(2L * MOST_LISTED).build();
+
+  private final RateLimiter newLeases = RateLimiter.create(MANY_PER_SECOND);
+  private Instant manyUntil = Instant.MIN;
+
+  /** The length of the last list. One that has failed may have been too long. */
+  private int listed = Integer.MAX_VALUE;
+
+  /** Whether new leases come so fast that it pays to ask for several together. */
+  boolean areMany() {
+    return Instant.now().isBefore(manyUntil);
+  }
 
   /**
    * Adds revisions to the backlog, with the leases that they name.
@@ -35,10 +53,26 @@ final class LeaseTtls {
     Set<Long> all = named.stream().flatMap(Set::stream).collect(Collectors.toSet());
     Map<Long, Long> ttls = new HashMap<>(known.getAllPresent(all));
     all.removeAll(ttls.keySet());
-    ttls.putAll(member.ask(questions -> learn(all, questions)));
+    if (!all.stream().allMatch(any -> newLeases.tryAcquire())) {
+      manyUntil = Instant.now().plusSeconds(1);
+    }
+    ttls.putAll(member.ask(questions -> learn(worthAsking(all, questions), questions)));
     for (int i = 0; i < revisions.size(); i++) {
       backlog.add(revisions.get(i), Maps.toMap(named.get(i), id -> ttls.getOrDefault(id, 0L)));
     }
+  }
+
+  /** The member has sent revisions with these leases. So those that it does not list have ended. */
+  private Set<Long> worthAsking(Set<Long> leases, MemberRevisions member) {
+    boolean listIsCheaper = listed / LISTED_FOR_ONE_QUESTION + 1 < leases.size();
+    return listIsCheaper ? Sets.intersection(leases, list(member)) : leases;
+  }
+
+  private Set<Long> list(MemberRevisions member) {
+    listed = Integer.MAX_VALUE;
+    Set<Long> living = member.leases();
+    listed = living.size();
+    return living;
   }
 
   private static Set<Long> namedBy(Revision revision) {
@@ -51,7 +85,7 @@ final class LeaseTtls {
   /** Gives the backlog the leases that no revision has named, and those that have ended. */
   void search(MemberRevisions member, Backlog backlog) {
     try {
-      Set<Long> living = member.leases();
+      Set<Long> living = list(member);
       Sets.difference(known.asMap().keySet(), living).forEach(backlog::endLease);
       known.asMap().keySet().retainAll(living);
       Set<Long> unknown =

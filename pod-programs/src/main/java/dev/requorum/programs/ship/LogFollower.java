@@ -8,6 +8,7 @@ import dev.requorum.jetcd.RevisionStream;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.etcd.ClusterId;
 import dev.requorum.ports.task.ShipOrder;
+import dev.requorum.programs.log.Segment;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -22,6 +23,9 @@ import java.util.OptionalLong;
 final class LogFollower {
   /** The leases of so many bytes of revisions are asked for together. */
   private static final int BATCH_BYTES = 256 << 10;
+
+  /** While leases are many, revisions gather so long. Short locks end meanwhile. */
+  private static final Duration GATHER = Duration.ofMillis(100);
 
   /** A member works for a watch even while nobody reads it. */
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);
@@ -143,6 +147,7 @@ final class LogFollower {
       List<Revision> batch = stream.next(CONFIRM_EVERY, BATCH_BYTES);
       if (!batch.isEmpty()) {
         take(batch, member);
+        gatherAfter(batch);
         silent.reset().start();
       }
       if (unconfirmed.elapsed().compareTo(CONFIRM_EVERY) >= 0) {
@@ -159,6 +164,13 @@ final class LogFollower {
         confirmed.run();
         unconfirmed.reset().start();
       }
+    }
+  }
+
+  /** After a large batch, more may wait already. */
+  private void gatherAfter(List<Revision> batch) throws InterruptedException {
+    if (ttls.areMany() && batch.stream().mapToLong(Segment::weight).sum() < BATCH_BYTES / 2) {
+      Thread.sleep(GATHER.toMillis());
     }
   }
 

@@ -122,6 +122,12 @@ public final class LoneEtcd implements AutoCloseable {
         "grpc_server_started_total{grpc_method=\"Watch\",grpc_service=\"etcdserverpb.Watch\",grpc_type=\"bidi_stream\"} ");
   }
 
+  /** How often it was asked for the TTL of a lease since it started. */
+  public int ttlQuestions() {
+    return metric(
+        "grpc_server_started_total{grpc_method=\"LeaseTimeToLive\",grpc_service=\"etcdserverpb.Lease\",grpc_type=\"unary\"} ");
+  }
+
   private int metric(String name) {
     try (InputStream metrics = endpoint.clientUrl().resolve("/metrics").toURL().openStream()) {
       return new String(metrics.readAllBytes(), UTF_8)

@@ -3,7 +3,10 @@ package dev.requorum.programs.ship;
 import static dev.requorum.programs.ship.LoggedEtcd.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Maps;
 import dev.requorum.core.backup.CatchUp;
+import dev.requorum.jetcd.MemberRevisions;
+import dev.requorum.programs.log.LoneEtcd;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -11,7 +14,10 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -26,6 +32,28 @@ class LogCatchUpTest {
     log = new LoggedEtcd("3.6.16", scratch, "--max-request-bytes=1572864");
     log.put("first", 1, 0);
     base = log.backUp();
+  }
+
+  @Test
+  @DisplayName("asks only for the TTLs of those among many leases that have not ended")
+  void endedLeases() throws IOException, InterruptedException {
+    for (int i = 0; i < 100; i++) {
+      long lock = log.grant(60);
+      log.put("lock", 1, lock);
+      log.revoke(lock);
+    }
+    // More than the search for leases without keys asks for.
+    Set<Long> living =
+        LongStream.generate(() -> log.grant(600)).limit(210).boxed().collect(Collectors.toSet());
+    living.forEach(lease -> log.put("session-" + lease, 1, lease));
+
+    log.ship(base);
+
+    try (LoneEtcd restored = LoneEtcd.restoring("3.6.16", log.assertReplayed(log.awaitStored()))) {
+      var member = new MemberRevisions(restored.channels, restored.endpoint);
+      assertThat(member.grantedTtls(member.leases())).isEqualTo(Maps.toMap(living, any -> 600L));
+    }
+    assertThat(log.etcd.ttlQuestions()).isEqualTo(living.size());
   }
 
   @Test
