@@ -2,6 +2,7 @@ package dev.requorum.e2e.bench;
 
 import com.google.common.base.Stopwatch;
 import com.google.common.base.Verify;
+import com.google.common.collect.Maps;
 import dev.requorum.e2e.application.PacedClient;
 import dev.requorum.e2e.fixture.LogInBucket;
 import dev.requorum.e2e.fixture.Program;
@@ -9,19 +10,26 @@ import dev.requorum.e2e.fixture.Repeater;
 import dev.requorum.e2e.fixture.TestCluster;
 import dev.requorum.e2e.fixture.TestMember;
 import dev.requorum.e2e.world.BackupBucket;
+import dev.requorum.e2e.world.WorldPod;
+import dev.requorum.e2e.world.WorldProcess;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /**
  * One hard use of a cluster, without and with a continuous log. Each run has a new cluster, because
  * etcd keeps memory.
  */
 final class HardLife {
-  private static final int SECONDS = Program.count("LOG_SECONDS", LogBench.WHOLE ? 60 : 1);
+  private static final int USUAL_SECONDS = 60;
+  private static final int SECONDS =
+      Program.count("LOG_SECONDS", LogBench.WHOLE ? USUAL_SECONDS : 1);
   private static final int OUTAGE = Program.count("LOG_OUTAGE", LogBench.WHOLE ? 600 : 1);
   private static final int KEYS =
       Program.number("LOG_KEYS", 1, 9_999_999)
@@ -106,10 +114,17 @@ final class HardLife {
       var pod = log.map(one -> new PeakMemory(List.of(one.pod()), podMemory));
       try (members) {
         Stopwatch time = Stopwatch.createStarted();
+        Supplier<List<Double>> cpu = cpuFromNow(cluster, log);
         int failed = live(cluster, client, log);
         System.out.printf(
-            "%s: %d puts in %s, %d steps failed%n",
-            cluster.name(), millis.samples.size(), time, failed);
+            "%s: %d puts in %s, %d steps failed, %d puts over 1 s, the slowest %.0f ms; CPU seconds of the members and the log: %s%n",
+            cluster.name(),
+            millis.samples.size(),
+            time,
+            failed,
+            millis.samples.stream().filter(one -> one > 1000).count(),
+            millis.at(100),
+            cpu.get());
         log.ifPresent(LogInBucket::awaitStored);
       } finally {
         pod.ifPresent(PeakMemory::close);
@@ -121,6 +136,19 @@ final class HardLife {
       }
     }
     cluster.delete();
+  }
+
+  /** All pods share this machine's cores, so what one uses slows the others. */
+  private static Supplier<List<Double>> cpuFromNow(TestCluster cluster, Optional<LogInBucket> log) {
+    List<WorldPod> pods = new ArrayList<>(cluster.each(TestMember::local));
+    log.map(LogInBucket::pod).ifPresent(pods::add);
+    List<WorldProcess> all = pods.stream().flatMap(pod -> pod.process().stream()).toList();
+    Map<WorldProcess, Duration> before = Maps.toMap(all, WorldProcess::cpuTime);
+    return () ->
+        all.stream()
+            .filter(WorldProcess::isAlive)
+            .map(one -> one.cpuTime().minus(before.get(one)).toMillis() / 1e3)
+            .toList();
   }
 
   private String room() {
@@ -177,13 +205,16 @@ final class HardLife {
     return client.repeat(1000 * seconds, 1000, i -> client.put("key-" + i % 10_000, 1000));
   }
 
-  /** It compacts so that the history takes a quarter of the quota. */
+  /**
+   * It compacts so that the history takes a quarter of the quota, which is about a second. A
+   * shorter run would keep even less, and a compaction would overtake the log.
+   */
   private static int overwrite(PacedClient client) {
     int steps = 10 * VALUES_IN_QUOTA;
     int kept = VALUES_IN_QUOTA / 8;
     return client.repeat(
         steps,
-        (double) steps / SECONDS,
+        (double) steps / Math.max(SECONDS, USUAL_SECONDS),
         i -> {
           long revision = client.put("key-" + i % 10, QUOTA / VALUES_IN_QUOTA);
           if (i % kept == kept - 1) {

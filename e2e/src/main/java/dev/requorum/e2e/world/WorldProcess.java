@@ -66,6 +66,11 @@ public final class WorldProcess {
     return process.onExit().orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS).join().exitValue();
   }
 
+  /** Zero after its end. */
+  public Duration cpuTime() {
+    return process.info().totalCpuDuration().orElse(Duration.ZERO);
+  }
+
   long anonymousBytes() {
     try {
       String status = Files.readString(Path.of("/proc/" + pid() + "/status"));
