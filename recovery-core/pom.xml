@@ -84,7 +84,7 @@
                   <goal>report</goal>
                   <goal>check</goal>
                 </goals>
-                <phase>verify</phase>
+                <phase>test</phase>
                 <configuration>
                   <rules>
                     <rule>

@@ -44,7 +44,7 @@ final class OwnClasses {
         OPTIONS,
         """
         -Xmx160m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -XX:MetaspaceSize=128m
-        -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0
+        -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 -XX:-BytecodeVerificationRemote
         -Dio.grpc.netty.shaded.io.netty.allocator.maxOrder=3
         -cp "%s:%s"
         """
