@@ -3,7 +3,6 @@ package dev.requorum.e2e.scenario.access;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.core.access.SecretRotation;
-import dev.requorum.e2e.application.Application;
 import dev.requorum.e2e.application.UserClient;
 import dev.requorum.e2e.fixture.BackupOnDemand;
 import dev.requorum.e2e.fixture.LogInBucket;
@@ -46,8 +45,8 @@ class RotationTest extends Scenario {
   void rotates(String tls) {
     BackupBucket bucket = new BackupBucket(site.world(), namespace, false);
     afterTest(bucket::close);
-    startUnused(
-        tls, AUTH, Application.compacting("--bcrypt-cost=4")); // It has a client of its own.
+    // It has a client of its own, and keeps as much history as a log needs.
+    startUnused(tls, AUTH, "etcdOptions: [--bcrypt-cost=4], compaction: {keep: 10m}");
     TestUser user = new TestUser(cluster, "shop").apply().awaitReady();
     TestUser writer = new TestUser(cluster, "writer").apply().awaitReady();
 
