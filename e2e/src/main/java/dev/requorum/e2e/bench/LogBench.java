@@ -1,13 +1,11 @@
 package dev.requorum.e2e.bench;
 
-import com.google.common.base.Splitter;
 import com.google.common.collect.Lists;
 import com.google.common.util.concurrent.Uninterruptibles;
 import dev.requorum.e2e.application.BusyClient;
 import dev.requorum.e2e.fixture.LocalSite;
 import dev.requorum.e2e.fixture.LogInBucket;
 import dev.requorum.e2e.fixture.Program;
-import dev.requorum.e2e.fixture.Site;
 import dev.requorum.e2e.fixture.TestCluster;
 import dev.requorum.e2e.world.BackupBucket;
 import dev.requorum.e2e.world.World;
@@ -53,18 +51,7 @@ public final class LogBench {
     List<String> all = Lists.newArrayList("replay", "losses", "twice");
     Stream.of(HardLife.Use.values()).map(HardLife.Use::part).forEach(all::add);
     List<String> parts =
-        Site.setting("LOG_PARTS")
-            .map(Splitter.on(',')::splitToList)
-            .orElse(WHOLE ? all : List.of("replay", HardLife.Use.DELETE.part()));
-    if (!all.containsAll(parts)) {
-      System.err.printf(
-          "LOG_PARTS must be some of %s, not '%s'%n",
-          String.join(",", all), String.join(",", parts));
-      System.exit(2);
-    }
-    all.stream()
-        .filter(one -> !parts.contains(one))
-        .forEach(one -> System.out.println("left out: LOG_PARTS=" + one));
+        Parts.chosen("LOG_PARTS", all, WHOLE ? all : List.of("replay", HardLife.Use.DELETE.part()));
     Program.run(() -> new LogBench(new Bench(LocalSite.in(World.start()))).run(parts));
   }
 
