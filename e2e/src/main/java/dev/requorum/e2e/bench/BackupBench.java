@@ -1,12 +1,10 @@
 package dev.requorum.e2e.bench;
 
 import dev.requorum.e2e.clients.Member;
-import dev.requorum.e2e.fixture.LocalSite;
 import dev.requorum.e2e.fixture.Program;
 import dev.requorum.e2e.fixture.TestCluster;
 import dev.requorum.e2e.fixture.TestMember;
 import dev.requorum.e2e.world.BackupBucket;
-import dev.requorum.e2e.world.World;
 import dev.requorum.ports.task.Compression;
 import java.time.Duration;
 import java.time.Instant;
@@ -45,7 +43,7 @@ public final class BackupBench {
   public static void main(String[] args) {
     List<String> all = List.of("lost", "digits", "sizes", "text");
     List<String> parts = Parts.chosen("BACKUP_PARTS", all, all);
-    Program.run(() -> new BackupBench(new Bench(LocalSite.in(World.start()))).run(parts));
+    Program.run(() -> new BackupBench(Bench.forPods()).run(parts));
   }
 
   private void run(List<String> parts) {

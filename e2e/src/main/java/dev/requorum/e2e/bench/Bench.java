@@ -37,6 +37,17 @@ public final class Bench {
     operator = site.operator(namespace);
   }
 
+  /** In a new local world, whose pods start with a class data archive, as those of the image do. */
+  static Bench forPods() {
+    World world = World.start();
+    Bench bench = new Bench(LocalSite.in(world));
+    TestCluster rehearsal = bench.cluster("rehearsal");
+    rehearsal.start(SPEC, "size: 1");
+    rehearsal.delete();
+    world.archiveClasses();
+    return bench;
+  }
+
   public static void main(String[] args) {
     int runs = Program.count("RUNS", 5);
     Program.run(() -> new Bench(LocalSite.in(World.start())).compare(runs));

@@ -3,12 +3,10 @@ package dev.requorum.e2e.bench;
 import com.google.common.collect.Lists;
 import com.google.common.util.concurrent.Uninterruptibles;
 import dev.requorum.e2e.application.BusyClient;
-import dev.requorum.e2e.fixture.LocalSite;
 import dev.requorum.e2e.fixture.LogInBucket;
 import dev.requorum.e2e.fixture.Program;
 import dev.requorum.e2e.fixture.TestCluster;
 import dev.requorum.e2e.world.BackupBucket;
-import dev.requorum.e2e.world.World;
 import dev.requorum.e2e.world.WorldPod;
 import dev.requorum.fabric8.task.TaskResult;
 import java.time.Duration;
@@ -52,7 +50,7 @@ public final class LogBench {
     Stream.of(HardLife.Use.values()).map(HardLife.Use::part).forEach(all::add);
     List<String> parts =
         Parts.chosen("LOG_PARTS", all, WHOLE ? all : List.of("replay", HardLife.Use.DELETE.part()));
-    Program.run(() -> new LogBench(new Bench(LocalSite.in(World.start()))).run(parts));
+    Program.run(() -> new LogBench(Bench.forPods()).run(parts));
   }
 
   private void run(List<String> parts) {

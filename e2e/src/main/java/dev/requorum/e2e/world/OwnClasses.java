@@ -4,6 +4,7 @@ import com.google.common.collect.Lists;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,6 +26,7 @@ final class OwnClasses {
   static final Path OPTIONS = DIRECTORY.resolve("jvm.options");
 
   private final AtomicInteger starts = new AtomicInteger();
+  private final AtomicBoolean archived = new AtomicBoolean();
   private final String jars;
 
   OwnClasses() {
@@ -68,7 +70,10 @@ final class OwnClasses {
     return arguments;
   }
 
-  private void archive() {
+  void archive() {
+    if (archived.getAndSet(true)) {
+      return;
+    }
     // The last line of the list may be incomplete.
     Command.shell(
         """

@@ -177,4 +177,9 @@ public final class World {
   public WorldProcess startMain(String name, String mainClass, Map<String, String> environment) {
     return startJava(name, classes.nextStart(mainClass), environment);
   }
+
+  /** Gives later JVMs the classes that the first operator has loaded so far, as an archive. */
+  public void archiveClasses() {
+    classes.archive();
+  }
 }
