@@ -6,8 +6,8 @@ import static dev.requorum.core.internal.NextStep.hold;
 
 import dev.requorum.core.Action;
 import dev.requorum.core.internal.NextStep;
+import dev.requorum.core.internal.RemovedMembers;
 import dev.requorum.core.internal.account.Words;
-import dev.requorum.core.internal.incident.RemovedMembers;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.etcd.EtcdView;
 import dev.requorum.ports.etcd.Member;

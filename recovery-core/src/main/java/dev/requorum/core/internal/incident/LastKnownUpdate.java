@@ -2,6 +2,7 @@ package dev.requorum.core.internal.incident;
 
 import dev.requorum.core.Observation;
 import dev.requorum.core.internal.MemberVolume;
+import dev.requorum.core.internal.RemovedMembers;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.ports.etcd.ClusterId;
 import dev.requorum.ports.etcd.Member;

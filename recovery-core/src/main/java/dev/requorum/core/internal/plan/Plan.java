@@ -4,8 +4,8 @@ import static dev.requorum.core.internal.NextStep.first;
 
 import dev.requorum.core.Messages;
 import dev.requorum.core.internal.NextStep;
+import dev.requorum.core.internal.RemovedMembers;
 import dev.requorum.core.internal.account.Words;
-import dev.requorum.core.internal.incident.RemovedMembers;
 import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.internal.plan.StrategyChoice.Learners;
 import dev.requorum.core.quorum.Voter;

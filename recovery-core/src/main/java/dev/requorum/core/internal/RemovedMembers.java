@@ -1,4 +1,4 @@
-package dev.requorum.core.internal.incident;
+package dev.requorum.core.internal;
 
 import dev.requorum.core.Observation;
 import dev.requorum.ports.kubernetes.NodeView;
@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 public record RemovedMembers(Observation seen, LastKnown known) {
 
   /** Adds the members that {@code before} had, and that are no longer known. */
-  LastKnown since(LastKnown before) {
+  public LastKnown since(LastKnown before) {
     Stream<RemovedMember> added =
         before.members().stream()
             .filter(member -> known.member(member.id()).isEmpty())
