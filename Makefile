@@ -19,6 +19,7 @@ DEMO := dev.requorum.e2e.demo.Demo
 BENCH := dev.requorum.e2e.bench.Bench
 BACKUP_BENCH := dev.requorum.e2e.bench.BackupBench
 LOG_BENCH := dev.requorum.e2e.bench.LogBench
+KEYS_BENCH := dev.requorum.e2e.bench.KeysBench
 CLUSTER_BENCH := dev.requorum.e2e.bench.ClusterBench
 REBUILD_BENCH := dev.requorum.e2e.bench.RebuildBench
 BESIDE_RELEASE ?= 20269f0
@@ -35,7 +36,7 @@ on_a_cluster = scripts/on-cluster $(PLAIN_JAVA) $(RUN)
 rebuilds = scripts/bench rebuild scripts/on-cluster scripts/beside-release $(BESIDE_RELEASE) $(PLAIN_JAVA) $(RUN) $(REBUILD_BENCH)
 fleet = REQUORUM_BIN="$$(cat $(BIN_FILE))" scripts/bench fleet scripts/fleet $(FLEET) $(FLEET_NODES) $(FLEET_SECONDS)
 
-.PHONY: help demo picture check test bench bench-rebuild bench-fleet bench-log binaries package ready image format lint clean tools world-tools cluster cluster-down cluster-tools e2e
+.PHONY: help demo picture check test bench bench-rebuild bench-fleet bench-log bench-keys binaries package ready image format lint clean tools world-tools cluster cluster-down cluster-tools e2e
 .PHONY: bench-backup release install-library assurance scenarios ipv6 recipes sim sim-faults sim-mutants disks histories chaos crashpoints upgrades smallest mutation coverage api
 
 help:
@@ -59,6 +60,7 @@ help:
 	@echo 'make bench-backup   measures only backups and large clusters. BACKUP_PARTS=lost,digits,sizes,text chooses'
 	@echo 'make bench-fleet    measures only the 1,000 clusters: calm, and with hourly backups, for FLEET_SECONDS=60 each'
 	@echo 'make bench-log      measures only the continuous log: its cost under hard use, its losses, and a replay. LOG_PARTS=delete,outage chooses'
+	@echo 'make bench-keys     measures only how the keys of a prefix come back, and their history. KEYS_MIB=1024 is the size of the cluster'
 	@echo 'make binaries       downloads or builds etcd and Kubernetes into ~/.cache/requorum'
 	@echo 'make clean          removes what the build made, except for ~/.cache/requorum'
 	@echo
@@ -124,6 +126,7 @@ bench: ready
 	@scripts/bench recovery env $(in_the_world) $(BENCH)
 	@scripts/bench backup env $(in_the_world) $(BACKUP_BENCH)
 	@scripts/bench log env $(in_the_world) $(LOG_BENCH)
+	@scripts/bench keys env $(in_the_world) $(KEYS_BENCH)
 	@[ $(FLEET) = 0 ] || $(fleet)
 	@scripts/bench
 endif
@@ -142,6 +145,10 @@ bench-fleet: ready
 
 bench-log: ready
 	@scripts/bench log env $(in_the_world) $(LOG_BENCH)
+	@scripts/bench
+
+bench-keys: ready
+	@scripts/bench keys env $(in_the_world) $(KEYS_BENCH)
 	@scripts/bench
 
 picture:

@@ -5055,6 +5055,241 @@ metadata:
   labels:
     app.kubernetes.io/component: definition
     app.kubernetes.io/name: requorum
+  name: etcdkeyrestores.operator.etcd.io
+spec:
+  group: operator.etcd.io
+  names:
+    kind: EtcdKeyRestore
+    plural: etcdkeyrestores
+    singular: etcdkeyrestore
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .spec.clusterRef
+      name: Cluster
+      priority: 0
+      type: string
+    - jsonPath: .status.phase
+      name: Phase
+      priority: 0
+      type: string
+    - jsonPath: .status.progress.written
+      name: Written
+      priority: 0
+      type: integer
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      priority: 0
+      type: date
+    - jsonPath: .status.message
+      name: Message
+      priority: 0
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        properties:
+          spec:
+            properties:
+              at:
+                description: The time whose keys come back, such as 2026-12-23T09:14:07Z.
+                maxLength: 64
+                type: string
+                x-kubernetes-validations:
+                - message: 'spec.at must be a time with a zone, such as 2026-12-23T09:14:07Z
+                    or 2026-12-23T10:14:07+01:00, on a day that exists. CST, CDT,
+                    IST and PST name several zones: use an offset such as -06:00'
+                  rule: self.matches('(?i)^([+-]?[0-9]{4,}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])[T
+                    ]([01][0-9]|2[0-4])(:[0-5][0-9](:([0-5][0-9]|60)([.,][0-9]{0,9})?)?)?
+                    ?(([+-](0[0-9]|1[0-8])(:?[0-5][0-9]){0,2}|ACDT|ACST|ADT|AEDT|AEST|AKDT|AKST|AST|AWST|BST|CAT|CEST|CET|CHST|EAT|EDT|EEST|EET|EST|GMT|HDT|HKT|HST|IDT|JST|KST|MDT|MSK|MST|NDT|NST|NZDT|NZST|PDT|PKT|SAST|SST|UTC|WAT|WEST|WET|WIB|WIT|WITA|Z)|[+-](0[0-9]|1[0-8])(:?[0-5][0-9]){0,2}
+                    ([A-Z]{3,5}|[+-](0[0-9]|1[0-8])(:?[0-5][0-9]){0,2}))|((MON|TUE|WED|THU|FRI|SAT|SUN),?
+                    +)?((JAN|FEB|MAR|APR|MAY|JUN|JUL|AUG|SEP|OCT|NOV|DEC) +(0?[1-9]|[12][0-9]|3[01])|(0?[1-9]|[12][0-9]|3[01])
+                    (JAN|FEB|MAR|APR|MAY|JUN|JUL|AUG|SEP|OCT|NOV|DEC)) +([0-9]{4}
+                    +(([01]?[0-9]|2[0-3]):[0-5][0-9](:([0-5][0-9]|60)([.,][0-9]{0,9})?)?|(0?[1-9]|1[0-2]):[0-5][0-9](:([0-5][0-9]|60)([.,][0-9]{0,9})?)?
+                    [AP]M) ([+-](0[0-9]|1[0-8])(:?[0-5][0-9]){0,2}|ACDT|ACST|ADT|AEDT|AEST|AKDT|AKST|AST|AWST|BST|CAT|CEST|CET|CHST|EAT|EDT|EEST|EET|EST|GMT|HDT|HKT|HST|IDT|JST|KST|MDT|MSK|MST|NDT|NST|NZDT|NZST|PDT|PKT|SAST|SST|UTC|WAT|WEST|WET|WIB|WIT|WITA|Z)|(([01]?[0-9]|2[0-3]):[0-5][0-9](:([0-5][0-9]|60)([.,][0-9]{0,9})?)?|(0?[1-9]|1[0-2]):[0-5][0-9](:([0-5][0-9]|60)([.,][0-9]{0,9})?)?
+                    [AP]M) ([+-](0[0-9]|1[0-8])(:?[0-5][0-9]){0,2}|ACDT|ACST|ADT|AEDT|AEST|AKDT|AKST|AST|AWST|BST|CAT|CEST|CET|CHST|EAT|EDT|EEST|EET|EST|GMT|HDT|HKT|HST|IDT|JST|KST|MDT|MSK|MST|NDT|NST|NZDT|NZST|PDT|PKT|SAST|SST|UTC|WAT|WEST|WET|WIB|WIT|WITA|Z)
+                    [0-9]{4}))$')
+              clusterRef:
+                description: The name of an EtcdCluster in the same namespace.
+                maxLength: 50
+                pattern: ^[a-z]([-a-z0-9]*[a-z0-9])?$
+                type: string
+              into:
+                description: The keys are written with this in the place of prefix,
+                  and mode applies to the keys there.
+                maxLength: 1024
+                type: string
+              mode:
+                default: Missing
+                description: Missing creates the keys that are missing. Changed also
+                  resets those with another value. Exact also deletes those that did
+                  not exist.
+                maxLength: 64
+                type: string
+                x-kubernetes-validations:
+                - message: spec.mode must be Missing, Changed or Exact
+                  rule: self in ['Missing', 'Changed', 'Exact']
+              prefix:
+                description: The keys that begin with this come back, such as /shop/orders/.
+                maxLength: 1024
+                type: string
+                x-kubernetes-validations:
+                - message: 'spec.prefix must not be empty: name one such as /shop/.
+                    An EtcdRestore takes all keys back'
+                  rule: self != ''
+              revision:
+                description: The revision whose keys come back.
+                type: integer
+                x-kubernetes-validations:
+                - message: spec.revision must be 1 or more, such as 4711
+                  rule: self >= 1
+            required:
+            - clusterRef
+            - prefix
+            type: object
+            x-kubernetes-validations:
+            - message: spec must have exactly one of at and revision
+              rule: has(self.at) != has(self.revision)
+            - message: 'spec.into must not overlap spec.prefix: for /shop/, take one
+                such as /restored/shop/'
+              rule: '!has(self.into) || !(self.into.startsWith(self.prefix) || self.prefix.startsWith(self.into))'
+            - message: 'spec is immutable: create another EtcdKeyRestore'
+              rule: self == oldSelf
+          status:
+            default:
+              observedGeneration: 0
+            properties:
+              conditions:
+                description: Ready, and Stalled if it has failed.
+                items:
+                  properties:
+                    lastTransitionTime:
+                      type: string
+                    message:
+                      type: string
+                    observedGeneration:
+                      type: integer
+                    reason:
+                      type: string
+                    status:
+                      type: string
+                    type:
+                      type: string
+                  type: object
+                type: array
+              lostPods:
+                description: How many pods have ended early since the last write.
+                type: integer
+              message:
+                description: The plan, what it waits for or does, or its result.
+                type: string
+              observedGeneration:
+                description: The generation of the manifest that the operator observed
+                  last.
+                type: integer
+              phase:
+                description: Pending, Checking, AwaitingApproval, Running, Succeeded
+                  or Failed. The last two are final.
+                type: string
+              plan:
+                description: What a human approves.
+                properties:
+                  bytes:
+                    description: The size of the keys and values that are written.
+                    type: integer
+                  clusterId:
+                    description: The id of the cluster that the keys were compared
+                      with.
+                    type: string
+                  comparedAt:
+                    description: Its revision then. A key that changes later is not
+                      written.
+                    type: integer
+                  file:
+                    description: The backup onto which the log is replayed.
+                    type: string
+                  hash:
+                    description: To approve the plan, annotate the EtcdCluster with
+                      operator.etcd.io/approve-key-restore and this value.
+                    type: string
+                  keys:
+                    description: Numbers of keys.
+                    properties:
+                      create:
+                        description: Those that come back.
+                        type: integer
+                      delete:
+                        description: Those that are deleted.
+                        type: integer
+                      kept:
+                        description: Those that were written since, and that spec.mode
+                          leaves.
+                        type: integer
+                      leased:
+                        description: Those that had or have a lease. They are left
+                          out.
+                        type: integer
+                      reset:
+                        description: Those that get their former value.
+                        type: integer
+                      same:
+                        description: Those that have their former value.
+                        type: integer
+                      stored:
+                        description: Those that the prefix had.
+                        type: integer
+                      tooLarge:
+                        description: Those that fit into no transaction. They are
+                          left out.
+                        type: integer
+                    type: object
+                  revision:
+                    description: The revision whose keys come back.
+                    type: integer
+                  time:
+                    description: When the log got that revision, or when the backup
+                      was taken.
+                    type: string
+                  whyNoLater:
+                    description: Why the data may end before spec.at.
+                    type: string
+                type: object
+              progress:
+                description: What has become of the writes. It is there once the plan
+                  is approved.
+                properties:
+                  changedMeanwhile:
+                    description: How many were left out, because an application changed
+                      them after the plan.
+                    type: integer
+                  revisionBefore:
+                    description: The revision before the first write. Restore it to
+                      undo this restore.
+                    type: integer
+                  written:
+                    description: How many keys were created, reset or deleted as planned.
+                    type: integer
+                type: object
+              timeline:
+                description: The timeline of the cluster for which the plan was approved.
+                type: string
+            type: object
+        type: object
+        x-kubernetes-validations:
+        - message: 'spec is required, such as {clusterRef: demo, prefix: /shop/, revision:
+            4711}'
+          rule: has(self.spec)
+    served: true
+    storage: true
+    subresources:
+      status: {}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  labels:
+    app.kubernetes.io/component: definition
+    app.kubernetes.io/name: requorum
   name: etcdrestores.operator.etcd.io
 spec:
   group: operator.etcd.io
@@ -5467,6 +5702,7 @@ rules:
   resources:
   - etcdbackups
   - etcdrestores
+  - etcdkeyrestores
   verbs:
   - get
   - list
@@ -5476,6 +5712,7 @@ rules:
   resources:
   - etcdbackups/status
   - etcdrestores/status
+  - etcdkeyrestores/status
   verbs:
   - patch
 - apiGroups:
@@ -5483,8 +5720,11 @@ rules:
   resources:
   - etcdusers
   verbs:
+  - get
   - list
   - watch
+  - create
+  - delete
 - apiGroups:
   - operator.etcd.io
   resources:
@@ -5637,6 +5877,7 @@ rules:
   - etcdclusters
   - etcdbackups
   - etcdrestores
+  - etcdkeyrestores
   - etcdusers
   verbs:
   - get
@@ -5705,6 +5946,7 @@ rules:
   - etcdclusters
   - etcdbackups
   - etcdrestores
+  - etcdkeyrestores
   - etcdusers
   verbs:
   - get

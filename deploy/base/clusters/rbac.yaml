@@ -19,15 +19,15 @@ rules:
     verbs: ["update"]
   # to make backups and restores when they are asked for, and to say what became of them
   - apiGroups: ["operator.etcd.io"]
-    resources: ["etcdbackups", "etcdrestores"]
+    resources: ["etcdbackups", "etcdrestores", "etcdkeyrestores"]
     verbs: ["get", "list", "watch"]
   - apiGroups: ["operator.etcd.io"]
-    resources: ["etcdbackups/status", "etcdrestores/status"]
+    resources: ["etcdbackups/status", "etcdrestores/status", "etcdkeyrestores/status"]
     verbs: ["patch"]
-  # to keep the users of applications, and to own their Secrets
+  # to keep the users of applications, to own their Secrets, and to give the pod that restores keys a user
   - apiGroups: ["operator.etcd.io"]
     resources: ["etcdusers"]
-    verbs: ["list", "watch"]
+    verbs: ["get", "list", "watch", "create", "delete"]
   - apiGroups: ["operator.etcd.io"]
     resources: ["etcdusers/status"]
     verbs: ["patch"]

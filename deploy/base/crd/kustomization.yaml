@@ -5,6 +5,7 @@ resources:
   - crd.yaml
   - etcdbackups.yaml
   - etcdrestores.yaml
+  - etcdkeyrestores.yaml
   - etcdusers.yaml
 labels:
   - pairs:

@@ -116,6 +116,7 @@ public final class EtcdChannels implements AutoCloseable {
     Login login =
         new Login(
             () -> endpoint.cluster().map(tokens::all).orElse(List.of()),
+            tokens.user(),
             () -> endpoint.cluster().flatMap(tokens::rootPassword),
             accepted.getUnchecked(url));
     var channel =

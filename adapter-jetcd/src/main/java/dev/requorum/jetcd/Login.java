@@ -17,10 +17,13 @@ import java.util.stream.Stream;
  * Whether calls to one member have a token. While members restart with other options, some know the
  * operator by its token and others by its certificate, and those refuse any token. Others still
  * have a former key. A call that is refused for that has no effect, so it is repeated in the other
- * ways. If all fail, root's password is the last resort.
+ * ways. If all fail, the user's password is the last resort.
  */
 record Login(
-    Supplier<List<String>> tokens, Supplier<Optional<Password>> password, Accepted accepted) {
+    Supplier<List<String>> tokens,
+    String user,
+    Supplier<Optional<Password>> password,
+    Accepted accepted) {
 
   /**
    * How the last call was accepted. It outlives the connection.
@@ -86,9 +89,9 @@ record Login(
         .get()
         .filter(any -> EtcdErrors.isDenial(refusal))
         .map(
-            root ->
+            known ->
                 logIn
-                    .apply(root)
+                    .apply(known)
                     .exceptionallyCompose(
                         failure ->
                             CompletableFuture.failedFuture(

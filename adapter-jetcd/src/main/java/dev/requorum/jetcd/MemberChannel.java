@@ -4,7 +4,6 @@ import com.google.common.util.concurrent.Futures;
 import com.google.common.util.concurrent.ListenableFuture;
 import com.google.protobuf.UnknownFieldSet;
 import dev.requorum.ports.Fact;
-import dev.requorum.ports.access.Accounts;
 import dev.requorum.ports.access.Password;
 import dev.requorum.ports.etcd.ClusterId;
 import dev.requorum.ports.etcd.Member;
@@ -63,6 +62,7 @@ final class MemberChannel implements AutoCloseable {
   private final boolean reused;
   private final Login login;
   private final Set<ClientCall<?, ?>> underWay = ConcurrentHashMap.newKeySet();
+  private volatile CallOptions options = CallOptions.DEFAULT;
   private volatile boolean failed;
   private volatile boolean closed;
   private volatile Optional<String> tlsFailure = Optional.empty();
@@ -119,7 +119,7 @@ final class MemberChannel implements AutoCloseable {
     return call(method, request, limit, headers);
   }
 
-  private <T> CompletableFuture<Fact<T>> fact(CompletableFuture<T> reply, TimeLimit limit) {
+  <T> CompletableFuture<Fact<T>> fact(CompletableFuture<T> reply, TimeLimit limit) {
     return reply.thenApply(Fact::known).exceptionally(error -> Fact.unknown(why(error, limit)));
   }
 
@@ -146,12 +146,14 @@ final class MemberChannel implements AutoCloseable {
 
   private CompletableFuture<String> logIn(Password password, TimeLimit limit) {
     var request =
-        AuthenticateRequest.newBuilder()
-            .setName(Accounts.ROOT)
-            .setPassword(password.text())
-            .build();
+        AuthenticateRequest.newBuilder().setName(login.user()).setPassword(password.text()).build();
     return send(AuthGrpc.getAuthenticateMethod(), request, limit, new Metadata())
         .thenApply(AuthenticateResponse::getToken);
+  }
+
+  /** Without this, gRPC refuses an answer of more than 4 MiB. */
+  void acceptAnswersOf(int bytes) {
+    options = CallOptions.DEFAULT.withMaxInboundMessageSize(bytes);
   }
 
   Login login() {
@@ -174,7 +176,7 @@ final class MemberChannel implements AutoCloseable {
     }
     ClientCall<Q, R> call =
         MetadataUtils.newAttachHeadersInterceptor(headers)
-            .interceptCall(method, CallOptions.DEFAULT.withDeadline(limit.deadline()), channel);
+            .interceptCall(method, options.withDeadline(limit.deadline()), channel);
     underWay.add(call);
     ListenableFuture<R> ended = ClientCalls.futureUnaryCall(call, request);
     CompletableFuture<R> reply = new CompletableFuture<>();

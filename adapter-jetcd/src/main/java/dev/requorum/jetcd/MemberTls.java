@@ -68,8 +68,10 @@ record MemberTls(String host, Contexts contexts) {
               .sslProvider(SslProvider.JDK)
               // the default type encrypts the key in memory, which takes a hundred times longer
               .keyStoreType("JKS")
-              .keyManager(stream(identity.certificate()), stream(identity.key()))
               .trustManager(stream(identity.trusted()));
+      if (!identity.certificate().isEmpty()) {
+        builder.keyManager(stream(identity.certificate()), stream(identity.key()));
+      }
       SslContext http = builder.build();
       return new Contexts(GrpcSslContexts.configure(builder, SslProvider.JDK).build(), http);
     } catch (SSLException | IllegalArgumentException e) {

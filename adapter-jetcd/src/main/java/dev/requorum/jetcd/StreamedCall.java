@@ -86,7 +86,7 @@ final class StreamedCall extends InputStream {
     stream = frames.newStream();
   }
 
-  /** The only request of a call. */
+  /** The first request of a call. */
   record Request(MethodDescriptor<?, ?> method, Metadata headers, ByteString message) {}
 
   static StreamedCall start(
@@ -113,7 +113,8 @@ final class StreamedCall extends InputStream {
                           .pipeline()
                           .addLast(one.newGrpcHandler(connection.alloc(), url.getPort())));
               StreamedCall call = new StreamedCall(connection, clock);
-              call.send(headers, request.message().toByteArray());
+              connection.write(new DefaultHttp2HeadersFrame(headers).stream(call.stream));
+              call.send(request.message());
               connection.config().setAutoRead(true);
               return call;
             },
@@ -141,10 +142,13 @@ final class StreamedCall extends InputStream {
     throw failure;
   }
 
-  private void send(Http2Headers headers, byte[] message) {
+  /** Sends one more request. */
+  void send(ByteString message) {
     ByteBuf framed =
-        Unpooled.buffer().writeBoolean(false).writeInt(message.length).writeBytes(message);
-    connection.write(new DefaultHttp2HeadersFrame(headers).stream(stream));
+        Unpooled.buffer()
+            .writeBoolean(false)
+            .writeInt(message.size())
+            .writeBytes(message.toByteArray());
     connection.writeAndFlush(new DefaultHttp2DataFrame(framed).stream(stream));
   }
 

@@ -3,7 +3,7 @@ package dev.requorum.jetcd;
 /**
  * Who a client is, and whom it trusts. All of it is PEM.
  *
- * @param certificate the client's own
+ * @param certificate the client's own; empty text if it has none
  * @param key of that certificate, as PKCS#8
  * @param trusted the certificates of the CAs that sign those of the members
  */

@@ -1,6 +1,7 @@
 package dev.requorum.jetcd;
 
 import dev.requorum.ports.ClusterRef;
+import dev.requorum.ports.access.Accounts;
 import dev.requorum.ports.access.Password;
 import java.util.List;
 import java.util.Optional;
@@ -51,6 +52,31 @@ public interface Tokens {
       @Override
       public List<String> former(ClusterRef cluster) {
         return all.stream().skip(1).toList();
+      }
+    };
+  }
+
+  /** Who logs in with {@link #rootPassword}. */
+  default String user() {
+    return Accounts.ROOT;
+  }
+
+  /** For a client that has no token, and logs in as this user in the place of root. */
+  static Tokens ofUser(String user, Password password) {
+    return new Tokens() {
+      @Override
+      public Optional<String> find(ClusterRef cluster) {
+        return Optional.empty();
+      }
+
+      @Override
+      public String user() {
+        return user;
+      }
+
+      @Override
+      public Optional<Password> rootPassword(ClusterRef cluster) {
+        return Optional.of(password);
       }
     };
   }

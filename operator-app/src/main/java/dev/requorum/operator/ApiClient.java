@@ -8,6 +8,7 @@ import com.google.common.base.Throwables;
 import dev.requorum.fabric8.objects.ApiServer;
 import dev.requorum.operator.api.EtcdBackup;
 import dev.requorum.operator.api.EtcdCluster;
+import dev.requorum.operator.api.EtcdKeyRestore;
 import dev.requorum.operator.api.EtcdRestore;
 import dev.requorum.operator.config.StartFailure;
 import io.fabric8.kubernetes.api.model.NodeStatus;
@@ -93,6 +94,7 @@ final class ApiClient {
     json.registerKubernetesResource(EtcdCluster.class);
     json.registerKubernetesResource(EtcdBackup.class);
     json.registerKubernetesResource(EtcdRestore.class);
+    json.registerKubernetesResource(EtcdKeyRestore.class);
     return json;
   }
 

@@ -4,6 +4,7 @@ import com.google.common.base.Throwables;
 import dev.requorum.core.engine.Ports;
 import dev.requorum.core.engine.TurnListener;
 import dev.requorum.operator.api.EtcdBackup;
+import dev.requorum.operator.api.EtcdKeyRestore;
 import dev.requorum.operator.api.EtcdRestore;
 import dev.requorum.operator.api.EtcdUser;
 import dev.requorum.operator.config.OperatorConfig;
@@ -69,6 +70,13 @@ public final class RequorumOperator implements AutoCloseable {
     var restores =
         new LateController(
             controllers, EtcdRestore.class, wiring.restores, it -> {}, "it ignores EtcdRestores");
+    var keyRestores =
+        new LateController(
+            controllers,
+            EtcdKeyRestore.class,
+            wiring.keyRestores,
+            it -> {},
+            "it ignores EtcdKeyRestores");
     var users =
         new LateController(
             controllers,
@@ -84,6 +92,7 @@ public final class RequorumOperator implements AutoCloseable {
     stops.put("the rounds", election::stopRounds);
     stops.put("the controller of EtcdBackups", backups::stop);
     stops.put("the controller of EtcdRestores", restores::stop);
+    stops.put("the controller of EtcdKeyRestores", keyRestores::stop);
     stops.put("the controller of EtcdUsers", users::stop);
     stops.put("the controller", operator::stop);
     stops.put("the etcd channels", wiring::close);
@@ -96,6 +105,7 @@ public final class RequorumOperator implements AutoCloseable {
       operator.start();
       backups.start(() -> {});
       restores.start(() -> {});
+      keyRestores.start(() -> {});
       users.start(wiring.access::usersAreKnown);
       election.start();
     } catch (OperatorException e) {

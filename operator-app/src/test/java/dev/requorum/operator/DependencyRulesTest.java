@@ -42,7 +42,7 @@ class DependencyRulesTest {
     "core, core|ports",
     "jetcd, jetcd|ports",
     "fabric8, fabric8|ports",
-    "programs, programs|core.(access|backup|bootstrap|quorum|volumes)|jetcd|ports"
+    "programs, programs|core.(access|backup|bootstrap|keys|quorum|volumes)|jetcd|ports"
   })
   @DisplayName("Adapters see neither the core nor each other, and no module sees the operator")
   void modules(String module, String known) {
@@ -51,9 +51,9 @@ class DependencyRulesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "core, access clients restore backup database trust upkeep engine recovery rebuild plan incident growth disk bootstrap quorum volumes release account",
+    "core, access clients restore keys backup database trust upkeep engine recovery rebuild plan incident growth disk bootstrap quorum volumes release account",
     "operator, round lease telemetry config access backup volumes database certificates objects status spec api",
-    "programs, save fetch topup ship log compare packing bucket volumes disk bolt pod"
+    "programs, keys save fetch topup ship log compare packing bucket volumes disk bolt pod"
   })
   @DisplayName("Each package knows only those after it")
   void downwards(String module, String packages) {
@@ -67,7 +67,7 @@ class DependencyRulesTest {
   @ParameterizedTest(name = "{0}: {1}")
   @CsvSource({
     "lease, LeaderElection",
-    "backup, ClusterBackups|ClusterRestores|BootstrapFetch|ListingPodCommand",
+    "backup, ClusterBackups|ClusterRestores|ClusterKeyRestores|BootstrapFetch|ListingPodCommand",
     "volumes, VolumeUpkeep",
     "access, ClusterAccess|AuthSecrets",
     "database, Databases|DiskHealth|UpkeepAsked",

@@ -75,7 +75,7 @@ class StartFailuresTest {
 
   @Test
   @DisplayName(
-      "warns once if it may not list nodes, EtcdBackups or EtcdRestores, and serves EtcdBackups later")
+      "warns once if it may not list nodes, EtcdBackups or restores, and serves EtcdBackups later")
   void fewerRights() {
     log.list = new CopyOnWriteArrayList<>();
     log.start();
@@ -87,13 +87,14 @@ class StartFailuresTest {
     new TestCluster(world, namespace, "none").askForBackup("now");
 
     operator.start(world.as("upgraded"));
-    eventually(() -> assertThat(warnings()).hasSize(3));
+    eventually(() -> assertThat(warnings()).hasSize(4));
     grant(CLUSTERS);
 
     eventually(
         () -> assertThat(world.get(EtcdBackup.class, namespace, "now").getStatus()).isNotNull());
-    assertThat(warnings()).hasSize(3);
+    assertThat(warnings()).hasSize(4);
     assertThat(warnings()).anyMatch(line -> line.contains("it ignores EtcdRestores"));
+    assertThat(warnings()).anyMatch(line -> line.contains("it ignores EtcdKeyRestores"));
     assertThat(warnings().get(0)).contains("nodes is forbidden", "deploy/base/nodes");
     assertThat(String.join("\n", warnings()))
         .contains(

@@ -1,10 +1,12 @@
 package dev.requorum.programs;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import dev.requorum.ports.task.TaskCommands;
 import dev.requorum.programs.disk.DiskCommands;
 import dev.requorum.programs.pod.PodFiles;
 import dev.requorum.programs.volumes.VolumeCommands;
 import java.io.PrintStream;
+import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
 
@@ -34,8 +36,14 @@ public record PodPrograms(PrintStream out, PrintStream err) {
           TaskCommands.FETCH_BACKUP,
           TaskCommands.TOP_UP,
           TaskCommands.SHIP_LOG,
+          TaskCommands.RESTORE_KEYS,
+          TaskCommands.KEY_HISTORY,
           TaskCommands.LIST_BACKUPS ->
           OptionalInt.of(new BackupCommands(PodFiles.POD, out, err).run(words));
+      case TaskCommands.STAND_BY -> {
+        Uninterruptibles.sleepUninterruptibly(Duration.ofHours(1));
+        yield OptionalInt.of(0);
+      }
       default -> OptionalInt.empty();
     };
   }

@@ -1,6 +1,7 @@
 package dev.requorum.fabric8.backup;
 
 import dev.requorum.fabric8.task.TaskPod;
+import dev.requorum.ports.backup.BackupRecord;
 import dev.requorum.ports.task.Compression;
 import dev.requorum.ports.task.Destination.MountedSecret;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
@@ -26,6 +27,11 @@ public record BackupFiles(Compression compression, Optional<String> keySecret, b
    */
   List<String> keySecretsWith(Stream<String> former) {
     return Stream.concat(keySecret.stream(), former).toList();
+  }
+
+  /** The same for all backups on record. */
+  List<String> keySecretsOf(BackupRecord record) {
+    return keySecretsWith(record.backups().stream().flatMap(one -> one.keySecret().stream()));
   }
 
   /** Where a container finds these Secrets. */

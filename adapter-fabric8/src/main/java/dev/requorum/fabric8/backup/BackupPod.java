@@ -59,7 +59,7 @@ record BackupPod(ClusterRef cluster, String image, BackupPodSettings settings, B
    * The second compiler only for the hottest loops, such as that of SHA-256. On the code of the
    * start, it would spend as much time as it saves on a gigabyte.
    */
-  private static final EnvVar HOT_LOOPS =
+  static final EnvVar HOT_LOOPS =
       new EnvVar(
           "_JAVA_OPTIONS",
           FULL_COMPILER.getValue()

@@ -1,5 +1,7 @@
 package dev.requorum.fabric8.backup;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.requorum.fabric8.objects.ApiServer;
 import dev.requorum.fabric8.objects.Owners;
 import dev.requorum.fabric8.task.TaskPod;
@@ -7,11 +9,12 @@ import dev.requorum.ports.task.TaskPaths;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
-import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import java.time.Instant;
+import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * The Secret with which a pod logs in to the members. Certificate and token may read all data, so
@@ -24,24 +27,46 @@ final class ClientSecret {
 
   /** Its name is not that of the pod, which the owner may have given to a Secret. */
   static VolumeMount mount(TaskPod pod, String podName, Instant at) {
-    return pod.secret(VOLUME, podName + "-" + at.getEpochSecond(), TaskPaths.CERTIFICATES);
+    return mount(pod, podName + "-" + at.getEpochSecond());
+  }
+
+  static VolumeMount mount(TaskPod pod, String secret) {
+    return pod.secret(VOLUME, secret, TaskPaths.CERTIFICATES);
   }
 
   /** Does nothing if the pod mounts none, or it exists. */
   static void create(ApiServer api, Pod pod, BackupPodSettings asked) {
-    Optional<Volume> volume =
-        pod.getSpec().getVolumes().stream().filter(one -> one.getName().equals(VOLUME)).findAny();
-    Map<String, String> files = volume.isEmpty() ? Map.of() : asked.clientFiles();
+    create(api, pod, asked::clientFiles);
+  }
+
+  static void create(ApiServer api, Pod pod, Supplier<Map<String, String>> content) {
+    Optional<String> name = nameIn(pod);
+    Map<String, String> files = name.isEmpty() ? Map.of() : content.get();
     if (files.isEmpty()) {
       return;
     }
     Secret secret = new Secret();
     secret.setMetadata(new ObjectMeta());
     secret.getMetadata().setNamespace(pod.getMetadata().getNamespace());
-    secret.getMetadata().setName(volume.get().getSecret().getSecretName());
+    secret.getMetadata().setName(name.get());
     secret.addOwnerReference(pod);
     secret.setType(files.containsKey("tls.crt") ? "kubernetes.io/tls" : "Opaque");
     secret.setStringData(files);
     api.create("create " + Owners.describe(secret), secret);
+  }
+
+  /** Empty if the Secret or this file of it is missing. */
+  static Optional<String> read(ApiServer api, Pod pod, String file) {
+    return nameIn(pod)
+        .flatMap(name -> api.find(Secret.class, pod.getMetadata().getNamespace(), name))
+        .map(secret -> secret.getData().get(file))
+        .map(encoded -> new String(Base64.getDecoder().decode(encoded), UTF_8));
+  }
+
+  private static Optional<String> nameIn(Pod pod) {
+    return pod.getSpec().getVolumes().stream()
+        .filter(one -> one.getName().equals(VOLUME))
+        .findAny()
+        .map(volume -> volume.getSecret().getSecretName());
   }
 }

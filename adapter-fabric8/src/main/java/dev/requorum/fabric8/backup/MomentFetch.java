@@ -34,10 +34,7 @@ record MomentFetch(
   }
 
   private SnapshotFetch fetch(Moment moment, PodSpec pod) {
-    List<String> keys =
-        settings
-            .files()
-            .keySecretsWith(record.backups().stream().flatMap(one -> one.keySecret().stream()));
+    List<String> keys = settings.files().keySecretsOf(record);
     return new SnapshotFetch(image, pod, Optional.empty(), keys, Optional.of(moment));
   }
 

@@ -1,5 +1,6 @@
 package dev.requorum.fabric8.backup;
 
+import dev.requorum.fabric8.TaskPodMetadata;
 import dev.requorum.fabric8.objects.ApiServer;
 import dev.requorum.fabric8.objects.Owners;
 import dev.requorum.fabric8.task.Task;
@@ -13,9 +14,16 @@ import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
-/** The one pod of a cluster that makes its backup, stores its log, or checks a restore. */
-record OwnedPod(ApiServer api, ClusterRef cluster, Task kind) {
+/** A pod that makes a backup, stores the log, checks a restore, or restores keys. */
+record OwnedPod(ApiServer api, ClusterRef cluster, Task kind, String name) {
+
+  /** The only one of its kind in the cluster. */
+  OwnedPod(ApiServer api, ClusterRef cluster, Task kind) {
+    this(api, cluster, kind, kind.podName(cluster.name()));
+  }
+
   /**
    * @param purpose for the message, such as "make a backup"
    * @throws PortFailure if the pod of that name has another owner
@@ -33,21 +41,31 @@ record OwnedPod(ApiServer api, ClusterRef cluster, Task kind) {
    * mounts one.
    */
   Outcome create(Map<String, String> annotations, PodSpec spec, BackupPodSettings settings) {
-    Pod pod = kind.pod(cluster, settings.owner(), annotations, spec).build();
-    settings.metadata().addTo(pod.getMetadata(), pod.getSpec());
+    return create(annotations, spec, settings.owner(), settings.metadata(), settings::clientFiles);
+  }
+
+  Outcome create(
+      Map<String, String> annotations,
+      PodSpec spec,
+      OwnerReference owner,
+      TaskPodMetadata metadata,
+      Supplier<Map<String, String>> secret) {
+    Pod pod =
+        kind.pod(cluster, owner, annotations, spec)
+            .editMetadata()
+            .withName(name)
+            .endMetadata()
+            .build();
+    metadata.addTo(pod.getMetadata(), pod.getSpec());
     try {
       ClientSecret.create(
           api,
           api.call("create " + Owners.describe(pod), api.client().resource(pod)::create),
-          settings);
+          secret);
       return Outcome.done();
     } catch (PortRefusal e) {
       return Outcome.refused(e.getMessage());
     }
-  }
-
-  String name() {
-    return kind.podName(cluster.name());
   }
 
   /** Removes it at once, if it has this uid. */

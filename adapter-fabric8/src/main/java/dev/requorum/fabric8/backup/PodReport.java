@@ -12,6 +12,7 @@ import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.URI;
 import java.time.Duration;
+import java.util.Map;
 
 /**
  * Asks the pod of a log or a backup over HTTP how far it is. Those have no rights in Kubernetes.
@@ -23,10 +24,16 @@ final class PodReport {
 
   /** The pod must have an address. The limit is for the connection, and for each read. */
   static <T> T of(Pod pod, Class<T> type, Duration limit) throws IOException {
+    return of(pod, type, limit, Map.of());
+  }
+
+  static <T> T of(Pod pod, Class<T> type, Duration limit, Map<String, String> headers)
+      throws IOException {
     URI url =
         URI.create(
             "http://" + HostAndPort.fromParts(pod.getStatus().getPodIP(), TaskPaths.LOG_PORT));
     var request = (HttpURLConnection) url.toURL().openConnection(Proxy.NO_PROXY);
+    headers.forEach(request::setRequestProperty);
     request.setInstanceFollowRedirects(false);
     request.setConnectTimeout((int) limit.toMillis());
     request.setReadTimeout((int) limit.toMillis());

@@ -26,7 +26,9 @@ public enum Task {
   BACKUP("backup", Takes.NODE_SELECTOR),
   LOG("log", Takes.NODE_SELECTOR, Takes.PRIORITY),
   RESTORE_CHECK("restore-check"),
-  LISTING("backups", Takes.NODE_SELECTOR);
+  LISTING("backups", Takes.NODE_SELECTOR),
+  KEY_RESTORE("keys", Takes.NODE_SELECTOR),
+  HISTORY("history", Takes.NODE_SELECTOR);
 
   /** No task takes an affinity to other pods, which could keep it from a member's node. */
   private enum Takes {
@@ -60,9 +62,9 @@ public enum Task {
     return switch (this) {
       case RESTORE, BOOTSTRAP ->
           Map.of("app.kubernetes.io/name", "etcd-restore", RestorePod.LABEL, cluster.name());
-      case READING, DATA_CHECK, REMOVAL, BACKUP, LOG, RESTORE_CHECK ->
+      case READING, DATA_CHECK, REMOVAL, BACKUP, LOG, RESTORE_CHECK, KEY_RESTORE ->
           TaskPod.labels(component, cluster.name());
-      case LISTING -> Map.of();
+      case LISTING, HISTORY -> Map.of();
     };
   }
 

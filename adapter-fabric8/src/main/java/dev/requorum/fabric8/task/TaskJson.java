@@ -45,4 +45,9 @@ public final class TaskJson {
     }
     return value;
   }
+
+  /** A value of another type with the same fields. */
+  public static <T> T convert(Object value, Class<T> type) {
+    return MAPPER.convertValue(value, type);
+  }
 }

@@ -85,11 +85,16 @@ public final class PacedClient implements AutoCloseable {
   }
 
   public void importKeys(String prefix, int count) {
+    importKeys(prefix, count, 10);
+  }
+
+  public void importKeys(String prefix, int count, int bytes) {
     for (int first = 0; first < count; first += IN_TRANSACTION) {
       var txn = TxnRequest.newBuilder();
       IntStream.range(first, Math.min(count, first + IN_TRANSACTION))
           .forEach(
-              k -> txn.addSuccess(RequestOp.newBuilder().setRequestPut(request(prefix + k, 10))));
+              k ->
+                  txn.addSuccess(RequestOp.newBuilder().setRequestPut(request(prefix + k, bytes))));
       ask(KVGrpc.getTxnMethod(), txn.build());
     }
   }

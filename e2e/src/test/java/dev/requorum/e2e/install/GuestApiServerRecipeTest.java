@@ -46,7 +46,7 @@ class GuestApiServerRecipeTest extends RecipeScenario {
     startControllers();
 
     createNamespace("new");
-    assertThat(terminal.type(kubectl("get namespaces -o name")).lines())
+    assertThat(terminal.type(guest("get namespaces -o name")).lines())
         .contains("namespace/kept", "namespace/new")
         .doesNotContain("namespace/lost");
     assertReadsOnly("/registry/");
@@ -65,18 +65,13 @@ class GuestApiServerRecipeTest extends RecipeScenario {
 
   private void awaitReady() {
     server.await(
-        "the API server is ready",
-        () -> terminal.attempt(kubectl("get --raw /readyz")).equals("ok"));
+        "the API server is ready", () -> terminal.attempt(guest("get --raw /readyz")).equals("ok"));
   }
 
   private void createNamespace(String name) throws IOException, InterruptedException {
-    terminal.type(kubectl("create namespace " + name));
+    terminal.type(guest("create namespace " + name));
     controllers.await(
         "the controller manager gives " + name + " a ServiceAccount",
-        () -> terminal.attempt(kubectl("get serviceaccounts -n " + name)).contains("default"));
-  }
-
-  private String kubectl(String arguments) {
-    return onHost("kubectl --kubeconfig=guest.kubeconfig --request-timeout=20s " + arguments);
+        () -> terminal.attempt(guest("get serviceaccounts -n " + name)).contains("default"));
   }
 }

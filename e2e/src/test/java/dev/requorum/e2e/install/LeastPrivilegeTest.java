@@ -6,6 +6,7 @@ import com.google.common.collect.Lists;
 import com.google.common.collect.Sets;
 import dev.requorum.e2e.application.UserClient;
 import dev.requorum.e2e.fixture.BackupOnDemand;
+import dev.requorum.e2e.fixture.KeysOnDemand;
 import dev.requorum.e2e.fixture.RestoreOnDemand;
 import dev.requorum.e2e.fixture.ShippedManifest;
 import dev.requorum.e2e.fixture.TestUser;
@@ -14,6 +15,7 @@ import dev.requorum.e2e.stage.CertManager;
 import dev.requorum.e2e.stage.Scenario;
 import dev.requorum.e2e.world.AuditLog;
 import dev.requorum.fabric8.objects.ClaimAnnotations;
+import dev.requorum.operator.api.EtcdUser;
 import io.fabric8.kubernetes.api.model.rbac.ClusterRole;
 import io.fabric8.kubernetes.api.model.rbac.PolicyRule;
 import io.fabric8.kubernetes.api.model.rbac.Role;
@@ -57,6 +59,7 @@ class LeastPrivilegeTest extends Scenario {
     recover();
     loseVolumeWithItsNode();
     changeEverything();
+    askForKeys();
     new TestUser(another("none"), "lost").apply().awaitReason("NoClusterForUser");
     if (CertManager.isBuilt()) {
       haveCertificatesIssued();
@@ -113,6 +116,15 @@ class LeastPrivilegeTest extends Scenario {
     cluster.change("storageSpec: {volumeSizeRequest: 1025Mi}, " + BackupOnDemand.TO_CLAIM);
     new BackupOnDemand(cluster).request("Running");
     new RestoreOnDemand(cluster, "back").ask("revision: 1").await("Checking");
+  }
+
+  private void askForKeys() {
+    cluster.change("auth: {}");
+    var keys = new KeysOnDemand(cluster, "keys").ask("prefix: /a/, revision: 1");
+    var user = client.resources(EtcdUser.class).withName(keys.podName());
+    cluster.await("the request has a user", () -> user.get() != null);
+    cluster.change("backup: null");
+    cluster.await("the user of the failed request is deleted", () -> user.get() == null);
   }
 
   private void haveCertificatesIssued() {

@@ -84,16 +84,7 @@ class ManualOfRunningTest extends ManualScenario {
   @DisplayName("backs it up, and takes it back to that backup")
   void backup(@TempDir Path files) throws Exception {
     try (var s3 = S3Server.start(OwnCluster.HOST, files, new S3Server.Access("id", "key"))) {
-      Path bucket = s3.createBucket("etcd-backups");
-      terminal.type(
-          shown("backups.md", "create secret generic s3")
-              .replace("ID=...", "ID=id")
-              .replace("KEY=...", "KEY=key"));
-      cluster.change(
-          """
-          backup: {destination: {provider: s3, secretRef: {name: s3},
-            s3: {bucket: etcd-backups, endpoint: '%s', forcePathStyle: true}}}"""
-              .formatted(s3.endpoint()));
+      Path bucket = backUpTo(s3);
 
       assertThat(type("backups.md", "requorum backup demo")).contains("Succeeded");
 
@@ -104,7 +95,7 @@ class ManualOfRunningTest extends ManualScenario {
       member(0).etcdctl("del", "hello");
       terminal.type(
           "echo yes | "
-              + shown("go-back.md", "requorum restore demo")
+              + shown("go-back.md", "demo -n etcd --at")
                   .replace("2026-12-23T09:14:07Z", beforeMistake.toString()));
       assertThat(type("get-started.md", "etcdctl get")).contains("world");
       cluster.acknowledgeLoss();

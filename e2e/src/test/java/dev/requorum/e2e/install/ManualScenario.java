@@ -3,6 +3,7 @@ package dev.requorum.e2e.install;
 import dev.requorum.e2e.fixture.TestMember;
 import dev.requorum.e2e.stage.OwnCluster;
 import dev.requorum.e2e.stage.Scenario;
+import dev.requorum.e2e.world.S3Server;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,6 +25,21 @@ abstract class ManualScenario extends Scenario {
   /** Types that block, and returns its output. */
   String type(String page, String words) throws IOException, InterruptedException {
     return terminal.type(shown(page, words));
+  }
+
+  /** Gives the cluster a bucket on a server with the login id and key. Returns its directory. */
+  Path backUpTo(S3Server s3) throws IOException, InterruptedException {
+    Path bucket = s3.createBucket("etcd-backups");
+    terminal.type(
+        shown("backups.md", "create secret generic s3")
+            .replace("ID=...", "ID=id")
+            .replace("KEY=...", "KEY=key"));
+    cluster.change(
+        """
+          backup: {destination: {provider: s3, secretRef: {name: s3},
+            s3: {bucket: etcd-backups, endpoint: '%s', forcePathStyle: true}}}"""
+            .formatted(s3.endpoint()));
+    return bucket;
   }
 
   List<String> pods() {

@@ -87,6 +87,11 @@ abstract class RecipeScenario extends ManualScenario {
         .formatted(launcher, quoted);
   }
 
+  /** The command that runs kubectl for the guest API server. */
+  String guest(String arguments) {
+    return onHost("kubectl --kubeconfig=guest.kubeconfig --request-timeout=20s " + arguments);
+  }
+
   /** Runs it until the test ends. Its output stays in {@code target/recipes}. */
   HostProgram startProgram(String name, String command) throws IOException {
     Path logs = Files.createDirectories(Path.of("target", "recipes", namespace).toAbsolutePath());

@@ -19,7 +19,7 @@ import java.util.Map;
     message = "spec.secret.name is immutable: create another EtcdUser")
 public class EtcdUserSpec implements SparseJson {
 
-  static final String CERTIFICATE = "Certificate";
+  public static final String CERTIFICATE = "Certificate";
 
   private static final String KEYS =
       "['endpoint', 'address', 'username', 'password', 'ca.crt', 'tls.crt', 'tls.key', 'rebuild']";

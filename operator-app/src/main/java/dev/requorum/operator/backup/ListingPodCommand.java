@@ -9,6 +9,8 @@ import dev.requorum.operator.objects.Ownership;
 import dev.requorum.operator.objects.PodDefaults;
 import dev.requorum.operator.spec.TaskPodsAsked;
 import dev.requorum.ports.task.TaskCommands;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import java.io.IOException;
@@ -18,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * {@code listing-pod}: reads an EtcdCluster as JSON, and prints the manifest of the pod that lists
@@ -59,6 +62,19 @@ public final class ListingPodCommand {
   }
 
   static Pod pod(EtcdCluster cluster, String image) {
+    BucketAccess bucket =
+        new BucketAccess(ManifestBackups.of(cluster).orElseThrow().asked().destination());
+    String from = TaskJson.write(bucket.destination());
+    return pod(
+        cluster,
+        Task.LISTING,
+        pod ->
+            bucket.container(
+                pod, image, TaskCommands.LIST_BACKUPS, from, cluster.namespace(), cluster.name()));
+  }
+
+  /** A pod that people create. It follows the manifest, so it needs no member. */
+  static Pod pod(EtcdCluster cluster, Task kind, Function<TaskPod, ContainerBuilder> container) {
     var asked = cluster.getSpec().pods();
     PodSpecBuilder members =
         new PodSpecBuilder()
@@ -69,20 +85,14 @@ public final class ListingPodCommand {
             .withNodeSelector(asked.nodeSelector)
             .withImagePullSecrets(asked.imagePullSecrets);
     members.addNewContainer().withSecurityContext(PodDefaults.containerSecurity()).endContainer();
-    TaskPod pod = Task.LISTING.draft(members.build());
-    BucketAccess bucket =
-        new BucketAccess(ManifestBackups.of(cluster).orElseThrow().asked().destination());
-    String from = TaskJson.write(bucket.destination());
-    var list =
-        bucket.container(
-            pod, image, TaskCommands.LIST_BACKUPS, from, cluster.namespace(), cluster.name());
-    pod.spec().withActiveDeadlineSeconds(LIMIT_SECONDS).withContainers(list.build());
+    TaskPod pod = kind.draft(members.build());
+    Container reader = container.apply(pod).build();
+    pod.spec().withActiveDeadlineSeconds(LIMIT_SECONDS).withContainers(reader);
     Pod listing =
-        Task.LISTING
-            .pod(cluster.ref(), Ownership.dependence(cluster), Map.of(), pod.spec().build())
+        kind.pod(cluster.ref(), Ownership.dependence(cluster), Map.of(), pod.spec().build())
             .editMetadata()
             .withName(null)
-            .withGenerateName(Task.LISTING.podName(cluster.name()) + "-")
+            .withGenerateName(kind.podName(cluster.name()) + "-")
             .endMetadata()
             .build();
     TaskPodsAsked.by(cluster).metadata().addTo(listing.getMetadata(), listing.getSpec());

@@ -1,8 +1,14 @@
 package dev.requorum.operator.backup;
 
+import dev.requorum.core.backup.SegmentName;
+import dev.requorum.fabric8.backup.BackupPodSettings;
+import dev.requorum.fabric8.backup.HistoryContainer;
 import dev.requorum.fabric8.objects.ApiServer;
 import dev.requorum.fabric8.objects.Owners;
+import dev.requorum.fabric8.task.Task;
 import dev.requorum.fabric8.task.TaskJson;
+import dev.requorum.jetcd.TlsIdentities;
+import dev.requorum.jetcd.Tokens;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.objects.Ownership;
 import dev.requorum.operator.objects.ShortHash;
@@ -19,8 +25,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the PodTemplate {@code <name>-backups}, from which {@code deploy/kubectl-requorum} creates
- * the pod that lists backups. It is not in the status, because the right to write a status would
- * then be a right to have any pod created.
+ * the pod that lists backups, and {@code <name>-history} for the pod that reads the log. They are
+ * not in the status, because the right to write a status would then be a right to have any pod
+ * created.
  *
  * <p>RBAC: {@code podtemplates} get, create, patch.
  */
@@ -32,17 +39,36 @@ record ListingTemplate(ApiServer api, String image) {
   private static final String HASH = "operator.etcd.io/template-hash";
   private static final Logger LOG = LoggerFactory.getLogger(ListingTemplate.class);
 
-  /** Writes it if it has changed. A failure is only logged: no backup depends on the template. */
+  /** Writes what has changed. A failure is only logged: no backup depends on the template. */
   void keep(EtcdCluster cluster) {
     if (ManifestBackups.obstacle(cluster).isPresent()) {
       return;
     }
     try {
-      write(cluster, wanted(cluster));
+      write(cluster, wanted(cluster, Task.LISTING, ListingPodCommand.pod(cluster, image)));
+      BackupPodSettings settings =
+          ManifestBackups.of(cluster)
+              .orElseThrow()
+              .podSettings(TlsIdentities.none(), Tokens.none());
+      if (settings.files().logged()) {
+        var reader =
+            new HistoryContainer(
+                settings,
+                cluster.backupRecord(),
+                SegmentName.timelines(cluster.ref(), cluster.uid()));
+        write(
+            cluster,
+            wanted(
+                cluster,
+                Task.HISTORY,
+                ListingPodCommand.pod(cluster, Task.HISTORY, pod -> reader.in(pod, image))));
+      }
     } catch (PortFailure e) {
       LOG.atWarn()
           .addKeyValue("cluster", cluster.ref().toString())
-          .log("the template for kubectl requorum backups is not written: {}", e.getMessage());
+          .log(
+              "the template for kubectl requorum backups or history is not written: {}",
+              e.getMessage());
     }
   }
 
@@ -61,10 +87,9 @@ record ListingTemplate(ApiServer api, String image) {
     }
   }
 
-  private PodTemplate wanted(EtcdCluster cluster) {
-    Pod pod = ListingPodCommand.pod(cluster, image);
+  private static PodTemplate wanted(EtcdCluster cluster, Task kind, Pod pod) {
     String hash = ShortHash.of(TaskJson.write(pod));
-    ObjectMeta metadata = Ownership.metadata(cluster, cluster.name() + "-backups");
+    ObjectMeta metadata = Ownership.metadata(cluster, kind.podName(cluster.name()));
     metadata.setAnnotations(
         Map.of(MADE_FOR, cluster.uid() + "/" + cluster.getMetadata().getGeneration(), HASH, hash));
     return new PodTemplateBuilder()

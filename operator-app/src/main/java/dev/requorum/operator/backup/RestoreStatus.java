@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /** Translates between an EtcdRestore and the types of the core. */
 record RestoreStatus(EtcdRestore resource) {
@@ -21,10 +22,13 @@ record RestoreStatus(EtcdRestore resource) {
 
   /** Empty if its time is on no calendar, such as February 30. */
   Optional<Moment> moment() {
-    EtcdRestore.Spec spec = resource.getSpec();
-    return spec.revision != null
-        ? Optional.of(new Moment(Optional.empty(), OptionalLong.of(spec.revision)))
-        : Times.instant(spec.at).map(time -> new Moment(Optional.of(time), OptionalLong.empty()));
+    return moment(resource.getSpec().at, resource.getSpec().revision);
+  }
+
+  static Optional<Moment> moment(String at, @Nullable Long revision) {
+    return revision != null
+        ? Optional.of(new Moment(Optional.empty(), OptionalLong.of(revision)))
+        : Times.instant(at).map(time -> new Moment(Optional.of(time), OptionalLong.empty()));
   }
 
   Instant createdAt() {

@@ -4,6 +4,7 @@ import dev.requorum.core.database.Quota;
 import dev.requorum.core.database.UpkeepGoal;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.api.UpkeepSpec;
+import dev.requorum.ports.keys.TxnLimits;
 import java.time.LocalTime;
 import java.util.Objects;
 import java.util.Optional;
@@ -35,5 +36,12 @@ public final class UpkeepAsked {
   private static UpkeepGoal.Window window(String text) {
     return new UpkeepGoal.Window(
         LocalTime.parse(text.substring(0, 5)), LocalTime.parse(text.substring(6)));
+  }
+
+  public static TxnLimits txnLimits(EtcdCluster cluster) {
+    EtcdOptions options = EtcdOptions.of(cluster);
+    return new TxnLimits(
+        options.number("max-txn-ops").orElse(TxnLimits.DEFAULT.operations()),
+        options.number("max-request-bytes").orElse(TxnLimits.DEFAULT.bytes()));
   }
 }

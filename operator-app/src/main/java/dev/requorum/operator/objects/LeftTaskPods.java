@@ -18,7 +18,13 @@ import java.util.stream.Stream;
 record LeftTaskPods(ClusterApi api) {
 
   private static final List<String> TASKS =
-      Stream.of(Task.BACKUP, Task.LOG, Task.RESTORE_CHECK, Task.READING, Task.DATA_CHECK)
+      Stream.of(
+              Task.BACKUP,
+              Task.LOG,
+              Task.RESTORE_CHECK,
+              Task.KEY_RESTORE,
+              Task.READING,
+              Task.DATA_CHECK)
           .map(Task::component)
           .toList();
 

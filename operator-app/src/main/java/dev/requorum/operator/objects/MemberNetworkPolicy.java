@@ -56,7 +56,12 @@ record MemberNetworkPolicy(EtcdCluster cluster) {
         Stream.of(
             admit(List.of(members, operator), CLIENT_PORT, PEER_PORT, METRICS_PORT),
             admit(
-                List.of(backup, restore, pods(Fabric8LogPods.labels(cluster.ref()))), CLIENT_PORT),
+                List.of(
+                    backup,
+                    restore,
+                    pods(Fabric8LogPods.labels(cluster.ref())),
+                    pods(Task.KEY_RESTORE.labels(cluster.ref()))),
+                CLIENT_PORT),
             admit(requireNonNullElse(asked.clients, List.of()), CLIENT_PORT),
             admit(requireNonNullElse(asked.metrics, List.of()), METRICS_PORT));
     return new NetworkPolicyBuilder()

@@ -70,7 +70,11 @@ public final class EtcdClusterReconciler implements Reconciler<EtcdCluster> {
       EventSourceContext<EtcdCluster> context) {
     return Stream.concat(
             watches.sources(context),
-            Stream.of(backups, wiring.restores.rounds(), wiring.access.rounds()))
+            Stream.of(
+                backups,
+                wiring.restores.rounds(),
+                wiring.keyRestores.rounds(),
+                wiring.access.rounds()))
         .toList();
   }
 
@@ -138,6 +142,7 @@ public final class EtcdClusterReconciler implements Reconciler<EtcdCluster> {
         wiring.certificates.areDue(ref)
             || wiring.backups.isDue(cluster)
             || wiring.restores.isDue(cluster)
+            || wiring.keyRestores.isDue(cluster)
             || wiring.access.isDue(cluster)
             || wiring.clientServices.isDue(cluster)
             || wiring.networkPolicies.isDue(cluster)

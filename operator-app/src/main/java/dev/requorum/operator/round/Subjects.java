@@ -87,6 +87,11 @@ record Subjects(Wiring wiring, EtcdCluster cluster, Turn turn, StatusReport repo
   private void restores() {
     attempt(
         () -> {
+          wiring.keyRestores.answer(cluster, turn, report);
+          return true;
+        });
+    attempt(
+        () -> {
           wiring.restores.answer(cluster, turn, report);
           return true;
         });

@@ -23,6 +23,7 @@ import dev.requorum.operator.access.ClusterAccess;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.backup.BootstrapFetch;
 import dev.requorum.operator.backup.ClusterBackups;
+import dev.requorum.operator.backup.ClusterKeyRestores;
 import dev.requorum.operator.backup.ClusterRestores;
 import dev.requorum.operator.certificates.ClusterCertificates;
 import dev.requorum.operator.config.OperatorConfig;
@@ -56,6 +57,7 @@ public final class Wiring implements AutoCloseable {
 
   public final ClusterBackups backups;
   public final ClusterRestores restores;
+  public final ClusterKeyRestores keyRestores;
   public final ClusterAccess access;
   public final OperatorMetrics metrics;
   final KubernetesClient client;
@@ -108,6 +110,7 @@ public final class Wiring implements AutoCloseable {
     metrics = new OperatorMetrics(clock, certificates::end, disks::speeds);
     backups = new ClusterBackups(client, image, certificates, keys, clock);
     restores = new ClusterRestores(client, image, clock);
+    keyRestores = new ClusterKeyRestores(client, image, certificates, clock);
     var own = new OperatorImage(image, new BootstrapFetch(new ApiServer(client), image));
     objects = new ClusterObjects(client, clock, config.caOverlap(), own, watched);
     rebuildsFirst = new RebuildsFirst(new JetcdMembership(channels));

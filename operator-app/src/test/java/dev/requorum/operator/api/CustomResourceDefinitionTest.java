@@ -252,6 +252,7 @@ class CustomResourceDefinitionTest {
     "crd.yaml, etcdclusters",
     "etcdbackups.yaml, etcdbackups",
     "etcdrestores.yaml, etcdrestores",
+    "etcdkeyrestores.yaml, etcdkeyrestores",
     "etcdusers.yaml, etcdusers"
   })
   @DisplayName("is shipped as this build generates it, except for the order of the columns")

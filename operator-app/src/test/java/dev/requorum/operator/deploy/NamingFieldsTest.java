@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The three definitions")
+@DisplayName("The definitions")
 class NamingFieldsTest {
 
   /** Is looked for in the path of each field with text, and in its description. */
@@ -39,7 +39,7 @@ class NamingFieldsTest {
       "have no field that may name an image, ServiceAccount, Secret or claim, unless the admission policy limits it")
   void allAreLimited() {
     List<String> suspects =
-        Stream.of("etcdclusters", "etcdbackups", "etcdrestores", "etcdusers")
+        Stream.of("etcdclusters", "etcdbackups", "etcdrestores", "etcdkeyrestores", "etcdusers")
             .flatMap(plural -> suspects(plural, spec(plural)))
             .toList();
 

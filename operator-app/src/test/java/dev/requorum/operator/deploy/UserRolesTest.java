@@ -19,7 +19,7 @@ class UserRolesTest {
   private static final List<String> VERBS =
       List.of("get", "list", "watch", "create", "update", "patch", "delete");
   private static final List<String> RESOURCES =
-      List.of("etcdclusters", "etcdbackups", "etcdrestores", "etcdusers");
+      List.of("etcdclusters", "etcdbackups", "etcdrestores", "etcdkeyrestores", "etcdusers");
 
   private final OperatorWorld world = OperatorWorld.shared();
   private final String namespace = world.newNamespace();

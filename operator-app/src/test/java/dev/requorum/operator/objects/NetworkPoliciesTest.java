@@ -30,7 +30,8 @@ class NetworkPoliciesTest extends ObjectsFixture {
         {ports: [{protocol: TCP, port: 2379}], from: [
           podSelector: {matchLabels: {app.kubernetes.io/name: requorum, app.kubernetes.io/component: backup, app.kubernetes.io/instance: demo}},
           podSelector: {matchLabels: {operator.etcd.io/restore: demo}},
-          podSelector: {matchLabels: {app.kubernetes.io/name: requorum, app.kubernetes.io/component: log, app.kubernetes.io/instance: demo}}]}, %s]""";
+          podSelector: {matchLabels: {app.kubernetes.io/name: requorum, app.kubernetes.io/component: log, app.kubernetes.io/instance: demo}},
+          podSelector: {matchLabels: {app.kubernetes.io/name: requorum, app.kubernetes.io/component: keys, app.kubernetes.io/instance: demo}}]}, %s]""";
 
   private Instant now = Turns.AT;
   private NetworkPolicies policies = startedWith(operator);

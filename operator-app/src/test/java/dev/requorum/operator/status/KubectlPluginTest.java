@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.operator.OperatorMain;
 import dev.requorum.operator.api.EtcdBackup;
+import dev.requorum.operator.api.EtcdKeyRestore;
 import dev.requorum.operator.api.EtcdRestore;
 import dev.requorum.operator.deploy.Program;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -144,6 +145,11 @@ class KubectlPluginTest {
         "--revision=7 --at 2026-12-23T09:14:07Z | needs one of --at, --ago and --revision",
         "--at yesterday | --at must be a time with a zone",
         "-n etcd --at | --at must be a time with a zone",
+        "--revision 7 --prefix '' | --prefix must not be empty",
+        "--revision 7 --prefix | --prefix must not be empty",
+        "--revision 7 --into /a/ | --into and --mode need --prefix",
+        "--revision 7 --prefix /a/ --prefix /b/ | takes one --prefix",
+        "--revision 7 --prefix /a/ --mode All | --mode must be Missing, Changed or Exact",
         "--ago 10 | --ago must be a duration",
         "--ago -5m | --ago must be a duration",
         "--ago | --ago must be a duration",
@@ -226,6 +232,44 @@ class KubectlPluginTest {
 
     assertThat(said).startsWith(typed + " ago was " + askedTime());
     assertThat(Instant.parse(askedTime()).plus(meant)).isBetween(before, Instant.now());
+  }
+
+  @Test
+  @DisplayName(
+      "restore asks for keys with another kind than for the whole cluster, whatever characters the prefix has")
+  void prefix() throws Exception {
+    kubectl("cat >created; exit 1");
+
+    run("restore demo --prefix '/a \"b\\n%s/' --revision 7 --into=/c/ --mode Exact");
+
+    String created = Files.readString(directory.resolve("created"));
+    assertThat(created).contains("\"kind\": \"EtcdKeyRestore\"");
+    assertThat(Serialization.unmarshal(created, EtcdKeyRestore.class).getSpec())
+        .extracting("prefix", "revision", "into", "mode")
+        .containsExactly("/a \"b\\n%s/", 7L, "/c/", "Exact");
+  }
+
+  @Test
+  @DisplayName(
+      "history asks its pod by exec, so that no object and no log has a name, and deletes the pod")
+  void history() throws Exception {
+    kubectl(
+        """
+        case $1/$2 in
+          get/etcdclusters*) echo etcd uid 1 yes ;;
+          get/podtemplates) echo 'uid/1 "spec": {}' ;;
+          create/*) cat >created; echo pod/x ;;
+          get/pod/x) echo Running/now/ ;;
+          exec/*) echo rows ;;
+        esac
+        """);
+
+    assertThat(run("history demo --since 2h")).contains("needs one of --prefix and --key");
+    assertThat(run("history demo --key '/a b' --since 2h")).isEqualTo("rows\nexit code 0");
+    assertThat(calls())
+        .anyMatch(call -> call.matches("exec pod/x .* key-history key 2f612062 20.*Z"))
+        .endsWith("delete pod/x --namespace etcd --wait=false");
+    assertThat(directory.resolve("created")).content().doesNotContain("2f612062", "/a b");
   }
 
   private String askedTime() throws IOException {

@@ -8,6 +8,7 @@ import dev.requorum.operator.api.ClientServiceSpec;
 import dev.requorum.operator.api.CompactionSpec;
 import dev.requorum.operator.api.EtcdBackup;
 import dev.requorum.operator.api.EtcdClusterSpec;
+import dev.requorum.operator.api.EtcdKeyRestore;
 import dev.requorum.operator.api.EtcdRestore;
 import dev.requorum.operator.api.EtcdUserSpec;
 import dev.requorum.operator.api.NetworkPolicySpec;
@@ -56,6 +57,7 @@ class ReferenceTest {
       classes = {
         EtcdBackup.Spec.class,
         EtcdRestore.Spec.class,
+        EtcdKeyRestore.Spec.class,
         EtcdClusterSpec.class,
         EtcdUserSpec.class,
         AuthSpec.class,

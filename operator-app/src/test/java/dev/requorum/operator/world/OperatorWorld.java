@@ -46,6 +46,7 @@ public final class OperatorWorld {
   private OperatorWorld() {
     admin.resource(definition("etcdbackups")).create();
     admin.resource(definition("etcdrestores")).create();
+    admin.resource(definition("etcdkeyrestores")).create();
     admin.resource(definition("etcdusers")).create();
     var clusters = definition("etcdclusters");
     admin.resource(clusters).update();

@@ -16,6 +16,7 @@ import dev.requorum.ports.task.SnapshotFormat;
 import dev.requorum.ports.task.TaskCommands;
 import dev.requorum.programs.bucket.Bucket;
 import dev.requorum.programs.bucket.Catalog;
+import dev.requorum.programs.log.PrefixReplay;
 import dev.requorum.programs.log.Replay;
 import dev.requorum.programs.log.Segments;
 import dev.requorum.programs.packing.AgeKeys;
@@ -71,6 +72,26 @@ public record FetchBackupCommand(FetchOrder order, KnownStarts known) {
       throw Bucket.isMissingFile(e)
           ? new BackupFailure(TaskCommands.MISSING, String.valueOf(e.getMessage()))
           : e;
+    }
+  }
+
+  /** A backup, and how far its log was replayed. */
+  public record Fetched(BackupDescription backup, Replayed replayed) {}
+
+  /**
+   * Fetches and checks the same data, but passes on the keys of one prefix, and leaves no snapshot.
+   */
+  public Fetched read(PrefixReplay prefix, PodFiles place) throws IOException {
+    try (Bucket bucket = new Bucket(order.destination())) {
+      AgeKeys keys = AgeKeys.all(order.keys());
+      RestorePath path = RestorePath.of(order, known, new Catalog(bucket));
+      fetch(bucket, path.backup(), keys, place);
+      Segments log =
+          path.log(bucket, keys)
+              .orElse((from, reader) -> Optional.of("no log continues that backup"));
+      Replayed replayed = prefix.onto(place.snapshot(), log, path.wanted());
+      requireRevision(path, Optional.of(replayed));
+      return new Fetched(path.backup(), path.explained(replayed));
     }
   }
 
@@ -136,7 +157,6 @@ public record FetchBackupCommand(FetchOrder order, KnownStarts known) {
       throws IOException {
     BackupDescription backup = path.backup();
     Optional<Segments> log = order.upTo().flatMap(any -> path.log(bucket, keys));
-    Moment upTo = path.upTo();
     Optional<Replayed> replayed = Optional.empty();
     if (log.isPresent()) {
       Path later = place.scratch().resolve("replayed.db");
@@ -144,7 +164,13 @@ public record FetchBackupCommand(FetchOrder order, KnownStarts known) {
       Files.move(later, place.snapshot(), StandardCopyOption.REPLACE_EXISTING);
       BackupFailure.requireRoom(order.room(), backup.file(), Files.size(place.snapshot()));
     }
-    long has = replayed.map(Replayed::revision).orElse(backup.revision());
+    requireRevision(path, replayed);
+    return replayed.map(path::explained);
+  }
+
+  private static void requireRevision(RestorePath path, Optional<Replayed> replayed) {
+    Moment upTo = path.upTo();
+    long has = replayed.map(Replayed::revision).orElse(path.backup().revision());
     if (upTo.revision().orElse(has) != has) {
       throw new BackupFailure(
           TaskCommands.MISSING,
@@ -154,7 +180,6 @@ public record FetchBackupCommand(FetchOrder order, KnownStarts known) {
                   has,
                   replayed.flatMap(Replayed::stoppedBy).map(": "::concat).orElse("")));
     }
-    return replayed.map(path::explained);
   }
 
   private static int minor(String version) {

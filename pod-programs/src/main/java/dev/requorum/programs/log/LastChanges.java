@@ -64,6 +64,11 @@ final class LastChanges implements BoltFile.Entries, Closeable {
         out);
   }
 
+  /** The same without a snapshot. */
+  void forEach(BoltFile.Entries out) throws IOException {
+    select(journal::forEach, out);
+  }
+
   /** Reads the changes twice. Half of its SHA-256 stands for a key. */
   private void select(BoltWriter.Content changes, BoltFile.Entries out) throws IOException {
     try (SortedRows byKey = new SortedRows(scratch);

@@ -1,5 +1,6 @@
 package dev.requorum.programs.log;
 
+import com.google.common.collect.Lists;
 import dev.requorum.core.backup.SegmentName;
 import dev.requorum.ports.task.SnapshotFormat;
 import dev.requorum.programs.bucket.Bucket;
@@ -11,6 +12,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -110,6 +112,21 @@ public record StoredLog(Bucket bucket, String timeline, AgeKeys keys) implements
   public boolean reaches(long revision) {
     return SegmentName.groupsFrom(timeline, revision, bucket.directories(timeline)).stream()
         .anyMatch(group -> names(group).stream().anyMatch(name -> name.last() >= revision));
+  }
+
+  /** The segments that end at this time or later, in their order. */
+  public List<SegmentName> since(Instant time) {
+    List<SegmentName> found = new ArrayList<>();
+    for (String group :
+        Lists.reverse(SegmentName.groupsFrom(timeline, 0, bucket.directories(timeline)))) {
+      List<SegmentName> all = names(group);
+      List<SegmentName> late = all.stream().filter(one -> !one.until().isBefore(time)).toList();
+      found.addAll(0, late);
+      if (late.size() < all.size()) {
+        break;
+      }
+    }
+    return found;
   }
 
   public boolean exists() {

@@ -3,12 +3,12 @@ package dev.requorum.programs.pod;
 import dev.requorum.jetcd.EtcdChannels;
 import dev.requorum.jetcd.TlsIdentity;
 import dev.requorum.jetcd.Tokens;
+import dev.requorum.ports.access.Password;
 import dev.requorum.ports.task.TaskPaths;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -46,22 +46,25 @@ public record PodFiles(
     return scratch.resolve("proof.json");
   }
 
-  /** Opens the way to the members, with the certificate and the token that the pod has. */
+  /**
+   * Opens the way to the members, with the certificate and the token or password that the pod has.
+   */
   public EtcdChannels channels() throws IOException {
-    Optional<TlsIdentity> identity = identity();
-    Path file = certificates.resolve(TaskPaths.TOKEN_FILE);
+    Optional<TlsIdentity> identity =
+        Optional.of(new TlsIdentity(read("tls.crt"), read("tls.key"), read("ca.crt")))
+            .filter(one -> !one.trusted().isEmpty());
+    String password = read("password");
     return new EtcdChannels(
-        any -> identity, Tokens.of(Files.exists(file) ? Files.readAllLines(file) : List.of()));
+        any -> identity,
+        password.isEmpty()
+            ? Tokens.of(read(TaskPaths.TOKEN_FILE).lines().toList())
+            : Tokens.ofUser(read("username"), new Password(password)));
   }
 
-  private Optional<TlsIdentity> identity() throws IOException {
-    return Files.exists(certificates.resolve("tls.crt"))
-        ? Optional.of(
-            new TlsIdentity(
-                Files.readString(certificates.resolve("tls.crt")),
-                Files.readString(certificates.resolve("tls.key")),
-                Files.readString(certificates.resolve("ca.crt"))))
-        : Optional.empty();
+  /** Empty text if the file is missing. */
+  private String read(String name) throws IOException {
+    Path file = certificates.resolve(name);
+    return Files.exists(file) ? Files.readString(file) : "";
   }
 
   public void say(String words) throws IOException {

@@ -4,8 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.requorum.ports.task.TaskPaths;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -15,8 +18,20 @@ public final class ReportServer implements AutoCloseable {
   private final HttpServer server;
 
   public ReportServer(InetSocketAddress address, Supplier<?> report) throws IOException {
+    this(address, report, any -> {});
+  }
+
+  /** Also passes on each word that a request has in the header {@value TaskPaths#PERMIT}. */
+  public ReportServer(InetSocketAddress address, Supplier<?> report, Consumer<String> permits)
+      throws IOException {
     server = HttpServer.create(address, 0);
-    server.createContext("/", request -> answer(request, report.get()));
+    server.createContext(
+        "/",
+        request -> {
+          Optional.ofNullable(request.getRequestHeaders().getFirst(TaskPaths.PERMIT))
+              .ifPresent(permits);
+          answer(request, report.get());
+        });
     server.start();
   }
 

@@ -184,6 +184,10 @@ public final class LoneEtcd implements AutoCloseable {
   public void close() {
     channel.shutdownNow();
     channels.close();
+    kill();
+  }
+
+  public void kill() {
     process.destroyForcibly().onExit().join();
   }
 }

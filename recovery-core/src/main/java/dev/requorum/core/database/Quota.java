@@ -13,8 +13,8 @@ public record Quota(long bytes) {
     }
   }
 
-  /** Whether the alarm may end: it would not be raised again at once. */
-  boolean leavesRoom(long size) {
+  /** Whether a database of this size is far enough from the alarm. */
+  public boolean leavesRoom(long size) {
     return size * 100 / bytes < 90;
   }
 

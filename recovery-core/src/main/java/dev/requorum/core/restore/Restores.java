@@ -7,15 +7,12 @@ import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.internal.plan.RestorePlan;
 import dev.requorum.core.restore.RestoreAnswer.Phase;
 import dev.requorum.ports.Reason;
-import dev.requorum.ports.backup.LogRecord;
-import dev.requorum.ports.etcd.MemberStatus;
 import dev.requorum.ports.record.Backup;
 import dev.requorum.ports.record.DataLoss;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.Replayed;
 import dev.requorum.ports.restore.RestoreCheck;
 import dev.requorum.ports.restore.RestorePoint;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -25,17 +22,16 @@ import java.util.Optional;
  * does the rest once the plan is approved. Each request is tried once.
  */
 public final class Restores {
-  /** For the log to have the moment, and for a check to start. */
-  private static final Duration PATIENCE = Duration.ofMinutes(3);
-
   private final RestoreObservation seen;
   private final Turn turn;
   private final Instant at;
+  private final AskedMoment moment;
 
   private Restores(RestoreObservation seen) {
     this.seen = seen;
     this.turn = seen.turn();
     this.at = turn.observation().at();
+    this.moment = new AskedMoment(seen.moment(), seen.createdAt(), seen.log(), turn);
   }
 
   public static RestoreAnswer decide(RestoreObservation seen) {
@@ -60,41 +56,17 @@ public final class Restores {
   }
 
   private RestoreAnswer begin() {
-    Optional<Instant> time = seen.moment().at();
-    if (seen.moment().isInFuture(seen.createdAt())) {
-      return without(
-          Phase.FAILED, "%s is in the future. Name an earlier time".formatted(time.orElseThrow()));
+    if (moment.refusal().isPresent()) {
+      return without(Phase.FAILED, moment.refusal().get());
     }
-    if (time.filter(at::isBefore).isPresent() || (logIsBehind() && !hasLasted(seen.createdAt()))) {
-      return without(Phase.PENDING, "Waiting until all writes up to that moment are stored");
+    if (moment.isWorthWaiting()) {
+      return without(Phase.PENDING, AskedMoment.WAITING);
     }
     return checking("Starting the pod that fetches the data");
   }
 
-  private boolean logIsBehind() {
-    long written =
-        turn.assessment().up().stream()
-            .flatMap(voter -> voter.status().stream())
-            .mapToLong(MemberStatus::revision)
-            .max()
-            .orElse(0);
-    return seen.log()
-        .flatMap(LogRecord::chain)
-        .filter(chain -> !chain.ended())
-        .filter(
-            chain ->
-                seen.moment()
-                    .at()
-                    .map(time -> !chain.completeAt().isAfter(time))
-                    .orElseGet(
-                        () ->
-                            chain.revision() < seen.moment().revision().orElseThrow()
-                                && seen.moment().revision().orElseThrow() <= written))
-        .isPresent();
-  }
-
   private boolean hasLasted(Instant since) {
-    return !at.isBefore(since.plus(PATIENCE));
+    return !at.isBefore(since.plus(AskedMoment.PATIENCE));
   }
 
   private RestoreAnswer follow(RestoreCheck check) {
@@ -131,10 +103,7 @@ public final class Restores {
     Optional<String> whyNoLater =
         found.replayed().isEmpty()
             ? Optional.of("no log continues that backup")
-            : found
-                .replayed()
-                .flatMap(Replayed::stoppedBy)
-                .or(() -> logIsBehind() ? Optional.of("the log is behind") : endOfLog());
+            : found.replayed().flatMap(Replayed::stoppedBy).or(moment::whyNoLater);
     return new RestorePoint(
         seen.request(),
         data,
@@ -142,16 +111,6 @@ public final class Restores {
         check.node(),
         check.uid(),
         at);
-  }
-
-  /** Empty unless the log has ended before the time that is asked for. */
-  private Optional<String> endOfLog() {
-    return seen.log()
-        .flatMap(LogRecord::chain)
-        .filter(LogRecord.Chain::ended)
-        .map(LogRecord.Chain::completeAt)
-        .filter(end -> seen.moment().at().filter(end::isBefore).isPresent())
-        .map(end -> "the log ended after " + end);
   }
 
   private RestoreAnswer offer(RestorePoint point) {

@@ -1,4 +1,7 @@
-/** Decides what becomes of a request to take a running cluster back to an earlier moment. */
+/**
+ * Decides what becomes of a request to take a running cluster, or some of its keys, back to an
+ * earlier moment.
+ */
 @NullMarked
 package dev.requorum.core.restore;
 

@@ -33,6 +33,28 @@ public final class TaskCommands {
   /** Takes a {@link Destination}, a namespace and a name. Prints the backups, the newest first. */
   public static final String LIST_BACKUPS = "list-backups";
 
+  /**
+   * Takes a {@link dev.requorum.ports.keys.KeyOrder.WithSource}. At {@link TaskPaths#LOG_PORT}, it
+   * serves a list that has its {@link dev.requorum.ports.keys.KeyReport} once there is a plan. The
+   * last report is its termination message.
+   */
+  public static final String RESTORE_KEYS = "restore-keys";
+
+  /**
+   * Takes {@code key} or {@code prefix}, its bytes in hexadecimal, and a time. Prints the changes
+   * since then.
+   */
+  public static final String KEY_HISTORY = "key-history";
+
+  /**
+   * The variable in which {@value #KEY_HISTORY} finds a {@link
+   * dev.requorum.ports.keys.HistoryOrder}.
+   */
+  public static final String HISTORY_ORDER = "HISTORY_ORDER";
+
+  /** Does nothing for an hour, so that another command can be run in its container. */
+  public static final String STAND_BY = "stand-by";
+
   /** Takes a mount, the directory to copy, and the name of the copy. */
   public static final String COPY_DIRECTORY = "copy-directory";
 
@@ -112,6 +134,9 @@ public final class TaskCommands {
 
   /** The exit code of {@value #SHIP_LOG} if the log has to begin again with a snapshot. */
   public static final int LOG_ENDED = 70;
+
+  /** The exit code of {@value #RESTORE_KEYS} if another pod may get further. */
+  public static final int INTERRUPTED = 75;
 
   private TaskCommands() {}
 }

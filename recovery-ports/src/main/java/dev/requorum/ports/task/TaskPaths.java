@@ -33,5 +33,11 @@ public final class TaskPaths {
    */
   public static final int LOG_PORT = 2381;
 
+  /**
+   * The file beside the certificates with the word that lets a pod write keys, and the header in
+   * which the operator sends that word.
+   */
+  public static final String PERMIT = "permit";
+
   private TaskPaths() {}
 }
