@@ -7,11 +7,9 @@ import dev.requorum.e2e.application.PacedClient;
 import dev.requorum.e2e.clients.Member;
 import dev.requorum.e2e.fixture.HistoryPod;
 import dev.requorum.e2e.fixture.KeysOnDemand;
-import dev.requorum.e2e.fixture.LocalSite;
 import dev.requorum.e2e.fixture.Program;
 import dev.requorum.e2e.fixture.TestCluster;
 import dev.requorum.e2e.world.BackupBucket;
-import dev.requorum.e2e.world.World;
 import dev.requorum.jetcd.Revision;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.task.SnapshotFormat;
@@ -65,7 +63,7 @@ public final class KeysBench {
   }
 
   public static void main(String[] args) {
-    Program.run(() -> new KeysBench(new Bench(LocalSite.in(World.start()))).run());
+    Program.run(() -> new KeysBench(Bench.forPods()).run());
   }
 
   private void run() {
