@@ -39,7 +39,7 @@ import java.util.UUID;
 
 /**
  * The pod of one request for keys. It belongs to the request, so deleting that ends it. Methods
- * throw {@link PortFailure} if a request to Kubernetes fails.
+ * throw {@link dev.requorum.ports.PortFailure} if a request to Kubernetes fails.
  *
  * <p>RBAC: {@code statefulsets} (apps) get; {@code pods} get, create, delete; {@code secrets} get,
  * create; {@code events} list.
