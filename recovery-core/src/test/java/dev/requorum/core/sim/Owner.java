@@ -47,7 +47,9 @@ record Owner(World world) {
       putAside(world.member(named));
     }
     if (last.message().endsWith("take the choice back")) {
-      world.chosen = world.chosen.filter(ordinal -> world.member(ordinal).data().isPresent());
+      world.chosen =
+          world.chosen.filter(
+              ordinal -> world.member(ordinal).data().filter(world::isUsable).isPresent());
     }
     world.approveAsked();
     if (last.reason() == Reason.MEMBER_CORRUPT

@@ -17,8 +17,7 @@ record Story(long seed, Setup setup, List<Event> events) {
    * @param player says what goes wrong first in a story
    */
   Story shortened(Function<Story, String> player) {
-    Function<Story, String> withoutFigures =
-        player.andThen(what -> what.replaceAll("[0-9a-f]*[0-9][0-9a-f]*", "#").split(":")[0]);
+    Function<Story, String> withoutFigures = player.andThen(Story::kindOfFailure);
     String failure = withoutFigures.apply(this);
     Story shortest = this;
     int played = 0;
@@ -37,6 +36,12 @@ record Story(long seed, Setup setup, List<Event> events) {
       }
     } while (shortest.events.size() < before);
     return shortest;
+  }
+
+  /** Its words up to the first colon, without figures, and the reason that may follow. */
+  private static String kindOfFailure(String what) {
+    return what.replaceAll("[0-9a-f]*[0-9][0-9a-f]*", "#")
+        .replaceFirst("(?s):( [A-Za-z]+:)?.*", "$1");
   }
 
   private Story without(int from, int count) {
