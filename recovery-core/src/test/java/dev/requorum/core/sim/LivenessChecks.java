@@ -72,6 +72,10 @@ record LivenessChecks(World world) {
             && !(isOver() && unfinishedUpkeep().isEmpty());
         turn++) {
       new Owner(world).doWhatIsAsked();
+      // The advice for TemplateChanged takes a correction back only until the cluster is rebuilt.
+      if (world.record().ongoing().isEmpty()) {
+        correctTemplate();
+      }
       OperatorProcess operator = world.operator(turn / 100);
       operator.step();
       if (!operator.last.blocked() || !(operator.last.action() instanceof Action.None)) {
@@ -177,6 +181,10 @@ record LivenessChecks(World world) {
       operator.interruption = Optional.empty();
       operator.lookStale(0, 0);
     }
+    correctTemplate();
+  }
+
+  private void correctTemplate() {
     if (world.kube.template.number() != 1) {
       world.kube.editTemplate(1);
     }
