@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /**
- * A key as etcd has it, or its deletion. Nobody may move the positions of the buffers.
+ * A key as etcd has it, or its deletion. Do not change the positions of the buffers.
  *
  * @param revision of its last change
  * @param version 1 for a new key, and 0 for a deletion

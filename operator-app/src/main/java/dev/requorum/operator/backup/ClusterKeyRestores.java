@@ -112,13 +112,12 @@ public final class ClusterKeyRestores implements Reconciler<EtcdKeyRestore> {
             case DISCARD -> () -> seen.pod().map(KeyPod::uid).ifPresent(pod(status)::discard);
             case CLEAN_UP -> () -> cleanUp(status);
           };
+      String message = answer.message();
       // A new pod writes nothing, so it need not wait for the status.
-      String message =
-          answer.message()
-              + (answer.act() == KeyRestoreAnswer.Act.START
-                      && start(cluster, status, seen) instanceof Outcome.Refused refused
-                  ? ": " + refused.why()
-                  : "");
+      if (answer.act() == KeyRestoreAnswer.Act.START
+          && start(cluster, status, seen) instanceof Outcome.Refused refused) {
+        message += ": " + refused.why();
+      }
       if (status.says(answer, message)
           || open.write(request, answer.phase().word(), message, KeyRestoreStatus.fields(answer))) {
         act.run();

@@ -5,8 +5,8 @@ import dev.requorum.jetcd.EtcdChannels;
 import dev.requorum.jetcd.MemberPrefix;
 import dev.requorum.jetcd.PrefixWatch;
 import dev.requorum.ports.PortFailure;
-import dev.requorum.ports.etcd.MemberEndpoint;
 import dev.requorum.ports.keys.KeyOrder;
+import dev.requorum.programs.compare.Voters;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -32,17 +32,8 @@ final class LivePrefix implements AutoCloseable {
     ByteBuffer target = ByteBuffer.wrap(HexFormat.of().parseHex(order.target()));
     members =
         Iterators.cycle(
-            order.members().entrySet().stream()
-                .map(
-                    one ->
-                        new MemberPrefix(
-                            channels,
-                            new MemberEndpoint(
-                                one.getKey(),
-                                one.getValue(),
-                                Optional.empty(),
-                                Optional.of(order.cluster())),
-                            target))
+            Voters.endpoints(order.cluster(), order.members()).stream()
+                .map(one -> new MemberPrefix(channels, one, target))
                 .toList());
     member = members.next();
   }

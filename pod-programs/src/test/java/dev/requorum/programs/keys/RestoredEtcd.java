@@ -2,18 +2,14 @@ package dev.requorum.programs.keys;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import com.google.common.hash.Hashing;
 import com.google.protobuf.ByteString;
-import dev.requorum.core.backup.BackupName;
 import dev.requorum.ports.keys.KeyMode;
 import dev.requorum.ports.keys.KeyOrder;
 import dev.requorum.ports.keys.KeyPlan;
 import dev.requorum.ports.keys.TxnLimits;
-import dev.requorum.ports.task.BackupDescription;
 import dev.requorum.ports.task.FetchOrder;
 import dev.requorum.ports.task.KnownStarts;
 import dev.requorum.ports.task.Moment;
-import dev.requorum.programs.bucket.Catalog;
 import dev.requorum.programs.log.LoneEtcd;
 import dev.requorum.programs.pod.PodFiles;
 import dev.requorum.programs.ship.LoggedEtcd;
@@ -22,11 +18,9 @@ import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.LeaseGrantRequest;
 import io.etcd.jetcd.api.LeaseGrpc;
 import io.etcd.jetcd.api.PutRequest;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +28,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import java.util.zip.GZIPOutputStream;
 
 /**
  * A real etcd with small limits, its bucket, and the pods that restore its keys. Text has one
@@ -114,35 +107,7 @@ final class RestoredEtcd implements AutoCloseable {
   }
 
   long backUp() throws IOException {
-    var name =
-        new BackupName(Catalog.directory(LoneEtcd.CLUSTER, "uid"), Instant.now(), revision());
-    var file = new ByteArrayOutputStream();
-    try (var out = new GZIPOutputStream(file)) {
-      Files.copy(logged.etcd.snapshot(scratch.resolve(name.revision() + ".db")), out);
-    }
-    logged.bucket.put(name.snapshot(), file.toByteArray());
-    new Catalog(logged.bucket)
-        .add(
-            name,
-            new BackupDescription(
-                1,
-                "default",
-                "demo",
-                "uid",
-                name.snapshot(),
-                name.takenAt(),
-                name.revision(),
-                version,
-                1,
-                file.size(),
-                Hashing.sha256().hashBytes(file.toByteArray()).toString(),
-                0,
-                "",
-                List.of(),
-                List.of(),
-                Optional.of(LoggedEtcd.TIMELINE),
-                Optional.empty()));
-    return name.revision();
+    return logged.etcd.backUp(logged.bucket, LoggedEtcd.TIMELINE, scratch).revision();
   }
 
   KeyRestore pod(Asked asked, Optional<KeyPlan> approved) throws IOException {

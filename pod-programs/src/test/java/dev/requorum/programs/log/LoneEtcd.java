@@ -4,7 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ObjectArrays;
+import com.google.common.hash.Hashing;
 import com.google.protobuf.ByteString;
+import dev.requorum.core.backup.BackupName;
 import dev.requorum.fabric8.controlplane.Await;
 import dev.requorum.fabric8.controlplane.Binaries;
 import dev.requorum.jetcd.EtcdChannels;
@@ -14,25 +16,32 @@ import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.etcd.DataHash;
 import dev.requorum.ports.etcd.MemberEndpoint;
+import dev.requorum.ports.task.BackupDescription;
 import dev.requorum.programs.bolt.BoltFile;
+import dev.requorum.programs.bucket.Bucket;
+import dev.requorum.programs.bucket.Catalog;
 import dev.requorum.programs.compare.SnapshotData;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.RangeRequest;
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.zip.GZIPOutputStream;
 
 /** One etcd as a plain process on loopback. */
 public final class LoneEtcd implements AutoCloseable {
@@ -40,11 +49,13 @@ public final class LoneEtcd implements AutoCloseable {
   public final MemberEndpoint endpoint;
   public final ManagedChannel channel;
   public final EtcdChannels channels = new EtcdChannels();
+  private final String version;
   private final ProcessBuilder launch;
   private Process process;
 
   /** Starts with the data in this directory, if it has any. */
   public LoneEtcd(String version, Path directory, String... options) throws IOException {
+    this.version = version;
     URI url = freeUrl();
     endpoint = new MemberEndpoint("demo-0", url, Optional.empty());
     channel = ManagedChannelBuilder.forAddress(url.getHost(), url.getPort()).usePlaintext().build();
@@ -189,5 +200,38 @@ public final class LoneEtcd implements AutoCloseable {
 
   public void kill() {
     process.destroyForcibly().onExit().join();
+  }
+
+  /** Stores a snapshot with its description, as a backup of this timeline. */
+  public BackupName backUp(Bucket bucket, String timeline, Path scratch) throws IOException {
+    var name =
+        new BackupName(Catalog.directory(CLUSTER, "uid"), Instant.now(), confirmed().revision());
+    var file = new ByteArrayOutputStream();
+    try (var out = new GZIPOutputStream(file)) {
+      Files.copy(snapshot(scratch.resolve(name.revision() + ".db")), out);
+    }
+    bucket.put(name.snapshot(), file.toByteArray());
+    new Catalog(bucket)
+        .add(
+            name,
+            new BackupDescription(
+                1,
+                "default",
+                "demo",
+                "uid",
+                name.snapshot(),
+                name.takenAt(),
+                name.revision(),
+                version,
+                1,
+                file.size(),
+                Hashing.sha256().hashBytes(file.toByteArray()).toString(),
+                0,
+                "",
+                List.of(),
+                List.of(),
+                Optional.of(timeline),
+                Optional.empty()));
+    return name;
   }
 }

@@ -3,7 +3,6 @@ package dev.requorum.programs.ship;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.google.common.hash.Hashing;
 import com.google.protobuf.ByteString;
 import dev.requorum.core.access.Authentication;
 import dev.requorum.core.backup.BackupName;
@@ -11,7 +10,6 @@ import dev.requorum.core.backup.SegmentName;
 import dev.requorum.fabric8.controlplane.Await;
 import dev.requorum.jetcd.MemberRevisions;
 import dev.requorum.ports.record.Replayed;
-import dev.requorum.ports.task.BackupDescription;
 import dev.requorum.ports.task.Compression;
 import dev.requorum.ports.task.Destination;
 import dev.requorum.ports.task.FetchOrder;
@@ -22,7 +20,6 @@ import dev.requorum.ports.task.ShipOrder;
 import dev.requorum.ports.task.TaskCommands;
 import dev.requorum.ports.task.TimelineStart;
 import dev.requorum.programs.bucket.Bucket;
-import dev.requorum.programs.bucket.Catalog;
 import dev.requorum.programs.disk.DiskCommands;
 import dev.requorum.programs.fetch.FetchBackupCommand;
 import dev.requorum.programs.log.LoneEtcd;
@@ -40,7 +37,6 @@ import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.LeaseGrantRequest;
 import io.etcd.jetcd.api.LeaseGrpc;
 import io.etcd.jetcd.api.PutRequest;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,7 +54,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
@@ -268,35 +263,7 @@ class LinkedTimelinesTest {
   }
 
   private String backUp() throws IOException {
-    var name =
-        new BackupName(Catalog.directory(LoneEtcd.CLUSTER, "uid"), Instant.now(), revision());
-    var file = new ByteArrayOutputStream();
-    try (var out = new GZIPOutputStream(file)) {
-      Files.copy(etcd.snapshot(scratch.resolve(revision() + ".db")), out);
-    }
-    bucket.put(name.snapshot(), file.toByteArray());
-    new Catalog(bucket)
-        .add(
-            name,
-            new BackupDescription(
-                1,
-                "default",
-                "demo",
-                "uid",
-                name.snapshot(),
-                name.takenAt(),
-                revision(),
-                version,
-                1,
-                file.size(),
-                Hashing.sha256().hashBytes(file.toByteArray()).toString(),
-                0,
-                "",
-                List.of(),
-                List.of(),
-                Optional.of(timeline),
-                Optional.empty()));
-    return name.snapshot();
+    return etcd.backUp(bucket, timeline, scratch).snapshot();
   }
 
   private PodFiles fetch(Moment moment) throws IOException {

@@ -2,6 +2,7 @@ package dev.requorum.core.backup;
 
 import dev.requorum.core.engine.Turn;
 import dev.requorum.core.internal.incident.Incidents;
+import dev.requorum.core.internal.quorum.VoterUrls;
 import dev.requorum.core.quorum.Verdict;
 import dev.requorum.core.quorum.Voter;
 import dev.requorum.ports.backup.BackupPlace;
@@ -15,8 +16,6 @@ import dev.requorum.ports.record.Strategy;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -118,14 +117,7 @@ record LogPodRules(LogObservation seen, Optional<Chain> chain, boolean awaitsBac
 
   /** The leader first, because it runs. The pod follows it only if no other member answers. */
   private static Map<String, URI> members(Turn turn) {
-    Map<String, URI> members = new LinkedHashMap<>();
-    turn.assessment().voters().stream()
-        .sorted(
-            Comparator.comparing(
-                voter -> !turn.assessment().leader().equals(Optional.of(voter.id()))))
-        .forEach(
-            voter -> members.put(voter.name(), turn.observation().goal().clientUrl(voter.name())));
-    return members;
+    return VoterUrls.of(turn.observation().goal(), turn.assessment());
   }
 
   /** Without a quorum, a pod stays: it may have revisions that no disk has. */

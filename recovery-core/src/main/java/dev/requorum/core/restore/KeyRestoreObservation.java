@@ -3,15 +3,14 @@ package dev.requorum.core.restore;
 import dev.requorum.core.backup.SegmentName;
 import dev.requorum.core.database.Quota;
 import dev.requorum.core.engine.Turn;
+import dev.requorum.core.internal.quorum.VoterUrls;
 import dev.requorum.ports.backup.LogRecord;
 import dev.requorum.ports.keys.KeyPod;
 import dev.requorum.ports.task.Moment;
 import java.net.URI;
 import java.time.Instant;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * What one request for keys is decided on.
@@ -39,12 +38,6 @@ public record KeyRestoreObservation(
 
   /** The client URLs of the voters by their names, the leader first. */
   public Map<String, URI> members() {
-    Map<String, URI> urls = new LinkedHashMap<>();
-    Stream.concat(
-            turn.assessment().leader().flatMap(turn.assessment()::voter).stream(),
-            turn.assessment().voters().stream())
-        .forEach(
-            voter -> urls.put(voter.name(), turn.observation().goal().clientUrl(voter.name())));
-    return urls;
+    return VoterUrls.of(turn.observation().goal(), turn.assessment());
   }
 }

@@ -1,10 +1,9 @@
 package dev.requorum.core.restore;
 
-import static dev.requorum.ports.record.Phase.REBUILDING;
-
 import dev.requorum.core.engine.Turn;
 import dev.requorum.core.internal.Sha256;
 import dev.requorum.core.internal.account.Words;
+import dev.requorum.core.internal.incident.Incidents;
 import dev.requorum.core.quorum.Verdict;
 import dev.requorum.core.restore.KeyRestoreAnswer.Act;
 import dev.requorum.core.restore.KeyRestoreRecord.Begun;
@@ -60,7 +59,7 @@ public final class KeyRestores {
     if (begun.isEmpty() && hasLasted(seen.createdAt(), TO_BEGIN)) {
       return fail("It has not begun within an hour" + obstacle().map(". "::concat).orElse(""));
     }
-    if (turn.record().ongoing().filter(one -> one.phase() == REBUILDING).isPresent()
+    if (Incidents.rebuilding(turn.record()).isPresent()
         || seen.pod().filter(pod -> !pod.timeline().equals(seen.timeline())).isPresent()) {
       return say(Phase.PENDING, "Waiting until the cluster is rebuilt", Act.DISCARD);
     }
