@@ -293,12 +293,24 @@ final class ControlPlane {
   }
 
   Reach reachOf(Volume volume) {
-    List<Machine> nodes =
-        machines.stream().filter(one -> one.exists && volume.canBeOn(one)).toList();
-    if (nodes.isEmpty() && !volume.isAttachable()) {
-      return Reach.GONE;
+    boolean hasNode = false;
+    for (Machine one : machines) {
+      if (one.exists && volume.canBeOn(one)) {
+        if (!one.isOff()) {
+          return Reach.MOUNTABLE;
+        }
+        hasNode = true;
+      }
     }
-    return nodes.stream().allMatch(Machine::isOff) ? Reach.NO_NODE : Reach.MOUNTABLE;
+    return hasNode || volume.isAttachable() ? Reach.NO_NODE : Reach.GONE;
+  }
+
+  /** Those that have a claim, and whose node was deleted. */
+  Set<Volume> goneVolumes() {
+    return claims.values().stream()
+        .map(claim -> claim.volume)
+        .filter(volume -> reachOf(volume) == Reach.GONE)
+        .collect(Collectors.toSet());
   }
 
   <T> Fact<T> fact(WorkloadPart part, T value) {

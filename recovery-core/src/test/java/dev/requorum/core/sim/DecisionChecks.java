@@ -30,6 +30,7 @@ final class DecisionChecks {
   long quorumLastThere;
   private long quorumLastSeen;
   private OperatorProcess lastToLook;
+  private Set<Volume> goneAtLook = Set.of();
 
   /** How often the operators took turns to look since one of them saw a quorum. */
   private int handovers;
@@ -43,7 +44,9 @@ final class DecisionChecks {
     this.world = world;
   }
 
-  void looks(OperatorProcess operator) {
+  /** The volumes are those that were gone at the instant which the look shows. */
+  void looks(OperatorProcess operator, Set<Volume> gone) {
+    goneAtLook = gone;
     handovers += lastToLook != null && lastToLook != operator ? 1 : 0;
     lastToLook = operator;
     boolean hasAddresses = !world.kube.unreadable.contains(WorkloadPart.PODS);
@@ -147,16 +150,19 @@ final class DecisionChecks {
         .flatMap(data -> data.members.stream())
         .filter(member -> !member.learner() && !member.id().equals(survivor.id()))
         .filter(member -> world.running(member.id()).noneMatch(one -> one.serves && !one.hangs))
-        .filter(member -> world.dataOf(member).filter(data -> !data.isDamaged()).isPresent())
+        .filter(this::canComeBack)
         .map(Member::podName)
-        .filter(name -> world.kube.reachOf(world.kube.claims.get(name).volume) != Reach.GONE)
         .findFirst();
   }
 
   private boolean canComeBack(Member member) {
     return !member.learner()
         && world.dataOf(member).filter(data -> !data.isDamaged()).isPresent()
-        && world.kube.reachOf(world.kube.claims.get(member.podName()).volume) != Reach.GONE;
+        && world
+            .member(member.podName())
+            .volume()
+            .filter(one -> !goneAtLook.contains(one) && world.kube.reachOf(one) != Reach.GONE)
+            .isPresent();
   }
 
   /**

@@ -45,7 +45,7 @@ record KubePorts(World world, ControlPlane kube, OperatorProcess operator)
   @Override
   public WorkloadView observe(ClusterRef cluster) {
     Optional<World.Look> former = operator.staleLook();
-    world.decisionChecks.looks(operator);
+    world.decisionChecks.looks(operator, former.map(World.Look::gone).orElseGet(kube::goneVolumes));
     world.rebuildChecks.looks(operator, former.map(look -> look.truths().get(operator)));
     return former.map(World.Look::view).orElseGet(kube::view);
   }

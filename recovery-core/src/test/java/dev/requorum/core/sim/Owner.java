@@ -136,8 +136,12 @@ record Owner(World world) {
     Set<MemberId> removed = world.removedMembers();
     return putAside(data -> data.isDamaged() || data.wentBack || removed.contains(data.id))
         || forEach(
-            members().filter(one -> one.data().isEmpty() && one.volume().orElseThrow().hadMember),
+            members().filter(one -> one.data().isEmpty() && wasUsed(one.claim().orElseThrow())),
             Owner::putAside);
+  }
+
+  private static boolean wasUsed(Claim claim) {
+    return claim.volume.hadMember || !claim.directories.isEmpty();
   }
 
   private boolean putAsideNamed() {

@@ -38,7 +38,7 @@ final class World {
   static final int STALEST = 3;
 
   /** What Kubernetes showed at some second, and what was true then for each operator. */
-  record Look(WorkloadView view, Map<OperatorProcess, GroundTruth> truths) {}
+  record Look(WorkloadView view, Set<Volume> gone, Map<OperatorProcess, GroundTruth> truths) {}
 
   final Setup setup;
   final Report report;
@@ -195,7 +195,7 @@ final class World {
       var truths =
           operators.stream()
               .collect(Collectors.toMap(one -> one, one -> GroundTruth.of(this, one)));
-      looks.add(new Look(kube.view(), truths));
+      looks.add(new Look(kube.view(), kube.goneVolumes(), truths));
     }
   }
 

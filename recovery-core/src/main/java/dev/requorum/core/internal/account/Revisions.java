@@ -47,7 +47,8 @@ public final class Revisions {
 
   private static long writtenSince(long kept, long latest, RecoveryRecord record) {
     return hasAllRebuildsSince(kept, record)
-        ? Math.max(0, latest - kept - raisedSince(kept, record))
+        ? Math.max(
+            0, latest - kept - raisedSince(kept, record) - raisedUnseen(kept, latest, record))
         : 0;
   }
 
@@ -81,6 +82,20 @@ public final class Revisions {
 
   private static LongStream seen(LastKnown known) {
     return known.members().stream().mapToLong(KnownMember::revision);
+  }
+
+  /** The report of a lost directory names no bump, but a backup of that directory has it. */
+  private static long raisedUnseen(long kept, long latest, RecoveryRecord record) {
+    return record
+        .incidents()
+        .filter(incident -> incident.abandoned() && incident.dataLoss().isPresent())
+        .flatMap(incident -> incident.plan().stream())
+        .filter(
+            plan ->
+                latest >= plan.revisionBump()
+                    && kept < raised(new PlannedData(plan).revision(), plan))
+        .mapToLong(RecoveryPlan::revisionBump)
+        .sum();
   }
 
   /** Sums the revision bumps since the backup, which the members' revisions include. */
