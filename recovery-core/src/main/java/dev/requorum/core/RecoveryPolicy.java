@@ -1,7 +1,9 @@
 package dev.requorum.core;
 
+import dev.requorum.ports.Additions;
 import dev.requorum.ports.etcd.ProbeLimits;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * The timing and limits of a recovery, including every wait of the engine.
@@ -33,9 +35,41 @@ public record RecoveryPolicy(
     Duration stepLimit,
     ProbeLimits probeLimits,
     AttemptLimits attempts,
-    long revisionBump) {
+    long revisionBump,
+    Additions additions) {
+  private static final Additions.Key<Duration> SILENT_NODE_DELAY =
+      new Additions.Key<>("silentNodeDelay", Duration.class);
+
+  /** Creates a policy with the default {@link #silentNodeDelay}. */
+  public RecoveryPolicy(
+      Duration gracePeriod,
+      Duration downGracePeriod,
+      Duration incidentInterval,
+      Duration calmInterval,
+      Duration longestCredit,
+      Duration lastKnownInterval,
+      Duration announcementAge,
+      Duration stepLimit,
+      ProbeLimits probeLimits,
+      AttemptLimits attempts,
+      long revisionBump) {
+    this(
+        gracePeriod,
+        downGracePeriod,
+        incidentInterval,
+        calmInterval,
+        longestCredit,
+        lastKnownInterval,
+        announcementAge,
+        stepLimit,
+        probeLimits,
+        attempts,
+        revisionBump,
+        Additions.none());
+  }
 
   public RecoveryPolicy {
+    additions.get(SILENT_NODE_DELAY).ifPresent(delay -> positive(delay, "silentNodeDelay"));
     positive(gracePeriod, "gracePeriod");
     positive(downGracePeriod, "downGracePeriod");
     positive(incidentInterval, "incidentInterval");
@@ -78,6 +112,14 @@ public record RecoveryPolicy(
     return defaults().toBuilder();
   }
 
+  /**
+   * How long Kubernetes can take to notice that a node is silent. The default is 55 s: the sum of
+   * its {@code --node-monitor-grace-period} and {@code --node-monitor-period}.
+   */
+  public Duration silentNodeDelay() {
+    return additions.get(SILENT_NODE_DELAY).orElse(Duration.ofSeconds(55));
+  }
+
   public Builder toBuilder() {
     return new Builder(this);
   }
@@ -110,6 +152,7 @@ public record RecoveryPolicy(
     private ProbeLimits probeLimits;
     private AttemptLimits attempts;
     private long revisionBump;
+    private Additions additions;
 
     private Builder(RecoveryPolicy from) {
       gracePeriod = from.gracePeriod;
@@ -123,6 +166,7 @@ public record RecoveryPolicy(
       probeLimits = from.probeLimits;
       attempts = from.attempts;
       revisionBump = from.revisionBump;
+      additions = from.additions;
     }
 
     public Builder gracePeriod(Duration value) {
@@ -180,6 +224,11 @@ public record RecoveryPolicy(
       return this;
     }
 
+    public Builder silentNodeDelay(Duration value) {
+      additions = additions.with(SILENT_NODE_DELAY, Optional.of(value));
+      return this;
+    }
+
     /**
      * Returns the policy.
      *
@@ -197,7 +246,8 @@ public record RecoveryPolicy(
           stepLimit,
           probeLimits,
           attempts,
-          revisionBump);
+          revisionBump,
+          additions);
     }
   }
 }

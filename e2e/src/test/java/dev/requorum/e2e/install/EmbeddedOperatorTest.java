@@ -61,8 +61,8 @@ class EmbeddedOperatorTest extends Scenario {
     cluster.holdDown(LOST);
     cluster.members(LOST).forEach(member -> member.claim().delete());
     cluster.members(LOST).forEach(member -> member.pod().delete());
-    String blocked = awaitEvent("set spec.approve to ");
     cluster.release(LOST);
+    String blocked = awaitEvent("set spec.approve to ");
     apply(STORE, 3, blocked.substring(blocked.lastIndexOf(' ') + 1));
 
     awaitEvent("All members are back");

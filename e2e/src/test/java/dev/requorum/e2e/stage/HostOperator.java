@@ -40,6 +40,7 @@ final class HostOperator implements OperatorHandle {
     builder.command().addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
     builder.redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
     builder.environment().putAll(settings);
+    builder.environment().putAll(SHORT_WAITS);
     builder.environment().put("WATCH_NAMESPACES", namespace);
     builder.environment().put("POD_NAME", "host");
     builder.environment().put("LEASE_NAMESPACE", OperatorDeployment.NAMESPACE);

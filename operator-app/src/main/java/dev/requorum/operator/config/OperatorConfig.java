@@ -106,6 +106,7 @@ public record OperatorConfig(
     }
     RecoveryPolicy.Builder policy = RecoveryPolicy.builder();
     env.duration("INCIDENT_INTERVAL").ifPresent(policy::incidentInterval);
+    env.duration("SILENT_NODE_DELAY").ifPresent(policy::silentNodeDelay);
     env.duration("CALM_INTERVAL").ifPresent(policy::calmInterval);
     return policy.probeLimits(new ProbeLimits(perMember, memberList)).build();
   }

@@ -34,6 +34,12 @@ final class Catalogue {
                     ".thenComparingLong(one -> one.survivor.revision())",
                     ""))),
         new PlantedBug(
+            "hasty",
+            "a short grace period ends before Kubernetes can notice a silent node",
+            "internal.recovery.GraceWindow",
+            "now.policy().silentNodeDelay()",
+            "Duration.ZERO"),
+        new PlantedBug(
             "learners vote",
             "learners are counted as voters",
             "internal.quorum.QuorumAssessor",

@@ -64,7 +64,7 @@ final class DecisionChecks {
     }
     if (decision.next().attempts() > before.attempts()) {
       Decision next =
-          new Recovery(seen, decision.next(), Setup.POLICY, SurvivorHealth.leadsItself()).decide();
+          new Recovery(seen, decision.next(), world.policy, SurvivorHealth.leadsItself()).decide();
       next.next()
           .incident()
           .filter(Incident::abandoned)
@@ -129,9 +129,9 @@ final class DecisionChecks {
   private void mustHaveWaited(Survivor survivor, long lostFor) {
     long jumps = world.report.times("event CLOCK");
     Optional<String> down = jumps == 0 ? merelyDown(survivor) : Optional.empty();
-    Duration window = down.isEmpty() ? Setup.POLICY.gracePeriod() : Setup.POLICY.downGracePeriod();
+    Duration window = down.isEmpty() ? world.policy.gracePeriod() : world.policy.downGracePeriod();
     long leaps = jumps == 0 ? 0 : jumps + (handovers + 1) / 2;
-    long jumped = leaps * Setup.POLICY.longestCredit().toSeconds();
+    long jumped = leaps * world.policy.longestCredit().toSeconds();
     boolean early = !world.byHand && lostFor < window.toSeconds() - jumped - 1;
     String hope = down.map(pod -> ", while " + pod + " may come back").orElse("");
     world.forbid(

@@ -109,6 +109,9 @@ record Event(Kind kind, int a, int b, int c) {
     SECURE("the pod template serves over TLS, if all members are well", (w, e) -> secure(w)),
     EXPIRE("all certificates expire", (w, e) -> w.etcd.expired = true),
     RENEW("all certificates are renewed", (w, e) -> w.etcd.expired = false),
+    GRACE(
+        "the grace period is %d s",
+        (w, e) -> w.policy = w.policy.toBuilder().gracePeriod(Duration.ofSeconds(e.a)).build()),
     RESIZE("%d members are asked for", (w, e) -> w.size = e.a),
     ACKNOWLEDGE("a human acknowledges the loss", (w, e) -> w.acknowledgeLoss()),
     APPROVE("a human approves the plan", (w, e) -> w.approvePlan()),

@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 record FaultScenarios(StoryBuilder story) {
 
   void play() {
-    switch (story.below(10)) {
+    switch (story.below(11)) {
       case 0 -> behind();
       case 1 -> halves();
       case 2 -> apart();
@@ -19,6 +19,7 @@ record FaultScenarios(StoryBuilder story) {
       case 6 -> moved();
       case 7 -> zones();
       case 8 -> refused();
+      case 9 -> hasty();
       default -> replacement();
     }
   }
@@ -65,6 +66,16 @@ record FaultScenarios(StoryBuilder story) {
       story.event(story.oneOf(Kind.DELETE_POD, Kind.FORCE_DELETE_POD, Kind.LOSE_VOLUME), victim);
       story.turns(story.below(2), 0);
     }
+    story.turns(35 + story.below(10), 2);
+  }
+
+  /** The same before Kubernetes has noticed the silence, and with a short grace period. */
+  private void hasty() {
+    List<Integer> victims = story.victims();
+    story.event(Kind.GRACE, 1 + story.below(5));
+    story.event(Kind.ISOLATE, Network.set(victims));
+    victims.forEach(victim -> story.event(Kind.DRAIN, story.machine(victim)));
+    story.each(Kind.LOSE_VOLUME, victims);
     story.turns(35 + story.below(10), 2);
   }
 

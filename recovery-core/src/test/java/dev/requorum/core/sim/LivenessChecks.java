@@ -63,7 +63,7 @@ record LivenessChecks(World world) {
   private void settle() {
     // A step that makes no progress counts as blocked only after its limit, however short the
     // turns.
-    Instant pastStepLimit = world.now().plus(Setup.POLICY.stepLimit());
+    Instant pastStepLimit = world.now().plus(world.policy.stepLimit());
     Instant lastProgress = world.now();
     for (int turn = 0;
         turn < 4 * TURNS

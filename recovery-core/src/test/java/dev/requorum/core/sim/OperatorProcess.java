@@ -197,8 +197,8 @@ final class OperatorProcess implements TurnListener, Interceptor {
       }
       Optional<Turn> turn =
           before.isPresent()
-              ? engine.next(before.get(), Setup.POLICY)
-              : engine.turn(world.goal(), Setup.POLICY);
+              ? engine.next(before.get(), world.policy)
+              : engine.turn(world.goal(), world.policy);
       continued = turn.filter(one -> one.trouble().isEmpty() && acts(one.decision()));
       turn.flatMap(Turn::trouble)
           .ifPresent(trouble -> world.report.detail("%s: %s", name, trouble.message()));

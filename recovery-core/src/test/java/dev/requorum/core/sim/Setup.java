@@ -26,7 +26,6 @@ record Setup(
     int operator,
     Volume.Kind storage) {
 
-  /** The longest that the API server does not notice a silent node is shorter than any window. */
   static final RecoveryPolicy POLICY =
       RecoveryPolicy.builder()
           .gracePeriod(Duration.ofSeconds(12))
@@ -35,6 +34,7 @@ record Setup(
           .lastKnownInterval(Duration.ofSeconds(5))
           .stepLimit(Duration.ofSeconds(60))
           .attempts(new AttemptLimits(10, Duration.ofSeconds(60), Duration.ofSeconds(10)))
+          .silentNodeDelay(Duration.ofSeconds(Machine.SILENCE_NOTICED_AFTER + World.STALEST + 1))
           .revisionBump(1000)
           .build();
 

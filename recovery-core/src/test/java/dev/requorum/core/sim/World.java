@@ -1,5 +1,6 @@
 package dev.requorum.core.sim;
 
+import dev.requorum.core.RecoveryPolicy;
 import dev.requorum.ports.ClusterGoal;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Fact;
@@ -75,6 +76,7 @@ final class World {
   boolean byHand;
 
   // What the owner of the cluster asks for.
+  RecoveryPolicy policy = Setup.POLICY;
   int size;
   RecoveryWish.Mode mode;
   Strategy strategy;

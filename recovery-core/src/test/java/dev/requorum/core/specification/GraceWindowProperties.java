@@ -154,6 +154,32 @@ class GraceWindowProperties extends OperatedCluster {
     assertThat(world.keepsFormerData(claim, incident().id())).isTrue();
   }
 
+  @Property
+  @Tag("S01")
+  @Label(
+      "If a majority may run on in pods that were deleted by force, the grace period lasts until Kubernetes would have noticed their silent nodes")
+  void outlastsUnnoticedSilence(@ForAll @IntRange(max = 2) int unseen) {
+    givenHealthy(3);
+    Duration delay = POLICY.gracePeriod().multipliedBy(3);
+    use(POLICY.toBuilder().silentNodeDelay(delay).build());
+    world.loseVolume(2);
+    if (unseen == 1) {
+      pass(2);
+    }
+    world.loseVolume(1);
+    if (unseen == 0) {
+      pass(2);
+    }
+
+    for (int look = 0; look <= delay.toSeconds() && world.record().attempts() == 0; look++) {
+      operator.turn();
+      world.advance(Duration.ofSeconds(1));
+    }
+
+    assertThat(world.record().attempts()).isOne();
+    assertThat(observedLost()).isEqualTo(unseen == 2 ? delay : POLICY.gracePeriod());
+  }
+
   @Example
   @Tag("S01")
   @Label(

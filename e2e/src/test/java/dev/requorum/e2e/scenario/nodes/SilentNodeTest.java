@@ -78,6 +78,34 @@ class SilentNodeTest extends Scenario {
     before.assertRecovered();
   }
 
+  @Test
+  @Tag(ASSURANCE)
+  @DisplayName(
+      "are cut off, and their pods deleted by force: a short grace period rebuilds nothing")
+  void deletedBeforeSilenceIsNoticed() {
+    useOperator(Map.of("SILENT_NODE_DELAY", "55s"));
+    start(apart("demo"), "recovery: {gracePeriod: 1s, downGracePeriod: 1s}");
+    List<String> silent = lost.stream().map(TestMember::node).toList();
+    var cut = cutWithOperator(List.of(2), List.of(0, 1));
+    cluster.awaitCondition("Available", "False");
+
+    silent.forEach(nodes::silence);
+    try {
+      lost.forEach(member -> member.pod().withGracePeriod(0).delete());
+
+      cluster.await(
+          "Kubernetes notices the silence",
+          () ->
+              cluster.condition("RecoveryBlocked").getMessage().contains(OUT_OF_SERVICE.getKey()));
+      assertThat(cluster.attempts()).isZero();
+    } finally {
+      cluster.change(PATIENT);
+      silent.forEach(nodes::hear);
+    }
+    cut.heal();
+    cluster.awaitHealthy();
+  }
+
   private boolean isNamed(int ordinal) {
     String blocked = cluster.condition("RecoveryBlocked").getMessage();
     return blocked.contains(member(ordinal).name())

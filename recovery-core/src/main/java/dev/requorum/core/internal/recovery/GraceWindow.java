@@ -46,7 +46,8 @@ import java.util.Optional;
  * </ul>
  *
  * @param length the longer one if it is of use to wait for a voter that is down; none if a human
- *     has chosen the survivor, or no member may start on its volume as it is
+ *     has chosen the survivor, or no member may start on its volume as it is. Never shorter than it
+ *     takes to notice {@link UnseenVoters}
  */
 record GraceWindow(Duration observed, Duration length) {
   /** How long after the window a plan waits for disks to be read. */
@@ -60,6 +61,12 @@ record GraceWindow(Duration observed, Duration length) {
   }
 
   private static Duration length(Situation now) {
+    Duration toNotice =
+        new UnseenVoters(now).mayHaveQuorum() ? now.policy().silentNodeDelay() : Duration.ZERO;
+    return Collections.max(List.of(gracePeriod(now), toNotice));
+  }
+
+  private static Duration gracePeriod(Situation now) {
     if (now.chosenSurvivor().isPresent() || now.known().diverged()) {
       return Duration.ZERO;
     }
@@ -112,10 +119,14 @@ record GraceWindow(Duration observed, Duration length) {
             .filter(member -> !now.disks().isDamaged(member.id()))
             .toList();
     if (later.isEmpty()) {
+      String why =
+          length.equals(gracePeriod(now))
+              ? now.assessment().why()
+              : "pods that were deleted by force may run on nodes whose silence Kubernetes has not noticed yet";
       return hold(
           Reason.WAITING_GRACE_PERIOD,
           "The quorum has been lost for %d of %d s: %s"
-              .formatted(observed.toSeconds(), length.toSeconds(), now.assessment().why()));
+              .formatted(observed.toSeconds(), length.toSeconds(), why));
     }
     boolean runs = now.assessment().voter(later.get(0).id()).orElseThrow().awaitsLeader();
     return hold(
