@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 @OnAnySite
 @InOrder
 @Tag("S02")
+@Tag(Scenario.ASSURANCE)
 @DisplayName("Nothing is rebuilt")
 class NoRecoveryTest extends Scenario {
   private Baseline before;
