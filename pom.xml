@@ -400,6 +400,37 @@
   </build>
   <profiles>
     <profile>
+      <!-- make test runs several Mavens on one build. One that compiled again would delete classes that the others use. -->
+      <id>built</id>
+      <activation>
+        <property>
+          <name>requorum.built</name>
+        </property>
+      </activation>
+      <properties>
+        <fabric8.crd-generator.skip>true</fabric8.crd-generator.skip>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <skipMain>true</skipMain>
+              <skip>true</skip>
+            </configuration>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-resources-plugin</artifactId>
+            <configuration>
+              <skip>true</skip>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- make lint and make test: Error Prone for all code, NullAway for the product. -->
       <id>lint</id>
       <properties>
