@@ -20,8 +20,14 @@ public record PrefixReplay(ByteBuffer prefix, BoltFile.Entries out) {
    * It deletes the snapshot before, to make room.
    */
   public Replayed onto(Path snapshot, Segments log, Predicate<Revision> wanted) throws IOException {
+    Watchdog watchdog = new Watchdog(Replay.PATIENCE);
+    return watchdog.run(() -> onto(snapshot, log, wanted, watchdog::noteProgress));
+  }
+
+  private Replayed onto(Path snapshot, Segments log, Predicate<Revision> wanted, Runnable progress)
+      throws IOException {
     try (LastChanges changes =
-        new LastChanges(snapshot.resolveSibling("."), LastChanges.SMALL_FILE, () -> {})) {
+        new LastChanges(snapshot.resolveSibling("."), LastChanges.SMALL_FILE, progress)) {
       Replayed result;
       try (BoltFile file = BoltFile.open(snapshot)) {
         result =
@@ -30,6 +36,7 @@ public record PrefixReplay(ByteBuffer prefix, BoltFile.Entries out) {
                 log,
                 wanted,
                 (position, stored) -> {
+                  progress.run();
                   if (begins(SnapshotData.keyOf(stored), prefix)) {
                     changes.accept(position, stored);
                   }

@@ -19,7 +19,7 @@ import java.util.function.Predicate;
  */
 public final class Replay {
   /** For one segment, or the checksum of the result. */
-  private static final Duration PATIENCE = Duration.ofMinutes(5);
+  static final Duration PATIENCE = Duration.ofMinutes(5);
 
   /** Gets what the log has after the snapshot, in its order. */
   interface Receiver {
