@@ -37,7 +37,7 @@ rebuilds = scripts/bench rebuild scripts/on-cluster scripts/beside-release $(BES
 fleet = REQUORUM_BIN="$$(cat $(BIN_FILE))" scripts/bench fleet scripts/fleet $(FLEET) $(FLEET_NODES) $(FLEET_SECONDS)
 
 .PHONY: help demo picture check test bench bench-rebuild bench-fleet bench-log bench-keys binaries package ready image format lint clean tools world-tools cluster cluster-down cluster-tools e2e
-.PHONY: bench-backup release install-library assurance scenarios ipv6 recipes sim sim-faults sim-mutants disks histories chaos crashpoints upgrades smallest mutation coverage api
+.PHONY: bench-backup release install-library assurance scenarios ipv6 recipes sim sim-faults sim-guided sim-mutants disks histories chaos crashpoints upgrades smallest mutation coverage api
 
 help:
 	@echo 'make demo           a real cluster loses its quorum and comes back'
@@ -75,8 +75,9 @@ help:
 	@echo 'make ipv6           a rebuild, a backup and a restore over TLS, on a network that has only IPv6'
 	@echo 'make recipes        Go clients, Patroni and a kube-apiserver through recoveries (docs/recipes.md). Needs what make cluster needs'
 	@echo 'make sim            10,000 simulated stories of failures. SEED=n tells one of them, SEEDS= and SEED_FROM= choose others'
-	@echo 'make sim-faults     simulates each single fault at each point of a rebuild, of growth and of a replacement'
-	@echo 'make sim-mutants    plants mistakes, and counts the stories until the simulator finds them'
+	@echo 'make sim-faults     simulates each fault and each pair of faults in a rebuild, in growth and in a replacement. FAULTS=1 plays no pairs'
+	@echo 'make sim-guided     goes on from stories that reached rare states, for MINUTES=10, and lists the code that none reached'
+	@echo 'make sim-mutants    plants mistakes, and measures how long the simulator takes to find them'
 	@echo 'make disks          compares the disk reader with real etcd on damaged files. CASES=2000 for each version, SEED=n is the first'
 	@echo 'make histories      checks what clients see during a recovery. N=20 sets how many, SEED=1 the first, AT_ONCE=2, KEEP=1. Needs Go'
 	@echo 'make chaos          random faults for MINUTES=10. SEED=n repeats a round'
@@ -263,6 +264,9 @@ disks: tools
 
 sim-faults: tools
 	@scripts/sim faults
+
+sim-guided: tools
+	@scripts/sim guided
 
 sim-mutants: tools
 	@scripts/sim mutants

@@ -82,17 +82,27 @@ record HoldChecks(World world) {
     return world
             .claimedData()
             .anyMatch(one -> one.foreign || one.crashes || one.wentBack || removed.contains(one.id))
-        || hasDoomedClaimWithoutData();
+        || (world.readsDisks ? hasDoomedClaimWithoutData() : hasLostFiles());
   }
 
   /** Such a disk cannot be read, and its pod is a human's to delete. */
   private boolean hasDoomedClaimWithoutData() {
-    return world.readsDisks
-        && world.kube.claims.values().stream()
-            .anyMatch(
-                claim ->
-                    claim.terminating
-                        && claim.data(world.directory()).map(DataDir::isDamaged).orElse(true));
+    return world.kube.claims.values().stream()
+        .anyMatch(
+            claim ->
+                claim.terminating
+                    && claim.data(world.directory()).map(DataDir::isDamaged).orElse(true));
+  }
+
+  /** Only a reading is the second witness for that. */
+  private boolean hasLostFiles() {
+    return world.kube.claims.values().stream()
+        .anyMatch(
+            claim ->
+                claim
+                    .data(world.directory())
+                    .map(DataDir::isDamaged)
+                    .orElse(claim.volume.hadMember));
   }
 
   boolean aBackupIsUsable() {

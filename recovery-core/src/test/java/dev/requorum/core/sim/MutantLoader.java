@@ -4,10 +4,13 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
 
@@ -57,11 +60,34 @@ public final class MutantLoader extends ClassLoader {
 
   /** Plays a story with the bug. Returns what goes wrong first, or an empty text. */
   String firstWrong(PlantedBug bug, Story story) {
+    return (String) call(bug, Simulator.class, "firstWrong", List.of(List.class), story.lines());
+  }
+
+  /** Searches for a story that goes wrong with the bug, and well without it. */
+  Optional<Story> find(PlantedBug bug, Duration limit, boolean guided) {
+    Predicate<List<String>> wellWithout = lines -> Simulator.firstWrong(lines).isEmpty();
+    var found =
+        (Optional<?>)
+            call(
+                bug,
+                GuidedSearch.class,
+                "find",
+                List.of(Duration.class, boolean.class, Predicate.class),
+                limit,
+                guided,
+                wellWithout);
+    return found.map(
+        lines -> Story.read(((List<?>) lines).stream().map(String.class::cast).toList()));
+  }
+
+  private Object call(
+      PlantedBug bug, Class<?> type, String name, List<Class<?>> parameters, Object... arguments) {
     ACTIVE.set(bug.name());
     try {
-      var play = loadClass(Simulator.class.getName()).getDeclaredMethod("firstWrong", List.class);
-      play.setAccessible(true);
-      return (String) play.invoke(null, story.lines());
+      var method =
+          loadClass(type.getName()).getDeclaredMethod(name, parameters.toArray(Class<?>[]::new));
+      method.setAccessible(true);
+      return method.invoke(null, arguments);
     } catch (ReflectiveOperationException broken) {
       throw new IllegalStateException("the simulator cannot be loaded a second time", broken);
     }

@@ -4,19 +4,23 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
- * Plants one bug after another, and counts the stories until one goes wrong with the bug and well
- * without it: {@code make sim-mutants}. Keeps that story, shortened, for {@code make test}.
+ * Plants one bug after another, and measures how long random stories and the {@link GuidedSearch}
+ * take to find it: {@code make sim-mutants}. Keeps that story, shortened, for {@code make test}.
  */
 public final class MutantSearch {
 
-  private static final int SEEDS_AT_MOST = Integer.getInteger("sim.seeds", 2000);
+  /** On one core, since two bugs are looked for at once. */
+  private static final Duration LIMIT = Duration.ofSeconds(Integer.getInteger("sim.seconds", 300));
 
   private MutantSearch() {}
 
@@ -41,22 +45,44 @@ public final class MutantSearch {
 
   private static boolean hunt(Path root, MutantLoader mutants, PlantedBug bug) {
     try {
-      for (int played = 1; played <= 2 * SEEDS_AT_MOST; played++) {
-        Story story = StoryGenerator.of(played <= SEEDS_AT_MOST ? played : SEEDS_AT_MOST - played);
-        String what = causedBy(mutants, bug, story);
-        if (!what.isEmpty()) {
-          Story shortest = story.shortened(shorter -> causedBy(mutants, bug, shorter));
-          Files.write(bug.story(root), shortest.lines());
-          String after = played == 1 ? "1 story" : "%,d stories".formatted(played);
-          enter(root, bug, after + " | " + what.split(": ")[0].replace("|", "/"));
-          return true;
-        }
+      Hunt random = Hunt.of(mutants, bug, false);
+      Hunt guided = Hunt.of(mutants, bug, true);
+      Optional<Story> found = guided.found.or(random::found);
+      if (found.isPresent() && !isKept(root, mutants, bug)) {
+        Files.write(
+            bug.story(root),
+            found.get().shortened(shorter -> causedBy(mutants, bug, shorter)).lines());
       }
-      enter(root, bug, "NOT FOUND in %,d stories | ".formatted(2 * SEEDS_AT_MOST));
-      return false;
+      String what = found.map(story -> mutants.firstWrong(bug, story)).orElse("");
+      enter(
+          root,
+          bug,
+          String.join(
+              " | ", random.inWords(), guided.inWords(), what.split(": ", 2)[0].replace("|", "/")));
+      return guided.found.isPresent();
     } catch (IOException failure) {
       throw new UncheckedIOException(failure);
     }
+  }
+
+  private record Hunt(Optional<Story> found, Duration took) {
+    static Hunt of(MutantLoader mutants, PlantedBug bug, boolean guided) {
+      Instant start = Instant.now();
+      return new Hunt(mutants.find(bug, LIMIT, guided), Duration.between(start, Instant.now()));
+    }
+
+    String inWords() {
+      return found.isPresent()
+          ? (took.toSeconds() + 1) + " s"
+          : "not in %d s".formatted(LIMIT.toSeconds());
+    }
+  }
+
+  private static boolean isKept(Path root, MutantLoader mutants, PlantedBug bug)
+      throws IOException {
+    Path file = bug.story(root);
+    return Files.exists(file)
+        && !causedBy(mutants, bug, Story.read(Files.readAllLines(file))).isEmpty();
   }
 
   private static String causedBy(MutantLoader mutants, PlantedBug bug, Story story) {

@@ -224,6 +224,7 @@ final class OperatorProcess implements TurnListener, Interceptor {
   @Override
   public void decided(Observation observation, RecoveryRecord before, Decision decision) {
     last = decision;
+    world.lastDecision = decision;
     world.decisionChecks.decided(observation, before, decision);
     world.quota.decided(observation.at(), decision);
     String message = decision.message();

@@ -3,6 +3,7 @@ package dev.requorum.core.sim;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -39,9 +40,26 @@ record Story(long seed, Setup setup, List<Event> events) {
   }
 
   /** Its words up to the first colon, without figures, and the reason that may follow. */
-  private static String kindOfFailure(String what) {
+  static String kindOfFailure(String what) {
     return what.replaceAll("[0-9a-f]*[0-9][0-9a-f]*", "#")
         .replaceFirst("(?s):( [A-Za-z]+:)?.*", "$1");
+  }
+
+  Story first(int count) {
+    return new Story(seed, setup, events.subList(0, count));
+  }
+
+  Story then(List<Event> more) {
+    return new Story(seed, setup, Stream.concat(events.stream(), more.stream()).toList());
+  }
+
+  Story thenTurns(int count) {
+    return then(Collections.nCopies(count, Event.of(Event.Kind.TURN)));
+  }
+
+  Story withOnly(Set<Event.Kind> kinds) {
+    return new Story(
+        seed, setup, events.stream().filter(one -> kinds.contains(one.kind())).toList());
   }
 
   private Story without(int from, int count) {

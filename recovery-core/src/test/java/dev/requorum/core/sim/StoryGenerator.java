@@ -24,7 +24,15 @@ final class StoryGenerator {
 
   static Story of(long seed) {
     SplittableRandom chance = new SplittableRandom(seed);
-    StoryBuilder story = new StoryBuilder(chance, setup(chance), new ArrayList<>());
+    return of(seed, setup(chance), chance);
+  }
+
+  static Story of(long seed, Setup setup) {
+    return of(seed, setup, new SplittableRandom(seed));
+  }
+
+  private static Story of(long seed, Setup setup, SplittableRandom chance) {
+    StoryBuilder story = new StoryBuilder(chance, setup, new ArrayList<>());
     // Backups have their own chance, so that they do not change the rest of a seed's story.
     StoryBuilder backups =
         new StoryBuilder(new SplittableRandom(~seed), story.setup(), story.events());

@@ -1,5 +1,6 @@
 package dev.requorum.core.sim;
 
+import dev.requorum.core.Decision;
 import dev.requorum.core.RecoveryPolicy;
 import dev.requorum.ports.ClusterGoal;
 import dev.requorum.ports.ClusterRef;
@@ -66,6 +67,10 @@ final class World {
   final Snapshots snapshots = new Snapshots(this);
   final BackupChecks backupChecks;
   final List<Look> looks = new ArrayList<>();
+
+  /** Of either operator. */
+  Decision lastDecision;
+
   boolean keepsLooks;
   boolean openEarly;
 

@@ -1,29 +1,27 @@
 package dev.requorum.core.sim;
 
-import dev.requorum.core.Decision;
 import dev.requorum.core.sim.Event.Kind;
 import dev.requorum.core.sim.Interruption.How;
 import dev.requorum.core.sim.Interruption.Point;
-import dev.requorum.ports.Reason;
 import dev.requorum.ports.RecoveryWish;
-import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.Strategy;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Plays each fault at each point of each course: {@code make sim-faults}. A course is a rebuild
- * from one of the sources, growth, or the replacement of a member. A point is the moment before a
- * turn in which the course without a fault decides something for the first time.
+ * Plays each fault at each point of each course, and then each further fault at each point of these
+ * schedules: {@code make sim-faults}. A course is a rebuild from one of the sources, growth, or the
+ * replacement of a member. A point is the moment before a turn that leads to a {@link State} which
+ * the course has not had yet.
  */
-public final class SingleFaults {
+public final class SystematicSearch {
 
   /** For so many turns a fault lasts, unless it is for good. */
   private static final int TURNS_WITH_FAULT = 30;
@@ -44,24 +42,85 @@ public final class SingleFaults {
           Kind.POWER_OFF,
           Kind.BURN);
 
-  private SingleFaults() {}
+  private final Findings findings;
+  private final List<Event> faults;
+  private final Set<State> seen = new HashSet<>();
 
-  /** Takes the sizes of the clusters. */
-  public static void main(String[] sizes) {
-    System.exit(play(sizes).failed() ? 1 : 0);
+  private SystematicSearch(Findings findings, List<Event> faults) {
+    this.findings = findings;
+    this.faults = faults;
   }
 
-  static Report play(String... sizes) {
-    Map<String, Story> all = new TreeMap<>();
-    for (String size : sizes) {
-      courses(Integer.parseInt(size))
-          .forEach((name, course) -> all.putAll(schedules(name + "-of-" + size, course)));
+  /** Takes the most faults in one schedule, and the sizes of the clusters. */
+  public static void main(String[] arguments) {
+    int[] sizes = Stream.of(arguments).skip(1).mapToInt(Integer::parseInt).toArray();
+    System.exit(play(Integer.parseInt(arguments[0]), sizes).failed() ? 1 : 0);
+  }
+
+  static Report play(int mostFaults, int... sizes) {
+    Findings findings = new Findings();
+    for (int size : sizes) {
+      courses(size)
+          .forEach(
+              (name, course) ->
+                  new SystematicSearch(findings, faults(course.setup().size(), size))
+                      .search(name + " of " + size, course, mostFaults));
     }
-    System.out.printf("sim: playing %,d schedules with one fault%n", all.size());
-    return Simulator.playAll(List.copyOf(all.keySet()), all::get);
+    Report total = findings.finish();
+    if (!total.failed()) {
+      System.out.printf(
+          "sim: all %,d schedules with up to %d faults end well%n",
+          total.times("stories"), mostFaults);
+    }
+    return total;
   }
 
-  static Map<String, Story> courses(int size) {
+  private void search(String name, Story course, int mostFaults) {
+    List<Story> points = playAndFindPoints(List.of(course), LONGEST_COURSE);
+    for (int count = 1; count <= mostFaults; count++) {
+      System.out.printf(
+          "sim: %s, fault %d: %,d schedules%n", name, count, points.size() * faults.size());
+      List<Story> next = new ArrayList<>();
+      for (Story point : points) {
+        next.addAll(
+            playAndFindPoints(
+                faults.stream().map(fault -> point.then(List.of(fault))).toList(),
+                TURNS_WITH_FAULT));
+      }
+      points = next;
+    }
+  }
+
+  /** The result does not depend on which thread is faster. */
+  private List<Story> playAndFindPoints(List<Story> beginnings, int turns) {
+    List<Story> points = new ArrayList<>();
+    for (Map<State, Story> reached :
+        beginnings.parallelStream().map(one -> playOn(one, turns)).toList()) {
+      reached.keySet().removeIf(seen::contains);
+      seen.addAll(reached.keySet());
+      points.addAll(reached.values());
+    }
+    return points;
+  }
+
+  /** Returns the states that the turns lead to, each with the story up to that turn. */
+  private Map<State, Story> playOn(Story beginning, int turns) {
+    Story story = beginning.thenTurns(turns);
+    Map<State, Story> reached = new LinkedHashMap<>();
+    findings.add(
+        story,
+        Simulator.play(
+            story,
+            false,
+            (world, events) -> {
+              if (events > beginning.events().size()) {
+                reached.putIfAbsent(State.of(world), story.first(events - 1));
+              }
+            }));
+    return reached;
+  }
+
+  private static Map<String, Story> courses(int size) {
     Map<String, Story> all = new TreeMap<>();
     all.put("backup", course(size, Strategy.RESTORE, lose(0, size)));
     all.put(
@@ -102,45 +161,6 @@ public final class SingleFaults {
         Stream.of(Kind.READ_DISKS, Kind.TURN, Kind.TURN, Kind.TURN, Kind.BACK_UP, Kind.TURN)
             .map(Event::of);
     return new Story(1, setup, Stream.concat(calm, cause).toList());
-  }
-
-  /** By names that say the course, the turn and the fault. */
-  static Map<String, Story> schedules(String name, Story course) {
-    World world = new World(course.setup(), course.seed(), new Report(false));
-    Simulator.begin(world, world.operator(0));
-    course.events().forEach(event -> event.happenTo(world));
-    Map<String, Story> all = new TreeMap<>();
-    for (int point : points(world)) {
-      for (Event fault : faults(course.setup().size(), world.size)) {
-        List<Event> events = new ArrayList<>(course.events());
-        events.addAll(Collections.nCopies(point, Event.of(Kind.TURN)));
-        events.add(fault);
-        events.addAll(Collections.nCopies(TURNS_WITH_FAULT, Event.of(Kind.TURN)));
-        all.put(
-            "%s-turn-%d-%s-%d-%d-%d"
-                .formatted(name, point, fault.kind(), fault.a(), fault.b(), fault.c()),
-            new Story(course.seed(), course.setup(), events));
-      }
-    }
-    return all;
-  }
-
-  private static Collection<Integer> points(World world) {
-    Map<List<?>, Integer> firstTurns = new LinkedHashMap<>();
-    for (int turn = 0; turn < LONGEST_COURSE; turn++) {
-      world.operator(0).step();
-      Decision last = world.operator(0).last;
-      if (last.reason() == Reason.AS_DESIRED && firstTurns.size() > 1) {
-        return firstTurns.values();
-      }
-      firstTurns.putIfAbsent(
-          List.of(
-              last.reason(),
-              last.action().getClass(),
-              last.next().ongoing().flatMap(Incident::step)),
-          turn);
-    }
-    throw new IllegalStateException("a course does not begin, or does not end: " + firstTurns);
   }
 
   /** Faults of members hit the first one, and the one that joins first. */

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-class SingleFaultsTest {
+class SystematicSearchTest {
   @Test
   @DisplayName("A cluster of one comes back after each single fault in a restore")
   void clusterOfOne() {
-    Report played = SingleFaults.play("1");
+    Report played = SystematicSearch.play(1, 1);
 
     assertThat(played.wrongs).isEmpty();
     assertThat(played.times("ended whole")).isPositive().isEqualTo(played.times("stories"));
