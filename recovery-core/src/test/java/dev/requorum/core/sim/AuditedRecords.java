@@ -124,8 +124,11 @@ final class AuditedRecords implements RecoveryRecords, Announcer {
 
   /** Whether a human was told that all writes of this life are lost. */
   boolean toldLossOf(Epoch life) {
-    return life.origin
-        .map(from -> firstAccounts.get(from.incident()))
+    return life.origin.filter(from -> toldLossOfDirectory(from.incident())).isPresent();
+  }
+
+  boolean toldLossOfDirectory(String incident) {
+    return Optional.ofNullable(firstAccounts.get(incident))
         .filter(told -> told.clusterAfter().isEmpty())
         .isPresent();
   }

@@ -44,6 +44,13 @@ final class DecisionChecks {
     this.world = world;
   }
 
+  /** Nobody can know of a leader without a pod before the silence of its node is noticed. */
+  void leads(Etcd leader) {
+    if (world.kube.has(leader.pod) || !leader.machine.reports()) {
+      quorumLastThere = world.kube.second;
+    }
+  }
+
   /** The volumes are those that were gone at the instant which the look shows. */
   void looks(OperatorProcess operator, Set<Volume> gone) {
     goneAtLook = gone;

@@ -40,10 +40,18 @@ final class RebuildChecks {
       world.report.count("cuts of the StatefulSet");
       String act = "cut the StatefulSet to " + to;
       mustBeRecorded(act, World.CLUSTER.memberName(to.start()), incident -> true);
-      if (to.replicas() > 0 || world.rebuilding().flatMap(Incident::request).isEmpty()) {
+      if (to.replicas() > 0 || !mayStopLiveCluster()) {
         mustBeLost(act, operator);
       }
     }
+  }
+
+  /** A human asked for a restore, or was told that the new directory is lost. */
+  private boolean mayStopLiveCluster() {
+    return world
+        .rebuilding()
+        .filter(one -> one.request().isPresent() || world.records.toldLossOfDirectory(one.id()))
+        .isPresent();
   }
 
   private boolean cutsOffAVoter(OrdinalWindow to) {

@@ -196,7 +196,7 @@ final class World {
     forbid(leaders.size() > 1, "two clusters take writes: %s", leaders);
     for (Etcd leader : leaders) {
       durability.mustHaveAllWrites(leader);
-      decisionChecks.quorumLastThere = kube.second;
+      decisionChecks.leads(leader);
     }
     if (keepsLooks) {
       var truths =
