@@ -92,6 +92,7 @@ final class AuditedRecords implements RecoveryRecords, Announcer {
           .flatMap(RecoveryPlan::backup)
           .ifPresent(world.decisionChecks::startsFrom);
       world.kube.restore.ifPresent(world.restores::adopted);
+      world.kube.restore.ifPresent(pod -> world.buckets.mustRemoveRevokedLogins(pod.order));
     }
     boolean rebuilt = now.phase() == Phase.SCALING_OUT || now.phase() == Phase.COMPLETED;
     if (rebuilt && now.dataLoss().isEmpty()) {

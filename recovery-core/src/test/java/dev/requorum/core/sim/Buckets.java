@@ -7,6 +7,7 @@ import dev.requorum.ports.backup.BackupOrder;
 import dev.requorum.ports.backup.BackupPlace;
 import dev.requorum.ports.backup.BackupRecord;
 import dev.requorum.ports.backup.StoredBackup;
+import dev.requorum.ports.kubernetes.RestoreOrder;
 import dev.requorum.ports.kubernetes.RestoreView.Cause;
 import dev.requorum.ports.record.Backup;
 import dev.requorum.ports.record.Replayed;
@@ -41,6 +42,7 @@ final class Buckets {
   private final Map<String, String> timelines = new HashMap<>();
 
   final Set<String> damaged = new HashSet<>();
+  final Set<String> withRevokedLogins = new HashSet<>();
 
   /** As it is stored in the status. */
   BackupRecord record = BackupRecord.empty();
@@ -108,10 +110,55 @@ final class Buckets {
       world.forbid(OF_OTHERS.contains(file), "deleted %s, the backup of another cluster", file);
       left.remove(file);
     }
+    List<String> own = left.stream().filter(file -> file.startsWith(DIRECTORY)).toList();
+    Retention.logNeededFrom(own).ifPresent(from -> pruneLog(order.place(), from, own));
     boolean anyGood =
         left.stream().anyMatch(file -> content.containsKey(file) && !damaged.contains(file));
     world.forbid(!anyGood, "deleted the last good backup");
     return stored;
+  }
+
+  private void pruneLog(BackupPlace place, Instant from, List<String> left) {
+    if (world.logs.hasAnyBefore(place, from)) {
+      List<Long> before = restorable(place, left);
+      world.logs.deleteBefore(place, from);
+      world.report.count("deletions of old segments");
+      world.forbid(
+          !restorable(place, left).equals(before),
+          "deleted a part of the log that continues a backup");
+    }
+  }
+
+  /** The last revision that each backup among these files gives with its log. */
+  private List<Long> restorable(BackupPlace place, List<String> files) {
+    return files.stream()
+        .filter(timelines::containsKey)
+        .flatMap(
+            file ->
+                world
+                    .logs
+                    .replay(
+                        content.get(file).copy(),
+                        place,
+                        file,
+                        Optional.of(timelines.get(file)),
+                        Long.MAX_VALUE)
+                    .stream())
+        .map(Replayed::revision)
+        .toList();
+  }
+
+  /** Checks the order of a directory that the cluster is about to use. */
+  void mustRemoveRevokedLogins(RestoreOrder order) {
+    if (order
+        .backup()
+        .filter(name -> withRevokedLogins.contains(record.source(name).file()))
+        .isPresent()) {
+      world.report.count("restores of backups with revoked logins");
+      world.forbid(
+          !order.loginsRevokedAt().equals(world.kube.loginsRevokedAt),
+          "a restore brings revoked logins back");
+    }
   }
 
   private StoredBackup store(

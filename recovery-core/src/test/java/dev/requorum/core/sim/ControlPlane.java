@@ -66,6 +66,7 @@ final class ControlPlane {
    */
   Set<String> olderThanSet = Set.of();
 
+  Optional<String> loginsRevokedAt = Optional.empty();
   String imageTag = "v3.6.16";
   long generation = 1;
 
@@ -260,16 +261,17 @@ final class ControlPlane {
 
   StatefulSetView statefulSet() {
     return new StatefulSetView(
-        "set-uid",
-        generation,
-        calledOff,
-        window,
-        template.armedFor(),
-        template.forceFlag(),
-        Storage.CLAIM_PER_MEMBER,
-        Optional.of(imageTag),
-        template.serving(),
-        toRestart);
+            "set-uid",
+            generation,
+            calledOff,
+            window,
+            template.armedFor(),
+            template.forceFlag(),
+            Storage.CLAIM_PER_MEMBER,
+            Optional.of(imageTag),
+            template.serving(),
+            toRestart)
+        .withLoginsRevokedAt(loginsRevokedAt);
   }
 
   private VolumeView volumeView(String member) {

@@ -30,6 +30,10 @@ final class DecisionChecks {
   long quorumLastThere;
   private long quorumLastSeen;
   private OperatorProcess lastToLook;
+
+  /** A round of turns keeps the mode that it began with. Empty in a {@link Sandbox}. */
+  private Optional<RecoveryWish.Mode> modeOfTurn = Optional.empty();
+
   private Set<Volume> goneAtLook = Set.of();
 
   /** How often the operators took turns to look since one of them saw a quorum. */
@@ -66,6 +70,11 @@ final class DecisionChecks {
 
   /** Each rebuild uses up an attempt, so none may begin that the same look would end. */
   void decided(Observation seen, RecoveryRecord before, Decision decision) {
+    modeOfTurn = Optional.of(seen.goal().recovery().mode());
+    world.forbid(
+        mode() == RecoveryWish.Mode.NEVER
+            && !before.replacements().containsAll(decision.next().replacements()),
+        "began to replace a member in mode Never");
     if (decision.action() instanceof Action.Restore restore && !restore.order().replays()) {
       omitsLog(seen, decision.next().incident().flatMap(Incident::plan).orElseThrow());
     }
@@ -79,6 +88,10 @@ final class DecisionChecks {
     }
   }
 
+  private RecoveryWish.Mode mode() {
+    return modeOfTurn.orElse(world.mode);
+  }
+
   void committed(Incident incident) {
     world.report.count("rebuilds committed to");
     Survivor survivor = incident.survivor().orElseThrow();
@@ -90,8 +103,9 @@ final class DecisionChecks {
       mustHaveWaited(survivor, world.kube.second - (answered ? quorumLastThere : quorumLastSeen));
     }
     approved = world.approved.equals(Optional.of(plan.hash()));
-    boolean allowed = approved || world.mode == RecoveryWish.Mode.AUTOMATIC;
+    boolean allowed = approved || mode() == RecoveryWish.Mode.AUTOMATIC;
     world.forbid(!allowed, "committed to a rebuild that nobody approved");
+    world.forbid(mode() == RecoveryWish.Mode.NEVER, "committed to a rebuild in mode Never");
     for (Etcd one : world.etcd.running) {
       if (!chosen
           && world.couldSurvive(one)

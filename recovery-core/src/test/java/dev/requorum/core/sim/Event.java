@@ -2,6 +2,7 @@ package dev.requorum.core.sim;
 
 import dev.requorum.core.volumes.CopiedData;
 import dev.requorum.ports.ClusterRef;
+import dev.requorum.ports.RecoveryWish;
 import dev.requorum.ports.kubernetes.WorkloadPart;
 import dev.requorum.ports.record.Step;
 import java.time.Duration;
@@ -33,6 +34,7 @@ record Event(Kind kind, int a, int b, int c) {
                         w.leaders().stream()
                             .anyMatch(one -> one.data.voters() < one.data.members.size()))),
     WAIT("%d seconds pass, and no operator looks", (w, e) -> w.pass(Duration.ofSeconds(e.a))),
+    SKIP_HOURS("%d quiet hours pass, if all is well", (w, e) -> w.skipHours(e.a)),
     WRITE("a client writes", (w, e) -> w.write()),
     INTERRUPT(
         e -> e.who() + " will be interrupted: " + Interruption.of(e.b, e.c),
@@ -112,6 +114,9 @@ record Event(Kind kind, int a, int b, int c) {
     GRACE(
         "the grace period is %d s",
         (w, e) -> w.policy = w.policy.toBuilder().gracePeriod(Duration.ofSeconds(e.a)).build()),
+    MODE(
+        e -> "the mode is " + pick(RecoveryWish.Mode.values(), e.a),
+        (w, e) -> w.mode = pick(RecoveryWish.Mode.values(), e.a)),
     RESIZE("%d members are asked for", (w, e) -> w.size = e.a),
     ACKNOWLEDGE("a human acknowledges the loss", (w, e) -> w.acknowledgeLoss()),
     APPROVE("a human approves the plan", (w, e) -> w.approvePlan()),
@@ -121,6 +126,7 @@ record Event(Kind kind, int a, int b, int c) {
         "the backups are on a volume in zone %d",
         (w, e) -> w.kube.zoneOfBackups = Optional.of(e.a % Machine.ZONES)),
     SCHEDULE_BACKUPS("the owner asks for backups on schedule", (w, e) -> w.backsUp = true),
+    ASK_BACKUP("a human asks for one backup", (w, e) -> w.backupRequests.ask()),
     UNTIL_BACKUP(
         e -> e.who() + " takes turns until the pod of a backup has a node",
         (w, e) -> w.operator(e.a).stepUntil(() -> w.tries.machine().isPresent())),
@@ -157,6 +163,8 @@ record Event(Kind kind, int a, int b, int c) {
     CRASH_TOP_UPS("each container that tops up crashes", (w, e) -> w.logs.topUpsCrash = true),
     FAIL_REPLAYS("each replay of a log onto a backup fails", (w, e) -> w.logs.replaysFail = true),
     CHANGE_USERS("a user of etcd is changed", (w, e) -> w.shippers.revisionOfUsers++),
+    REVOKE_LOGINS(
+        "a rotation takes the former logins back, if all is well", (w, e) -> revokeLogins(w)),
     ASK_RESTORE(
         e ->
             "a human asks for the backup that has %d later ones, and %d revisions of its log"
@@ -287,6 +295,14 @@ record Event(Kind kind, int a, int b, int c) {
   private static void fragment(World world) {
     world.defragments = true;
     world.claimedData().forEach(data -> data.freeBytes = 1L << 29);
+  }
+
+  private static void revokeLogins(World world) {
+    if (world.isWhole() && world.record().ongoing().isEmpty()) {
+      world.kube.loginsRevokedAt = Optional.of(world.now().toString());
+      world.buckets.withRevokedLogins.addAll(world.buckets.content.keySet());
+      world.shippers.revisionOfUsers++;
+    }
   }
 
   private static void secure(World world) {

@@ -4,34 +4,27 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.HashSet;
+import java.util.Set;
 
 /**
- * What a search has played, and the shortest story of each kind of failure. Safe for concurrent
- * use.
+ * What a search has played, and the first story of each kind of failure. Safe for concurrent use.
  */
 final class Findings {
   private static final int STORIES_PER_LINE = 5000;
 
-  private record Failure(Story story, String what, int times) {
-    Failure and(Failure other) {
-      Failure shorter = other.story.events().size() < story.events().size() ? other : this;
-      return new Failure(shorter.story, shorter.what, times + other.times);
-    }
-  }
-
   private final Report total = new Report(false);
-  private final Map<String, Failure> byKind = new TreeMap<>();
+  private final Set<String> kinds = new HashSet<>();
 
   synchronized void add(Story story, Report report) {
     total.addCounts(report);
     if (report.failed()) {
       total.count("stories that failed");
-      byKind.merge(
-          Story.kindOfFailure(report.firstWrong()),
-          new Failure(story, report.firstWrong(), 1),
-          Failure::and);
+      if (kinds.add(Story.kindOfFailure(report.firstWrong()))) {
+        String failure = write(story);
+        total.wrongs.add(failure);
+        System.out.println(failure);
+      }
     }
     if (total.times("stories") % STORIES_PER_LINE == 0) {
       System.out.printf(
@@ -40,17 +33,10 @@ final class Findings {
     }
   }
 
-  /**
-   * Prints how much happened, and writes each failure as a story that is as short as it can be
-   * made.
-   */
+  /** Prints how much happened, and the failures once more. */
   synchronized Report finish() {
     total.printCounts();
-    byKind.values().parallelStream()
-        .map(
-            one ->
-                "sim: %d failed like this: %s%n%s".formatted(one.times, one.what, write(one.story)))
-        .forEachOrdered(total.wrongs::add);
+
     total.wrongs.forEach(System.out::println);
     return total;
   }

@@ -124,6 +124,9 @@ record LivenessChecks(World world) {
     if (world.backsUp && !world.backupChecks.backedUp) {
       return Optional.of("the cluster has no recent backup");
     }
+    if (world.backsUp && !world.backupRequests.open().isEmpty()) {
+      return Optional.of("a request for a backup has no result");
+    }
     if (world.keepsLog && !logIsCurrent()) {
       return Optional.of("the log does not get on");
     }

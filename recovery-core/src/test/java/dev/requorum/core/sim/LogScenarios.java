@@ -20,6 +20,9 @@ record LogScenarios(StoryBuilder story) {
     story.event(Kind.KEEP_LOG);
     story.event(Kind.UNTIL_LOG, 0);
     story.turns(story.below(10), 2);
+    if (story.onceIn(4)) {
+      story.event(Kind.SKIP_HOURS, 2);
+    }
     int losses = story.setup().size() > 2 ? story.below(3) : 0;
     if (losses > 1 && story.onceIn(4)) {
       story.event(Kind.NEGLECT_LOG);

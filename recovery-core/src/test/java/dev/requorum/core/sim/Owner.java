@@ -2,6 +2,7 @@ package dev.requorum.core.sim;
 
 import dev.requorum.core.Decision;
 import dev.requorum.ports.Reason;
+import dev.requorum.ports.RecoveryWish;
 import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.KnownMember;
@@ -50,6 +51,9 @@ record Owner(World world) {
       world.chosen =
           world.chosen.filter(
               ordinal -> world.member(ordinal).data().filter(world::isUsable).isPresent());
+    }
+    if (last.message().contains("mode is Never")) {
+      world.mode = RecoveryWish.Mode.AUTOMATIC;
     }
     world.approveAsked();
     if (last.reason() == Reason.MEMBER_CORRUPT

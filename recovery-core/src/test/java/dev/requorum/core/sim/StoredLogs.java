@@ -7,6 +7,8 @@ import dev.requorum.ports.backup.LogRecord;
 import dev.requorum.ports.record.Replayed;
 import dev.requorum.ports.task.Moment;
 import dev.requorum.ports.task.TimelineStart;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -37,6 +39,8 @@ final class StoredLogs {
 
   private record Directory(String location, String timeline) {}
 
+  private record Segment(Directory directory, List<Revision> revisions, Instant until) {}
+
   /** As it is stored in the status. */
   Optional<LogRecord> record = Optional.empty();
 
@@ -52,6 +56,7 @@ final class StoredLogs {
   private final Map<Directory, NavigableMap<Long, Revision>> files = new HashMap<>();
   private final Map<Directory, Set<Long>> everStored = new HashMap<>();
   private final Map<Directory, Start> starts = new LinkedHashMap<>();
+  private final List<Segment> segments = new ArrayList<>();
   private final World world;
 
   StoredLogs(World world) {
@@ -92,6 +97,7 @@ final class StoredLogs {
     }
     world.report.count("segments");
     Directory directory = new Directory(place.location(), timeline);
+    segments.add(new Segment(directory, List.copyOf(segment), world.now()));
     for (Revision one : segment) {
       filesIn(directory).putIfAbsent(one.number(), one);
       everStored.computeIfAbsent(directory, any -> new HashSet<>()).add(one.number());
@@ -125,6 +131,32 @@ final class StoredLogs {
     return starts.entrySet().stream()
         .filter(one -> one.getKey().location().equals(place.location()))
         .map(one -> one.getValue().file())
+        .toList();
+  }
+
+  boolean hasAnyBefore(BackupPlace place, Instant time) {
+    return !before(place, time).isEmpty();
+  }
+
+  /** Deletes old segments and starts, as the pod of a backup does. */
+  void deleteBefore(BackupPlace place, Instant time) {
+    for (Segment old : before(place, time)) {
+      segments.remove(old);
+      old.revisions().forEach(one -> filesIn(old.directory()).remove(one.number()));
+    }
+    starts
+        .entrySet()
+        .removeIf(
+            one ->
+                one.getKey().location().equals(place.location())
+                    && one.getValue().file().at().isBefore(time));
+  }
+
+  private List<Segment> before(BackupPlace place, Instant time) {
+    return segments.stream()
+        .filter(
+            one ->
+                one.directory().location().equals(place.location()) && one.until().isBefore(time))
         .toList();
   }
 

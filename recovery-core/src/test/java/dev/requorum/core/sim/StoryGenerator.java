@@ -96,7 +96,23 @@ final class StoryGenerator {
     if (Math.floorMod(seed, 13) == 5) {
       limitRestores(story);
     }
+    addRoutine(story);
     return new Story(seed, story.setup(), story.events());
+  }
+
+  /** What happens to a cluster without any fault, each at any moment. */
+  private static void addRoutine(StoryBuilder story) {
+    List<Event> routine =
+        List.of(
+            Event.of(Kind.ASK_BACKUP),
+            Event.of(Kind.SKIP_HOURS, 2),
+            Event.of(Kind.REVOKE_LOGINS),
+            Event.of(Kind.MODE, story.below(RecoveryWish.Mode.values().length)));
+    for (Event event : routine) {
+      while (story.onceIn(3)) {
+        story.events().add(1 + story.below(story.events().size()), event);
+      }
+    }
   }
 
   /** In half of these stories, the quota changes or goes at some moment. */

@@ -120,7 +120,9 @@ final class Upkeep {
     }
     BackupRecord stored = world.buckets.record;
     BackupEngine engine = new BackupEngine(operator.wrap(BackupPods.class, world.tries), clock);
-    BackupTurn turn = engine.turn(goal(), stored, Optional.of(cluster), List.of());
+    BackupTurn turn =
+        engine.turn(goal(), stored, Optional.of(cluster), world.backupRequests.open());
+    turn.decision().answers().forEach(world.backupRequests::answer);
     world.report.detail(
         "backups: %s. %s",
         turn.decision().act().getClass().getSimpleName(), turn.condition().message());

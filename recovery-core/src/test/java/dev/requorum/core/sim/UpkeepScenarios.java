@@ -49,12 +49,13 @@ record UpkeepScenarios(StoryBuilder story) {
   }
 
   private void troubleBackups() {
-    switch (story.below(6)) {
+    switch (story.below(7)) {
       case 0 -> story.event(Kind.EVICT_BACKUP);
       case 1 -> story.event(Kind.POWER_OFF_BACKUP);
       case 2 -> story.event(Kind.CUT_OFF_BACKUP);
       case 3 -> story.event(Kind.CHANGE_BUCKET, story.below(3));
       case 4 -> story.event(Kind.LOSE_BUCKET);
+      case 5 -> story.event(Kind.ASK_BACKUP);
       default -> story.event(Kind.DAMAGE_BACKUP, story.below(3));
     }
   }

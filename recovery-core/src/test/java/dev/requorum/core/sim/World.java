@@ -60,6 +60,7 @@ final class World {
   final GrowthChecks growthChecks = new GrowthChecks(this);
   final Buckets buckets = new Buckets(this);
   final BackupTries tries = new BackupTries(this);
+  final BackupRequests backupRequests = new BackupRequests(this);
   final StoredLogs logs = new StoredLogs(this);
   final LogShippers shippers = new LogShippers(this);
   final RestoreRequests restores = new RestoreRequests(this);
@@ -174,6 +175,14 @@ final class World {
     long from = now.getEpochSecond();
     now = now.plusMillis(time.toMillis());
     LongStream.range(from, now.getEpochSecond()).forEach(each -> second());
+  }
+
+  /** Moves all clocks on, if the cluster is whole and no pod is at work. */
+  void skipHours(int hours) {
+    if (isWhole() && record().ongoing().isEmpty() && tries.find(CLUSTER).isEmpty()) {
+      now = now.plus(Duration.ofHours(hours));
+      backupChecks.hindered();
+    }
   }
 
   void second() {
