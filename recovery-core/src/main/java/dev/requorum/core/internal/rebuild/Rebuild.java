@@ -91,8 +91,9 @@ public record Rebuild(RebuildContext context) {
   }
 
   /**
-   * Ensures that no pending action of this rebuild can change the StatefulSet. Then deletes the
-   * restore pod, and points members to their former directory.
+   * Ensures that no pending action of this rebuild can change the StatefulSet. Then points members
+   * to their former directory, before any wait in which one could start in the new one, and deletes
+   * the restore pod.
    */
   Optional<Decision> undo(Reason reason, String why) {
     String id = context.incident.id();
@@ -101,15 +102,15 @@ public record Rebuild(RebuildContext context) {
       return context.act(callOff, reason, "Calling the rebuild off");
     }
     return first(
+        new LostDirectory(context)::leave,
+        () -> new Adoption(context).pointBack(reason),
         () ->
             context
                 .incident
                 .restore()
                 .flatMap(
                     any -> context.mustBeKnown("The restore pod", context.now.seen().restore())),
-        () -> context.mustHaveNoRestorePod(why),
-        new LostDirectory(context)::leave,
-        () -> new Adoption(context).pointBack(reason));
+        () -> context.mustHaveNoRestorePod(why));
   }
 
   /** Started alone without its data, the survivor would begin an empty cluster. */

@@ -34,8 +34,11 @@ record Restore(RebuildContext context) {
 
   /** The survivor may have been started before it was pointed to the new directory. */
   private Optional<Decision> leaveOriginal() {
-    Optional<ClusterId> cluster = context.status().map(MemberStatus::clusterId);
-    return cluster.isPresent() && cluster.equals(context.known.clusterId())
+    Optional<ClusterId> former = context.known.clusterId();
+    boolean original =
+        context.status().map(MemberStatus::clusterId).equals(former)
+            || context.now.seen().etcd().servesPeersOnly(context.survivor.name(), former);
+    return former.isPresent() && original
         ? context.at(Step.VERIFY).restart(Reason.VERIFYING, "since it runs on its original data")
         : Optional.empty();
   }
