@@ -55,7 +55,6 @@ record Owner(World world) {
     if (last.message().contains("mode is Never")) {
       world.mode = RecoveryWish.Mode.AUTOMATIC;
     }
-    world.approveAsked();
     if (last.reason() == Reason.MEMBER_CORRUPT
         && (!world.readsDisks || last.message().contains("other members"))) {
       String named = last.message().split(" differs", 2)[0];
@@ -75,6 +74,7 @@ record Owner(World world) {
     }
     world.certificates.toRestartByHand().forEach(name -> world.member(name).kill());
     world.approvePlan();
+    world.approveAsked();
   }
 
   private boolean canBeCorrected(Incident failed) {

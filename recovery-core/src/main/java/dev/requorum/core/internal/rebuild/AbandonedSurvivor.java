@@ -70,8 +70,15 @@ record AbandonedSurvivor(RebuildContext context) {
     return context.known.voters().stream().filter(this::hasItsVolume).map(KnownMember::name);
   }
 
+  /** A claim that is being deleted keeps its data for as long as its pod stays. */
   private boolean hasItsVolume(KnownMember member) {
-    return context.workload.volume(member.name()).filter(claim -> !claim.terminating()).isPresent()
+    boolean podStays =
+        context.workload.pod(member.name()).filter(pod -> !pod.terminating()).isPresent();
+    return context
+            .workload
+            .volume(member.name())
+            .filter(claim -> podStays || !claim.terminating())
+            .isPresent()
         && !MemberVolume.isLost(member.name(), Optional.of(member), context.workload);
   }
 
