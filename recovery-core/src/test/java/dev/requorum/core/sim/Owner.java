@@ -52,9 +52,7 @@ record Owner(World world) {
           world.chosen.filter(
               ordinal -> world.member(ordinal).data().filter(world::isUsable).isPresent());
     }
-    if (last.message().contains("mode is Never")) {
-      world.mode = RecoveryWish.Mode.AUTOMATIC;
-    }
+
     if (last.reason() == Reason.MEMBER_CORRUPT
         && (!world.readsDisks || last.message().contains("other members"))) {
       String named = last.message().split(" differs", 2)[0];
@@ -73,6 +71,13 @@ record Owner(World world) {
           .forEach(one -> world.member(one.name).loseVolume());
     }
     world.certificates.toRestartByHand().forEach(name -> world.member(name).kill());
+    consent();
+  }
+
+  void consent() {
+    if (world.operator(0).last.message().contains("mode is Never")) {
+      world.mode = RecoveryWish.Mode.AUTOMATIC;
+    }
     world.approvePlan();
     world.approveAsked();
   }

@@ -137,7 +137,7 @@ final class Snapshots {
 
   private void start(OperatorProcess operator) {
     for (int turn = 0; turn < TURNS_TO_START && !world.report.failed(); turn++) {
-      world.approvePlan();
+      new Owner(world).consent();
       operator.step();
       world.forbid(
           operator.last.reason() == Reason.MEMBER_REPLACED,
