@@ -249,9 +249,10 @@ final class StoredLogs {
    */
   Replayed topUp(DataDir copy, DataDir own, String location, String timeline) {
     NavigableMap<Long, Revision> log = filesIn(new Directory(location, timeline));
-    // The comparison would often hide it.
+    // The comparison would often hide it. Swapped files show only in the reading beside this pod.
     boolean former =
-        log.values().stream().anyMatch(one -> !one.epoch().isOrDescendsFrom(own.epoch));
+        !own.foreign
+            && log.values().stream().anyMatch(one -> !one.epoch().isOrDescendsFrom(own.epoch));
     world.forbid(former, "a survivor of %s was given the log of another timeline", own.epoch);
     long end = own.flushedRevision;
     while (log.containsKey(end + 1)) {
