@@ -136,6 +136,11 @@ public final class Fabric8Workload implements Workload {
   /** Kubernetes keeps the claim for a pod that is created after the checks, until that ends. */
   @Override
   public Outcome discardVolume(ClusterRef cluster, String member, String uid) {
+    return discardVolume(cluster, member, uid, Versions.unknown());
+  }
+
+  @Override
+  public Outcome discardVolume(ClusterRef cluster, String member, String uid, Versions versions) {
     OptionalInt ordinal = cluster.ordinalOf(member);
     if (ordinal.isEmpty()) {
       return Outcome.refused("%s is no member of EtcdCluster %s".formatted(member, cluster));
@@ -155,7 +160,12 @@ public final class Fabric8Workload implements Workload {
     if (objects.pod(member).isPresent()) {
       return Outcome.refused("Pod %s/%s exists".formatted(cluster.namespace(), member));
     }
-    return claim.isMarkedForDeletion() ? Outcome.done() : api.delete(claim, false);
+    if (claim.isMarkedForDeletion()) {
+      return Outcome.done();
+    }
+    return versions.claimChanged(uid, claim.getMetadata().getResourceVersion())
+        ? Outcome.refused(objects.describeClaim(member) + " was changed meanwhile")
+        : api.deleteUnchanged(claim);
   }
 
   @Override

@@ -51,7 +51,7 @@ record Effects(Ports ports) {
     } else if (action instanceof Action.EvictPod evict) {
       return ports.workload().evictPod(cluster, evict.pod(), evict.uid());
     } else if (action instanceof Action.DiscardVolume discard) {
-      return ports.workload().discardVolume(cluster, discard.member(), discard.uid());
+      return ports.workload().discardVolume(cluster, discard.member(), discard.uid(), versions);
     } else if (action instanceof Action.ReplaceVolume replace) {
       return ports.workload().replaceVolume(cluster, replace.member(), replace.uid());
     } else if (action instanceof Action.SetAside aside) {

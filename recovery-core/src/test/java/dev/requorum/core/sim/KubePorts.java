@@ -153,6 +153,11 @@ record KubePorts(World world, ControlPlane kube, OperatorProcess operator)
 
   @Override
   public Outcome discardVolume(ClusterRef cluster, String member, String uid) {
+    return discardVolume(cluster, member, uid, Versions.unknown());
+  }
+
+  @Override
+  public Outcome discardVolume(ClusterRef cluster, String member, String uid, Versions versions) {
     Claim claim = kube.claims.get(member);
     if (claim == null) {
       return done();
@@ -162,6 +167,9 @@ record KubePorts(World world, ControlPlane kube, OperatorProcess operator)
     }
     if (kube.pod(member).isPresent() || kube.window.contains(World.ordinal(member))) {
       return refused("claim of " + member + " is in use");
+    }
+    if (versions.claimChanged(uid, claim.version())) {
+      return refused("the claim of " + member + " was changed meanwhile");
     }
     world.growthChecks.discards(member, claim);
     kube.claims.remove(member);

@@ -103,6 +103,17 @@ public interface Workload {
   Outcome discardVolume(ClusterRef cluster, String member, String uid);
 
   /**
+   * The same, but also refused if the claim was written since it had that version. The engine calls
+   * only this method.
+   *
+   * <p>The default implementation ignores the version. With it, a process that hung can delete a
+   * claim that a rebuild has marked as kept since.
+   */
+  default Outcome discardVolume(ClusterRef cluster, String member, String uid, Versions versions) {
+    return discardVolume(cluster, member, uid);
+  }
+
+  /**
    * Replaces a member's volume if no node can mount it or it is {@linkplain VolumeView#unwanted
    * unwanted}. Deletes the claim and its pod; the StatefulSet recreates both if it runs that
    * ordinal. The PersistentVolume is kept: its reclaim policy is set to {@code Retain} first.

@@ -244,6 +244,19 @@ public abstract class RestorationContract extends WorkloadFixture {
   }
 
   @Test
+  @DisplayName("A claim is not deleted if it was marked since that was decided")
+  void discardedLate() {
+    stopAll();
+    String uid = volume(last).uid();
+    Versions before = view().versions();
+    VolumeMarks marks = new VolumeMarks(Optional.of(ANOTHER), Optional.empty(), List.of());
+    assertDone(restoration.mark(cluster, List.of(new VolumeMark(last, uid, marks))));
+
+    assertRefused(workload.discardVolume(cluster, last, uid, before));
+    assertDone(workload.discardVolume(cluster, last, uid, view().versions()));
+  }
+
+  @Test
   @DisplayName("The newest backup remains. If volumes cannot be read, it is unknown what remains")
   void newestBackup() {
     assertThat(remains()).isEqualTo(Remains.nothing());

@@ -1,4 +1,4 @@
-# discarded the volume of demo-2 while nobody leads
+# A rebuild had marked the claim as kept since its deletion was decided.
 seed 1
 setup size=3 strategy=RESTORE mode=AUTOMATIC openEarly=false busy=100 mended=true nodes=11 operator=9 storage=LOCAL
 BACK_UP              # a backup is taken, if there is a quorum
