@@ -5,6 +5,7 @@ import static dev.requorum.core.internal.NextStep.hold;
 import dev.requorum.core.Messages;
 import dev.requorum.core.RecoveryPolicy;
 import dev.requorum.core.disk.MemberDisks;
+import dev.requorum.core.internal.MemberVolume;
 import dev.requorum.core.internal.NextStep;
 import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.internal.incident.Incidents;
@@ -83,9 +84,20 @@ record GraceWindow(Duration observed, Duration length) {
         voters.stream()
             .filter(voter -> !voter.isMissing(Missing.GONE) && !disks.isDamaged(voter.id()))
             .count();
+    boolean enough =
+        left >= QuorumRule.majority(voters.size())
+            || (mayHavePromotedLearner(now) && left + 1 >= QuorumRule.majority(voters.size() + 1));
     return now.assessment().missing(Missing.DOWN).stream()
-        .anyMatch(
-            voter -> left >= QuorumRule.majority(voters.size()) || disks.of(voter.id()).isEmpty());
+        .anyMatch(voter -> enough || disks.of(voter.id()).isEmpty());
+  }
+
+  /** Without an answer, the voters are those of the record, which lacks the last promotion. */
+  private static boolean mayHavePromotedLearner(Situation now) {
+    return now.assessment().up().isEmpty()
+        && now.known().members().stream()
+            .filter(member -> member.learner() && !now.disks().isDamaged(member.id()))
+            .anyMatch(
+                member -> !MemberVolume.isLost(member.name(), Optional.of(member), now.workload()));
   }
 
   /** Waits for the readings that are under way, for a while. */

@@ -1,4 +1,4 @@
-# committed to a rebuild after 15 seconds without a quorum, while demo-0 may come back
+# The shorter grace period applied, although a learner on record had been promoted and could bring the quorum back.
 seed 95677651
 setup size=3 strategy=FORCE_NEW_CLUSTER mode=AUTOMATIC openEarly=false busy=5 mended=false nodes=3 operator=1 storage=ZONAL
 SNAPSHOT             # the volume of member 0 is copied
