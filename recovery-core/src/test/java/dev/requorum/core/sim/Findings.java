@@ -4,28 +4,39 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashSet;
-import java.util.Set;
+import java.util.HashMap;
+import java.util.Map;
 
 /**
- * What a search has played, and the first story of each kind of failure. Safe for concurrent use.
+ * What a search has played, and the first stories of each kind of failure. Safe for concurrent use.
  */
 final class Findings {
   private static final int STORIES_PER_LINE = 5000;
+  private static final int STORIES_PER_KIND = 4;
 
   private final Report total = new Report(false);
-  private final Set<String> kinds = new HashSet<>();
+  private final Map<String, Integer> kinds = new HashMap<>();
 
-  synchronized void add(Story story, Report report) {
-    total.addCounts(report);
-    if (report.failed()) {
-      total.count("stories that failed");
-      if (kinds.add(Story.kindOfFailure(report.firstWrong()))) {
-        String failure = write(story);
-        total.wrongs.add(failure);
-        System.out.println(failure);
-      }
+  void add(Story story, Report report) {
+    count(report);
+    if (report.failed() && isAmongFirst(report)) {
+      keep(write(story));
     }
+  }
+
+  private synchronized boolean isAmongFirst(Report failed) {
+    total.count("stories that failed");
+    return kinds.merge(Story.kindOfFailure(failed.firstWrong()), 1, Integer::sum)
+        <= STORIES_PER_KIND;
+  }
+
+  private synchronized void keep(String failure) {
+    total.wrongs.add(failure);
+    System.out.println(failure);
+  }
+
+  private synchronized void count(Report report) {
+    total.addCounts(report);
     if (total.times("stories") % STORIES_PER_LINE == 0) {
       System.out.printf(
           "sim: %,d played, %,d failed%n",

@@ -1,5 +1,6 @@
 package dev.requorum.core.sim;
 
+import dev.requorum.core.Action;
 import dev.requorum.core.sim.Event.Kind;
 import dev.requorum.core.sim.Interruption.How;
 import dev.requorum.core.sim.Interruption.Point;
@@ -77,6 +78,9 @@ public final class SystematicSearch {
 
   private void search(String name, Story course, int mostFaults) {
     List<Story> points = playAndFindPoints(List.of(course), LONGEST_COURSE);
+    if (seen.stream().allMatch(state -> state.decision().contains(Action.None.class))) {
+      throw new IllegalStateException("The operator never acts in the course " + name);
+    }
     for (int count = 1; count <= mostFaults; count++) {
       System.out.printf(
           "sim: %s, fault %d: %,d schedules%n", name, count, points.size() * faults.size());
