@@ -90,7 +90,7 @@ public final class RecoveryEngine {
   /**
    * The turn that follows at once. It takes no new look if the last act wrote only what no other
    * process changes, because then the effect of that act is known. After it promoted a member it
-   * asks only the members.
+   * asks only the members. A member is replaced only on a new look.
    *
    * @return as {@link #turn(ClusterGoal, RecoveryPolicy)}
    * @throws PortFailure as {@link #turn(ClusterGoal, RecoveryPolicy)}
@@ -101,14 +101,26 @@ public final class RecoveryEngine {
     if (last.trouble().isPresent() || !stored.record().equals(last.record())) {
       return turn(seen.goal(), policy, stored);
     }
+    Observation next =
+        afterAct(last, policy)
+            .filter(look -> !removesMember(look, stored.record(), policy))
+            .orElseGet(() -> observe(seen.goal(), stored.record(), policy));
+    return turn(next, stored, policy);
+  }
+
+  private Optional<Observation> afterAct(Turn last, RecoveryPolicy policy) {
+    Observation seen = last.observation();
     Action done = last.decision().action();
     if (done instanceof Action.Promote) {
       EtcdView etcd = probe(seen.goal().cluster(), seen.workload(), policy);
-      return turn(seen.with(ports.clock().instant(), etcd), stored, policy);
+      return Optional.of(seen.with(ports.clock().instant(), etcd));
     }
-    Observation next =
-        seen.after(done).orElseGet(() -> observe(seen.goal(), stored.record(), policy));
-    return turn(next, stored, policy);
+    return seen.after(done);
+  }
+
+  private boolean removesMember(Observation look, RecoveryRecord record, RecoveryPolicy policy) {
+    return Incidents.rebuilding(record).isEmpty()
+        && new Recovery(look, record, policy, health).decide().action() instanceof Action.Remove;
   }
 
   private Optional<Turn> turn(Observation look, Versioned stored, RecoveryPolicy policy) {
@@ -191,11 +203,11 @@ public final class RecoveryEngine {
    */
   private static boolean needsNewPods(RecoveryRecord before, Decision decision) {
     Optional<Incident> rebuild = Incidents.rebuilding(decision.next());
-    if (rebuild.isEmpty() || rebuild.get().abandoned()) {
+    if (rebuild.isEmpty()) {
       return false;
     }
     Action action = decision.action();
-    if (rebuild.get().noReturnAt().isPresent()) {
+    if (rebuild.get().noReturnAt().isPresent() || rebuild.get().abandoned()) {
       return action instanceof Action.Resize resize && resize.window().replicas() == 0;
     }
     boolean begins = Incidents.rebuilding(before).isEmpty();

@@ -55,7 +55,10 @@ final class AuditedRecords implements RecoveryRecords, Announcer {
   }
 
   private void audit(RecoveryRecord before, RecoveryRecord next) {
-    boolean committed = phase(next) == Phase.REBUILDING && phase(before) != Phase.REBUILDING;
+    boolean committed =
+        phase(next) == Phase.REBUILDING
+            && phase(before) != Phase.REBUILDING
+            && !before.history().contains(next.incident().orElseThrow());
     if (next.attempts() != before.attempts() + (committed ? 1 : 0)) {
       world.report.wrong("attempts went from %d to %d", before.attempts(), next.attempts());
     }
@@ -106,7 +109,12 @@ final class AuditedRecords implements RecoveryRecords, Announcer {
 
   private void auditAccount(Incident incident) {
     String id = incident.id();
-    if (firstAccounts.containsKey(id)) {
+    if (toldLossOfDirectory(id)
+        && incident.dataLoss().isEmpty()
+        && incident.newDirectory().equals(world.directory())) {
+      world.report.count("new directories that came back");
+      firstAccounts.remove(id);
+    } else if (firstAccounts.containsKey(id)) {
       boolean changed = !incident.dataLoss().equals(Optional.of(firstAccounts.get(id)));
       world.forbid(changed, "the account of incident %s is another one by now", id);
     } else if (incident.dataLoss().isPresent()) {
@@ -128,7 +136,7 @@ final class AuditedRecords implements RecoveryRecords, Announcer {
     return life.origin.filter(from -> toldLossOfDirectory(from.incident())).isPresent();
   }
 
-  boolean toldLossOfDirectory(String incident) {
+  private boolean toldLossOfDirectory(String incident) {
     return Optional.ofNullable(firstAccounts.get(incident))
         .filter(told -> told.clusterAfter().isEmpty())
         .isPresent();

@@ -46,12 +46,9 @@ final class RebuildChecks {
     }
   }
 
-  /** A human asked for a restore, or was told that the new directory is lost. */
+  /** A human asked for a restore. */
   private boolean mayStopLiveCluster() {
-    return world
-        .rebuilding()
-        .filter(one -> one.request().isPresent() || world.records.toldLossOfDirectory(one.id()))
-        .isPresent();
+    return world.rebuilding().filter(one -> one.request().isPresent()).isPresent();
   }
 
   private boolean cutsOffAVoter(OrdinalWindow to) {
@@ -114,7 +111,11 @@ final class RebuildChecks {
     GroundTruth then = truthAtLook.getOrDefault(operator, now);
     boolean may = now.witnessesAllowIt() && then.witnessesAllowIt();
     world.forbid(may, "%s although etcd or Kubernetes spoke for a majority that may be alive", act);
-    boolean lives = now.majorityLives() && then.majorityLives() && now.silenceNoticed();
+    boolean lives =
+        now.majorityLives()
+            && then.majorityLives()
+            && now.silenceNoticed()
+            && then.silenceNoticed();
     world.forbid(lives, "%s while a majority was alive", act);
   }
 

@@ -67,6 +67,7 @@ class SpecificationTest {
                   "Sessions",
                   "A restore pod that Kubernetes refuses",
                   "A survivor that is lost",
+                  "A rebuilt member whose volume is lost and comes back",
                   "A cluster that lost all volumes",
                   "A cluster with a continuous log",
                   "A human takes a running cluster back",

@@ -12,7 +12,8 @@ import java.util.Optional;
  * @param plan the proposed rebuild, once the grace period is over and nothing prevents a plan;
  *     fixed once the rebuild begins, unless it gives way to one with an {@link #omittedLog}
  * @param commitment present once the rebuild begins
- * @param dataLoss captured once, never changed after
+ * @param dataLoss captured once, and never changed. That of an {@link #abandoned} incident is
+ *     withdrawn if the lost volume comes back
  * @param acknowledgedAt when a human acknowledged the data loss
  * @param unusableBackups the backups that rebuilds after this loss could not restore, the newest
  *     first

@@ -59,7 +59,8 @@ public final class Announcements {
     if (incident.dataLoss().isPresent()) {
       String loss = incident.dataLoss().get().message();
       Instant at = incident.dataLoss().get().recoveredAt();
-      all.add(new Announcement(id + "-data-loss", true, Reason.POSSIBLE_DATA_LOSS, loss, at));
+      String key = id + (incident.served() ? "-data-loss" : "-directory-lost");
+      all.add(new Announcement(key, true, Reason.POSSIBLE_DATA_LOSS, loss, at));
       if (incident.phase() != Phase.REBUILDING) {
         String serves = Words.serves(plan.survivor().name());
         all.add(

@@ -94,6 +94,13 @@ public final class IncidentDraft {
         .orElse(this);
   }
 
+  public IncidentDraft withUnusableDirectory() {
+    return commitment
+        .flatMap(Commitment::restore)
+        .map(last -> restoring(last.asUnusable()))
+        .orElse(this);
+  }
+
   public IncidentDraft restoring(RestoreTry next) {
     Commitment now = commitment.orElseThrow();
     return with(Optional.of(next), now.noReturnAt(), now.abandonedAt());
@@ -127,6 +134,13 @@ public final class IncidentDraft {
   public IncidentDraft abandoned(Instant at) {
     Commitment now = commitment.orElseThrow();
     return with(now.restore(), Optional.empty(), Optional.of(at));
+  }
+
+  /** Takes back that the new directory was abandoned, and the report of that. */
+  public IncidentDraft resumed(Instant at) {
+    dataLoss = Optional.empty();
+    acknowledgedAt = Optional.empty();
+    return with(commitment.orElseThrow().restore(), Optional.of(at), Optional.empty());
   }
 
   private IncidentDraft with(

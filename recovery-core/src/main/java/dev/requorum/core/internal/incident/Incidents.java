@@ -127,6 +127,12 @@ public final class Incidents {
     return record.withHistory(history).withIncident(Optional.of(before));
   }
 
+  /** Drops the current incident for one of the history. */
+  public static RecoveryRecord reopen(RecoveryRecord record, Incident old) {
+    List<Incident> others = record.history().stream().filter(one -> !one.equals(old)).toList();
+    return record.withHistory(others).withIncident(Optional.of(old));
+  }
+
   /** Moves the current incident to the history, where it stays at least until the next one. */
   public static RecoveryRecord close(RecoveryRecord record, Instant at, Duration attemptWindow) {
     List<Incident> history =

@@ -44,11 +44,16 @@ record AbandonedSurvivor(RebuildContext context) {
   Optional<Decision> afterLoss(Supplier<Optional<Decision>> ifSourceIsUnfit) {
     return first(
         new Rebuild(context)::callOff,
+        new ReturnedDirectory(context)::resume,
         this::ifRecorded,
         () ->
             context.isPastNoReturn()
                 ? new LostDirectory(context).giveUp()
-                : first(ifSourceIsUnfit, this::ifRefused, this::ifNodeFellSilent));
+                : first(
+                    new ReturnedDirectory(context)::ifOfEarlierRebuild,
+                    ifSourceIsUnfit,
+                    this::ifRefused,
+                    this::ifNodeFellSilent));
   }
 
   Optional<Decision> ifRecorded() {

@@ -2,7 +2,6 @@ package dev.requorum.core.internal.rebuild;
 
 import static dev.requorum.core.internal.NextStep.first;
 
-import dev.requorum.core.Action;
 import dev.requorum.core.Decision;
 import dev.requorum.core.internal.MemberVolume;
 import dev.requorum.core.internal.RemovedMembers;
@@ -12,7 +11,6 @@ import dev.requorum.core.internal.plan.Plan;
 import dev.requorum.core.quorum.Voter;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.kubernetes.NodeView;
-import dev.requorum.ports.kubernetes.OrdinalWindow;
 import dev.requorum.ports.kubernetes.PodView;
 import dev.requorum.ports.record.KnownMember;
 import dev.requorum.ports.record.Step;
@@ -81,11 +79,14 @@ record Fence(RebuildContext context) {
     }
     RebuildContext stopping = context.at(Step.STOP);
     if (runsNobody()) {
-      return whoCanRun(Optional.empty())
-          .flatMap(
-              who -> stopping.hold(Reason.STOPPING, "Waiting until no member can run: " + who));
+      return new Fence(stopping).mustHaveStopped();
     }
     return stopping.source().stop();
+  }
+
+  Optional<Decision> mustHaveStopped() {
+    return whoCanRun(Optional.empty())
+        .flatMap(who -> context.hold(Reason.STOPPING, "Waiting until no member can run: " + who));
   }
 
   /** A new claim is an empty disk, on which the seal lets no member start. */
@@ -113,13 +114,10 @@ record Fence(RebuildContext context) {
   }
 
   Optional<Decision> stop(String message) {
-    OrdinalWindow none = new OrdinalWindow(context.survivor.ordinal(), 0);
-    return context
-        .noting(IncidentDraft::outdatingDirectory)
-        .act(new Action.Resize(context.statefulSet, none), Reason.STOPPING, message);
+    return context.noting(IncidentDraft::outdatingDirectory).stopAll(message);
   }
 
-  private boolean runsNobody() {
+  boolean runsNobody() {
     return context.statefulSet.window().replicas() == 0;
   }
 

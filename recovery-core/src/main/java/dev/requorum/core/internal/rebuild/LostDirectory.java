@@ -2,15 +2,14 @@ package dev.requorum.core.internal.rebuild;
 
 import static dev.requorum.core.internal.NextStep.first;
 
-import dev.requorum.core.Action;
 import dev.requorum.core.Decision;
 import dev.requorum.core.internal.Recipient;
 import dev.requorum.core.internal.account.LossAccount;
+import dev.requorum.core.internal.incident.IncidentDraft;
 import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.internal.plan.LastBackup;
 import dev.requorum.core.internal.plan.Plan;
 import dev.requorum.ports.Reason;
-import dev.requorum.ports.kubernetes.OrdinalWindow;
 import dev.requorum.ports.kubernetes.PodView;
 import dev.requorum.ports.record.DataLoss;
 import dev.requorum.ports.record.KnownMember;
@@ -70,7 +69,9 @@ record LostDirectory(RebuildContext context) {
             .damageOfNewDirectory(context.survivor.id())
             .map("its new directory "::concat);
     if (damage.isEmpty() || !needsChoice() || chosen().isPresent()) {
-      return damage.flatMap(this::giveUp);
+      return damage.flatMap(
+          why ->
+              new LostDirectory(context.noting(IncidentDraft::withUnusableDirectory)).giveUp(why));
     }
     return context.block(
         Reason.VERIFYING,
@@ -116,23 +117,19 @@ record LostDirectory(RebuildContext context) {
     boolean inUse =
         context.hasLostItsDirectory()
             && !context.knownVolumeIsLost()
-            && context
-                .workload
-                .told()
-                .filter(told -> told.directory().equals(context.newDirectory()))
-                .isPresent();
+            && context.pointsToNewDirectory();
     if (!inUse) {
       return Optional.empty();
     }
     String name = context.survivor.name();
     String message = "Stopping %s, whose new directory was given up".formatted(name);
     if (context.statefulSet.window().replicas() > 0) {
-      Action stop =
-          new Action.Resize(context.statefulSet, new OrdinalWindow(context.survivor.ordinal(), 0));
+
       return first(
           () -> context.mustBeKnown("The volumes", context.workload.volumes()),
           context::mustStartAgain,
-          () -> context.act(stop, Reason.STOPPING, message));
+          new Fence(context)::mustNotBeRefused,
+          () -> context.stopAll(message));
     }
     return context
         .workload

@@ -122,6 +122,10 @@ final class RebuildContext {
     return !plan.complete() || tried.number() > 1;
   }
 
+  boolean pointsToNewDirectory() {
+    return workload.told().filter(told -> told.directory().equals(newDirectory())).isPresent();
+  }
+
   boolean runsSurvivorAlone() {
     return statefulSet.window().equals(OrdinalWindow.only(survivor.ordinal()));
   }
@@ -232,6 +236,11 @@ final class RebuildContext {
   Optional<Decision> discard(RestoreView pod, Reason reason, String why) {
     String message = "Deleting pod %s: %s".formatted(pod.pod(), why);
     return act(new Action.DiscardRestore(pod.uid()), reason, message);
+  }
+
+  Optional<Decision> stopAll(String message) {
+    OrdinalWindow none = new OrdinalWindow(survivor.ordinal(), 0);
+    return act(new Action.Resize(statefulSet, none), Reason.STOPPING, message);
   }
 
   Optional<Decision> cutToSurvivor(Reason reason) {

@@ -28,6 +28,7 @@ import dev.requorum.core.internal.quorum.QuorumAssessor;
 import dev.requorum.core.internal.quorum.QuorumRule;
 import dev.requorum.core.internal.rebuild.Rebuild;
 import dev.requorum.core.internal.rebuild.Rehearsals;
+import dev.requorum.core.internal.rebuild.ReturnedDirectory;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.core.quorum.Verdict;
 import dev.requorum.core.quorum.Voter;
@@ -120,7 +121,7 @@ public final class Recovery {
   public Decision decide(Rehearsals rehearsals) {
     Decision decision =
         switch (now.record().incident().map(Incident::phase).orElse(Phase.COMPLETED)) {
-          case DETECTING -> detecting();
+          case DETECTING -> ReturnedDirectory.reopen(now).orElseGet(this::detecting);
           case REBUILDING -> Rebuild.next(now, health, rehearsals);
           case SCALING_OUT -> scalingOut();
           case COMPLETED -> withoutIncident();

@@ -1,4 +1,4 @@
-# removed demo-0, which has its volume
+# The removal was decided on the look of an earlier turn.
 seed 1
 setup size=1 strategy=RESTORE mode=AUTOMATIC openEarly=false busy=100 mended=true nodes=11 operator=9 storage=LOCAL
 TURN x 3             # operator A takes a turn

@@ -1,4 +1,4 @@
-# cut the StatefulSet to [1, 2) while a majority was alive
+# No fault but the checker's: Kubernetes noticed the silent nodes only after the look.
 seed 95680229
 setup size=4 strategy=RESTORE mode=APPROVE openEarly=false busy=100 mended=true nodes=6 operator=1 storage=LOCAL
 MODE                 # the mode is AUTOMATIC

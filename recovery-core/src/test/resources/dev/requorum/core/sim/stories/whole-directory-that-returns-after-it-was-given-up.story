@@ -1,4 +1,4 @@
-# life 2 (rebuilt from demo-0) elected demo-0 although life 1 (rebuilt from demo-0) had begun
+# The cluster was rebuilt from the former directory, although the new one had later writes.
 seed 1
 setup size=3 strategy=RESTORE mode=AUTOMATIC openEarly=false busy=100 mended=true nodes=11 operator=9 storage=LOCAL
 READ_DISKS           # the operator reads disks, and compares hashes

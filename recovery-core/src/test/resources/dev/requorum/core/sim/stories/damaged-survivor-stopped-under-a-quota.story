@@ -1,4 +1,4 @@
-# stopped the last member although no new pod is accepted
+# The last pod was ended, although no new one was accepted.
 seed 1
 setup size=1 strategy=RESTORE mode=AUTOMATIC openEarly=false busy=100 mended=true nodes=11 operator=9 storage=LOCAL
 READ_DISKS           # the operator reads disks, and compares hashes

@@ -1,0 +1,74 @@
+package dev.requorum.core.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.requorum.ports.Reason;
+import dev.requorum.ports.record.Incident;
+import dev.requorum.ports.record.Strategy;
+import java.time.Duration;
+import java.util.function.BooleanSupplier;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Label;
+import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
+import net.jqwik.api.constraints.IntRange;
+
+@Label("A rebuilt member whose volume is lost and comes back")
+class ReturnedDirectoryProperties {
+  private static final int TURNS = 400;
+
+  private World world;
+
+  @Property(tries = 52)
+  @Tag("S06")
+  @Label(
+      "If the volume of a rebuilt member comes back before a backup takes its place, the cluster goes on with what that member has written")
+  void goesOn(@ForAll Strategy strategy, @ForAll @IntRange(max = 25) int turnsWithoutVolume) {
+    givenRebuiltMemberThatServesUnseen(strategy);
+    Incident rebuild = incident();
+    world.member(0).loseVolume();
+
+    until(() -> incident().abandoned() && world.kube.initialCluster.orElseThrow().isSealed());
+    for (int turn = 0; turn < turnsWithoutVolume && !restoresBackup(); turn++) {
+      world.operator(0).step();
+    }
+
+    world.member(0).bringBack();
+    until(() -> !incident().ongoing());
+
+    assertThat(world.directory()).isEqualTo(rebuild.newDirectory());
+    assertThat(world.record().incidents().filter(Incident::unacknowledged))
+        .singleElement()
+        .matches(Incident::served);
+    assertThat(world.report.wrongs).isEmpty();
+  }
+
+  private void givenRebuiltMemberThatServesUnseen(Strategy strategy) {
+    world = new World(Setup.quiet(3, Volume.Kind.LOCAL), 1, new Report(false));
+    world.strategy = strategy;
+    world.readsDisks = true;
+    Simulator.begin(world, world.operator(0));
+    Event.of(Event.Kind.BACK_UP).happenTo(world);
+    world.member(1).loseVolume();
+    world.member(2).loseVolume();
+    until(() -> world.operator(0).last.reason() == Reason.VERIFYING);
+    world.pass(Duration.ofSeconds(10));
+    assertThat(world.leaders()).hasSize(1);
+    world.write();
+  }
+
+  private boolean restoresBackup() {
+    return !incident().abandoned() && incident().restore().isPresent();
+  }
+
+  private Incident incident() {
+    return world.record().incident().orElseThrow();
+  }
+
+  private void until(BooleanSupplier reached) {
+    for (int turn = 0; turn < TURNS && !reached.getAsBoolean(); turn++) {
+      world.operator(0).step();
+    }
+    assertThat(reached.getAsBoolean()).as(world.operator(0).last.message()).isTrue();
+  }
+}
