@@ -1,6 +1,7 @@
 package dev.requorum.core.sim;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The mistakes that the simulator has to find, most of them made before by somebody. */
 final class Catalogue {
@@ -8,6 +9,10 @@ final class Catalogue {
   private Catalogue() {}
 
   static List<PlantedBug> bugs() {
+    return Stream.concat(chosen().stream(), PastCatalogue.bugs().stream()).toList();
+  }
+
+  private static List<PlantedBug> chosen() {
     return List.of(
         new PlantedBug(
             "act before record",
@@ -410,6 +415,36 @@ final class Catalogue {
             "a requested restore does not keep the former data",
             "internal.rebuild.Adoption",
             "Origin.of(context.plan).hasOriginal()",
-            "context.plan.backup().isEmpty()"));
+            "context.plan.backup().isEmpty()"),
+        new PlantedBug(
+            "earlier backup",
+            "a request is answered with a backup that began before it",
+            "backup.Backups",
+            "pod.requests()",
+            "seen.requests().stream().map(BackupRequest::id).toList()"),
+        new PlantedBug(
+            "log pruned",
+            "retention keeps only the log that continues the newest backup",
+            "backup.Retention",
+            ".min(",
+            ".max("),
+        new PlantedBug(
+            "never ignored",
+            "a member with bad data is replaced in mode Never",
+            "internal.growth.Replacing",
+            "() -> notAllowed(claim.get())",
+            "() -> notAllowed(claim.get()).filter(NextStep::blocked)"),
+        new PlantedBug(
+            "approved in never",
+            "an approved plan is carried out in mode Never",
+            "internal.plan.Clearance",
+            "wish.mode() == RecoveryWish.Mode.NEVER",
+            "false"),
+        new PlantedBug(
+            "revoked logins",
+            "a restore brings back the logins that were revoked since the backup",
+            "internal.rebuild.FromBackup",
+            "context.statefulSet.loginsRevokedAt()",
+            "Optional.empty()"));
   }
 }

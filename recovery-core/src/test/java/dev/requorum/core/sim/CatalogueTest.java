@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -19,6 +20,12 @@ class CatalogueTest {
   @BeforeAll
   static void plant() throws IOException {
     mutants = new MutantLoader(ROOT, Catalogue.bugs());
+  }
+
+  @Test
+  @DisplayName("No two planted bugs have the same name, which would activate both")
+  void names() {
+    assertThat(Catalogue.bugs()).extracting(PlantedBug::name).doesNotHaveDuplicates();
   }
 
   @ParameterizedTest(name = "{0}")

@@ -15,7 +15,8 @@ import java.util.Optional;
 
 /**
  * Plants one bug after another, and measures how long random stories and the {@link GuidedSearch}
- * take to find it: {@code make sim-mutants}. Keeps that story, shortened, for {@code make test}.
+ * take to find it: {@code make sim-mutants}. Keeps that story, shortened, for {@code make test},
+ * unless the bug has one.
  */
 public final class MutantSearch {
 
@@ -48,7 +49,7 @@ public final class MutantSearch {
       Hunt random = Hunt.of(mutants, bug, false);
       Hunt guided = Hunt.of(mutants, bug, true);
       Optional<Story> found = guided.found.or(random::found);
-      if (found.isPresent() && !isKept(root, mutants, bug)) {
+      if (found.isPresent() && bug.keptStory().isEmpty() && !hasStory(root, mutants, bug)) {
         Files.write(
             bug.story(root),
             found.get().shortened(shorter -> causedBy(mutants, bug, shorter)).lines());
@@ -78,7 +79,7 @@ public final class MutantSearch {
     }
   }
 
-  private static boolean isKept(Path root, MutantLoader mutants, PlantedBug bug)
+  private static boolean hasStory(Path root, MutantLoader mutants, PlantedBug bug)
       throws IOException {
     Path file = bug.story(root);
     return Files.exists(file)
