@@ -46,8 +46,9 @@ record KubePorts(World world, ControlPlane kube, OperatorProcess operator)
   public WorkloadView observe(ClusterRef cluster) {
     Optional<World.Look> former = operator.staleLook();
     world.decisionChecks.looks(operator, former.map(World.Look::gone).orElseGet(kube::goneVolumes));
-    world.rebuildChecks.looks(operator, former.map(look -> look.truths().get(operator)));
-    return former.map(World.Look::view).orElseGet(kube::view);
+    WorkloadView shown = former.map(World.Look::view).orElseGet(kube::view);
+    world.rebuildChecks.looks(operator, shown, former.map(look -> look.truths().get(operator)));
+    return shown;
   }
 
   @Override

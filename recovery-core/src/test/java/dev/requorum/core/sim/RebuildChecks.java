@@ -2,6 +2,7 @@ package dev.requorum.core.sim;
 
 import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.ports.kubernetes.OrdinalWindow;
+import dev.requorum.ports.kubernetes.WorkloadView;
 import dev.requorum.ports.record.Incident;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -18,6 +19,7 @@ final class RebuildChecks {
   private final World world;
   private final Map<OperatorProcess, GroundTruth> truthAtLook = new HashMap<>();
   private final Map<OperatorProcess, Set<String>> runnableAtLook = new HashMap<>();
+  private final Map<OperatorProcess, WorkloadView> shownAtLook = new HashMap<>();
   private final Map<String, String> survivorsByIncident = new HashMap<>();
 
   RebuildChecks(World world) {
@@ -25,7 +27,8 @@ final class RebuildChecks {
   }
 
   /** An operator begins to look. If it is shown a stale look, {@code former} was true then. */
-  void looks(OperatorProcess operator, Optional<GroundTruth> former) {
+  void looks(OperatorProcess operator, WorkloadView shown, Optional<GroundTruth> former) {
+    shownAtLook.put(operator, shown);
     GroundTruth now = GroundTruth.of(world, operator);
     truthAtLook.put(operator, former.map(now::shownAs).orElse(now));
     runnableAtLook.put(operator, runnable());
@@ -36,6 +39,9 @@ final class RebuildChecks {
     world.forbid(manyArmed, "more than one member is armed: %s", to);
     boolean forGood = to.replicas() == 0 && world.kube.refusesPods;
     world.forbid(forGood, "stopped the last member although no new pod is accepted");
+    if (to.replicas() == 0) {
+      mustOutlastItsPod(world.member(to.start()), operator);
+    }
     if (cutsOffAVoter(to)) {
       world.report.count("cuts of the StatefulSet");
       String act = "cut the StatefulSet to " + to;
@@ -44,6 +50,18 @@ final class RebuildChecks {
         mustBeLost(act, operator);
       }
     }
+  }
+
+  /** A claim that is marked for deletion goes with its pod. */
+  private void mustOutlastItsPod(Replica survivor, OperatorProcess operator) {
+    boolean doomed =
+        Optional.ofNullable(shownAtLook.get(operator))
+            .flatMap(shown -> shown.doomedClaim(survivor.name()))
+            .isPresent();
+    world.forbid(
+        doomed && survivor.data().filter(world::isUsable).isPresent(),
+        "stopped %s, whose data is on a claim that is being deleted",
+        survivor.name());
   }
 
   /** A human asked for a restore. */
