@@ -89,7 +89,7 @@ final class AuditedRecords implements RecoveryRecords, Announcer {
       world.report.count("recoveries completed");
     }
     boolean couldReturn = world.incident(now.id()).flatMap(Incident::noReturnAt).isEmpty();
-    if (couldReturn && now.noReturnAt().isPresent()) {
+    if (couldReturn && !toldLossOfDirectory(now.id()) && now.noReturnAt().isPresent()) {
       now.plan()
           .filter(RecoveryPlan::followsLossOfAllData)
           .flatMap(RecoveryPlan::backup)

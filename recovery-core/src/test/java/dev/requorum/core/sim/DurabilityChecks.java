@@ -62,6 +62,7 @@ final class DurabilityChecks {
       world.report.count("former lives that went on");
       later.forEach(one -> one.givenUp = true);
       newest = former;
+      world.restores.wentOn(former);
     }
   }
 

@@ -98,6 +98,14 @@ final class RestoreRequests {
     discarded.andNot(data.writes);
   }
 
+  /**
+   * The data of a requested restore is lost, and a human was told. So the former data serves again.
+   */
+  void wentOn(Epoch former) {
+    discarded.andNot(former.required);
+    orders.keySet().removeIf(life -> life.givenUp);
+  }
+
   /** Whether the cluster went back to before this backup, so that no rebuild may use it. */
   boolean discarded(Backup backup) {
     DataDir data = world.buckets.contentOf(backup.name());

@@ -49,7 +49,11 @@ public final class LastKnownUpdate {
       return before;
     }
     List<Member> members = assessment.members().get();
-    List<KnownMember> known = members.stream().map(member -> known(member, before, seen)).toList();
+    List<KnownMember> known =
+        members.stream()
+            .filter(member -> !cannotStart(member, before, seen))
+            .map(member -> known(member, before, seen))
+            .toList();
     Optional<ClusterId> clusterId =
         assessment.up().stream()
             .map(voter -> voter.status().orElseThrow().clusterId())
@@ -61,6 +65,19 @@ public final class LastKnownUpdate {
     boolean worthIt =
         !withoutProgress(after).equals(withoutProgress(before)) || hasFallen(after, before);
     return worthIt || progressIsDue(seen.at(), after, before, interval) ? after : before;
+  }
+
+  /**
+   * A voter that was added by hand for one of the pods never gets past the seal. On record, it
+   * would count as one whose data may be on any volume.
+   */
+  private static boolean cannotStart(Member member, LastKnown before, Observation seen) {
+    return before.bootstrapped()
+        && before.member(member.id()).isEmpty()
+        && !member.learner()
+        && member.name().isEmpty()
+        && seen.goal().cluster().ordinalOf(member.podName()).isPresent()
+        && seen.workload().told().filter(InitialCluster::isSealed).isPresent();
   }
 
   /** Whether the records differ at most in the members' progress. */
