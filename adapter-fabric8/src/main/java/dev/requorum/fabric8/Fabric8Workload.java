@@ -13,6 +13,7 @@ import dev.requorum.fabric8.objects.StatefulSets;
 import dev.requorum.fabric8.objects.Volumes;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Outcome;
+import dev.requorum.ports.kubernetes.DowngradeMark;
 import dev.requorum.ports.kubernetes.InitialCluster;
 import dev.requorum.ports.kubernetes.OrdinalWindow;
 import dev.requorum.ports.kubernetes.PodView;
@@ -77,6 +78,12 @@ public final class Fabric8Workload implements Workload {
   public Outcome callOff(ClusterRef cluster, StatefulSetView seen, String incident) {
     Outcome fenced = new InitialClusterWriter(api, cluster).callOff(incident);
     return fenced.isDone() ? new StatefulSetWriter(api, cluster, seen).callOff(incident) : fenced;
+  }
+
+  @Override
+  public Outcome setVersion(
+      ClusterRef cluster, StatefulSetView seen, String imageTag, Optional<DowngradeMark> mark) {
+    return new StatefulSetWriter(api, cluster, seen).setVersion(imageTag, mark);
   }
 
   @Override

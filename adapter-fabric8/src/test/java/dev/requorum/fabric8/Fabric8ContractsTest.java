@@ -9,6 +9,7 @@ import dev.requorum.ports.kubernetes.EvictionWorld;
 import dev.requorum.ports.kubernetes.PodEvictionContract;
 import dev.requorum.ports.kubernetes.RestorationContract;
 import dev.requorum.ports.kubernetes.RestorationWorld;
+import dev.requorum.ports.kubernetes.VersionContract;
 import dev.requorum.ports.kubernetes.VolumeReplacementContract;
 import dev.requorum.ports.kubernetes.WorkloadContract;
 import dev.requorum.ports.kubernetes.WorkloadWorld;
@@ -21,6 +22,14 @@ class Fabric8ContractsTest {
 
   @Nested
   class Workloads extends WorkloadContract {
+    @Override
+    protected WorkloadWorld world() {
+      return new ControlPlaneWorld();
+    }
+  }
+
+  @Nested
+  class Version extends VersionContract {
     @Override
     protected WorkloadWorld world() {
       return new ControlPlaneWorld();

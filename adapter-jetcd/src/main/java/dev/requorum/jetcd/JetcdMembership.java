@@ -4,6 +4,7 @@ import dev.requorum.ports.Fact;
 import dev.requorum.ports.Outcome;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.etcd.Alarm;
+import dev.requorum.ports.etcd.DowngradeStatus;
 import dev.requorum.ports.etcd.Member;
 import dev.requorum.ports.etcd.MemberEndpoint;
 import dev.requorum.ports.etcd.MemberId;
@@ -133,10 +134,29 @@ public final class JetcdMembership implements Membership {
     var request = MoveLeaderRequest.newBuilder().setTargetID(successor.bits());
     TimeLimit limit = TimeLimit.of(bound);
     try (Order order = new Order(what, channels.open(leader), List.of(), limit)) {
-      Fact<MemberStatus> said = limit.answer(order.channel().status(limit));
-      return EtcdErrors.orFail(what, said).leader().equals(Optional.of(successor))
+      return order.status().leader().equals(Optional.of(successor))
           ? Outcome.done()
           : order.send(MaintenanceGrpc.getMoveLeaderMethod(), request.build());
+    }
+  }
+
+  @Override
+  public Outcome enableDowngrade(List<MemberEndpoint> endpoints, String version) {
+    try (Order order = throughQuorum(endpoints, "enable the downgrade to " + version)) {
+      return order.status().downgrade().filter(DowngradeStatus::enabled).isPresent()
+          ? Outcome.done()
+          : order.send(DowngradeMessages.METHOD, DowngradeMessages.enable(version));
+    }
+  }
+
+  @Override
+  public Outcome cancelDowngrade(List<MemberEndpoint> endpoints) {
+    try (Order order = throughQuorum(endpoints, "cancel the downgrade")) {
+      Outcome outcome = order.send(DowngradeMessages.METHOD, DowngradeMessages.cancel());
+      return outcome instanceof Outcome.Refused refused
+              && refused.why().endsWith(DowngradeMessages.NOT_ENABLED)
+          ? Outcome.done()
+          : outcome;
     }
   }
 
@@ -176,6 +196,10 @@ public final class JetcdMembership implements Membership {
 
     Optional<Member> listed(MemberId id) {
       return members.stream().filter(member -> member.id().equals(id)).findFirst();
+    }
+
+    MemberStatus status() {
+      return EtcdErrors.orFail(what, limit.answer(channel.status(limit)));
     }
 
     Outcome refused(String why) {

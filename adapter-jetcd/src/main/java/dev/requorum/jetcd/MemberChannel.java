@@ -225,18 +225,19 @@ final class MemberChannel implements AutoCloseable {
 
   private static MemberStatus readStatus(StatusResponse response) {
     return new MemberStatus(
-        new MemberId(response.getHeader().getMemberId()),
-        new ClusterId(response.getHeader().getClusterId()),
-        Optional.of(response.getLeader()).filter(id -> id != 0).map(MemberId::new),
-        response.getRaftTerm(),
-        response.getRaftIndex(),
-        response.getRaftAppliedIndex(),
-        response.getHeader().getRevision(),
-        response.getIsLearner(),
-        response.getVersion(),
-        response.getDbSize(),
-        response.getErrorsList(),
-        response.getDbSizeInUse());
+            new MemberId(response.getHeader().getMemberId()),
+            new ClusterId(response.getHeader().getClusterId()),
+            Optional.of(response.getLeader()).filter(id -> id != 0).map(MemberId::new),
+            response.getRaftTerm(),
+            response.getRaftIndex(),
+            response.getRaftAppliedIndex(),
+            response.getHeader().getRevision(),
+            response.getIsLearner(),
+            response.getVersion(),
+            response.getDbSize(),
+            response.getErrorsList(),
+            response.getDbSizeInUse())
+        .withDowngrade(DowngradeMessages.read(response));
   }
 
   private static List<Member> readMembers(MemberListResponse response) {

@@ -172,6 +172,8 @@ public enum Reason implements Worded {
   SEALING,
   /** Pods are being replaced: by ones of the wanted template, or as somebody deleted them. */
   ROLLING_OUT,
+  /** The members go back by one minor version of etcd. */
+  DOWNGRADING,
   /** Everything is as it was asked for. */
   AS_DESIRED,
 

@@ -8,6 +8,7 @@ import dev.requorum.fabric8.objects.JsonPatch;
 import dev.requorum.fabric8.objects.StatefulSets;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Outcome;
+import dev.requorum.ports.kubernetes.DowngradeMark;
 import dev.requorum.ports.kubernetes.InitialCluster;
 import dev.requorum.ports.kubernetes.OrdinalWindow;
 import dev.requorum.ports.kubernetes.StatefulSetView;
@@ -49,6 +50,13 @@ public record StatefulSetWriter(ApiServer api, ClusterRef cluster, StatefulSetVi
   public Outcome callOff(String incident) {
     return edit(
         change -> change.annotate(StatefulSets.CALLED_OFF, incident), live -> Optional.empty());
+  }
+
+  public Outcome setVersion(String imageTag, Optional<DowngradeMark> mark) {
+    String text = mark.map(StatefulSets::downgrading).orElse(null);
+    return edit(
+        change -> change.tag(imageTag).annotate(StatefulSets.DOWNGRADE, text),
+        live -> Optional.empty());
   }
 
   private Outcome edit(Consumer<Change> edit, Function<StatefulSet, Optional<String>> refusal) {
@@ -101,6 +109,18 @@ public record StatefulSetWriter(ApiServer api, ClusterRef cluster, StatefulSetVi
         }
         patch.set("/spec/ordinals/start", window.start()).set("/spec/replicas", window.replicas());
         annotate(StatefulSets.WINDOW, window.start() + "," + window.replicas());
+      }
+      return this;
+    }
+
+    /** Drops a digest, which would go on naming the former image. */
+    Change tag(String imageTag) {
+      EtcdContainer etcd = EtcdContainer.of(live);
+      if (!etcd.imageTag().equals(Optional.of(imageTag))) {
+        String name = etcd.container().getImage().replaceFirst("(:[^/@:]+)?(@.*)?$", "");
+        patch.set(
+            "/spec/template/spec/containers/" + etcd.index() + "/image", name + ":" + imageTag);
+        annotate(StatefulSets.SAME_BUT_SERVING, null);
       }
       return this;
     }

@@ -1,6 +1,8 @@
 package dev.requorum.fabric8.objects;
 
 import com.google.common.base.Splitter;
+import com.google.common.hash.Hashing;
+import dev.requorum.ports.kubernetes.DowngradeMark;
 import dev.requorum.ports.kubernetes.OrdinalWindow;
 import dev.requorum.ports.kubernetes.StatefulSetView;
 import dev.requorum.ports.kubernetes.Storage;
@@ -8,6 +10,9 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetStatus;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,6 +51,11 @@ public final class StatefulSets {
    */
   public static final String REVOKED_AT = "operator.etcd.io/logins-revoked-at";
 
+  /**
+   * The annotation with the {@link DowngradeMark}, such as {@code v3.6.16,2026-01-31T12:00:00Z}.
+   */
+  public static final String DOWNGRADE = "operator.etcd.io/downgrade";
+
   private StatefulSets() {}
 
   public static StatefulSetView view(StatefulSet set) {
@@ -62,7 +72,33 @@ public final class StatefulSets {
             etcd.imageTag(),
             etcd.serving(),
             Set.copyOf(Splitter.on(',').omitEmptyStrings().splitToList(toRestart)))
-        .withLoginsRevokedAt(annotation(set, REVOKED_AT));
+        .withLoginsRevokedAt(annotation(set, REVOKED_AT))
+        .withDowngrade(annotation(set, DOWNGRADE).flatMap(StatefulSets::readDowngrade))
+        .withTemplateDigest(annotation(set, DOWNGRADE).map(any -> templateDigest(set)));
+  }
+
+  private static String templateDigest(StatefulSet set) {
+    return Hashing.sha256()
+        .hashUnencodedChars(Serialization.asJson(set.getSpec().getTemplate()))
+        .toString();
+  }
+
+  /** The value of {@link #DOWNGRADE} for this mark. */
+  public static String downgrading(DowngradeMark mark) {
+    return mark.from() + "," + mark.notBefore() + mark.provenTemplate().map(","::concat).orElse("");
+  }
+
+  private static Optional<DowngradeMark> readDowngrade(String text) {
+    List<String> parts = Splitter.on(',').splitToList(text);
+    try {
+      return parts.size() < 2
+          ? Optional.empty()
+          : Optional.of(
+              new DowngradeMark(
+                  parts.get(0), Instant.parse(parts.get(1)), parts.stream().skip(2).findFirst()));
+    } catch (DateTimeParseException e) {
+      return Optional.empty();
+    }
   }
 
   /** The ordinals that it runs. */

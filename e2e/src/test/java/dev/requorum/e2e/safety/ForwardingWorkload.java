@@ -2,6 +2,7 @@ package dev.requorum.e2e.safety;
 
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Outcome;
+import dev.requorum.ports.kubernetes.DowngradeMark;
 import dev.requorum.ports.kubernetes.InitialCluster;
 import dev.requorum.ports.kubernetes.OrdinalWindow;
 import dev.requorum.ports.kubernetes.PodView;
@@ -73,5 +74,11 @@ abstract class ForwardingWorkload implements Workload {
   @Override
   public Outcome setAside(ClusterRef cluster, PodView seen, String uid) {
     return real.setAside(cluster, seen, uid);
+  }
+
+  @Override
+  public Outcome setVersion(
+      ClusterRef cluster, StatefulSetView seen, String imageTag, Optional<DowngradeMark> mark) {
+    return real.setVersion(cluster, seen, imageTag, mark);
   }
 }

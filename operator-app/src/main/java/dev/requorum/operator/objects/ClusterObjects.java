@@ -208,6 +208,9 @@ public final class ClusterObjects {
     if (live.isEmpty()) {
       return Optional.of("Creating the StatefulSet");
     }
+    if (StatefulSets.view(live.get()).downgrade().isPresent()) {
+      return Optional.of("Continuing the downgrade");
+    }
     return TemplateHash.isOutdated(live.get(), cluster.getSpec())
         ? Optional.of("Restarting the members with the changed manifest")
         : Optional.empty();
@@ -227,7 +230,7 @@ public final class ClusterObjects {
     Optional<Ensured> refusal =
         live.foreign(request.cluster(), Bootstrap.hasLived(record))
             .map(Ownership::nameRefused)
-            .or(new ForbiddenChanges(request, set.map(EtcdContainer::of))::first);
+            .or(new ForbiddenChanges(request, set)::first);
     if (refusal.isPresent() || live.state().isPresent() || set.isPresent()) {
       return refusal;
     }
@@ -239,7 +242,13 @@ public final class ClusterObjects {
   private void create(ClusterRequest request, OrdinalWindow window) {
     ClusterApi api = api(request.cluster());
     Optional<StatefulSet> next = new StatefulSetRenewal(api).next();
-    applied.apply(api, next.orElseGet(() -> EtcdStatefulSet.create(request, window, serving(api))));
+    VersionChange version = new VersionChange(request, next);
+    StatefulSet set =
+        next.orElseGet(() -> EtcdStatefulSet.create(version.forTemplate(), window, serving(api)));
+    version
+        .marking(set.getMetadata().getAnnotations(), clock.instant())
+        .ifPresent(set.getMetadata()::setAnnotations);
+    applied.apply(api, set);
   }
 
   /** As the pods that a deleted StatefulSet left; without them as the manifest asks. */
@@ -248,9 +257,16 @@ public final class ClusterObjects {
     return api.members().map(EtcdContainer::serving).min(Serving::compareTo).orElse(asked);
   }
 
-  private void change(ClusterRequest request, StatefulSet found, BooleanSupplier waits) {
+  private void change(ClusterRequest asked, StatefulSet found, BooleanSupplier waits) {
+    VersionChange version = new VersionChange(asked, Optional.of(found));
+    ClusterRequest request = version.forTemplate();
     ClusterApi api = api(request.cluster());
-    StatefulSet live = new StatefulSetRenewal(api).end(found);
+    StatefulSet marked =
+        version
+            .marking(found.getMetadata().getAnnotations(), clock.instant())
+            .map(all -> api.patch(found, new JsonPatch().set("/metadata/annotations", all)))
+            .orElse(found);
+    StatefulSet live = new StatefulSetRenewal(api).end(marked);
     JsonPatch patch =
         EtcdStatefulSet.isOutdated(request, live) && waits.getAsBoolean()
             ? EtcdStatefulSet.placing(request, live)

@@ -105,4 +105,14 @@ final class RebuildsFirst implements Membership, TurnListener {
   public Outcome moveLeader(MemberEndpoint leader, MemberId successor) {
     return membership.moveLeader(leader, successor);
   }
+
+  @Override
+  public Outcome enableDowngrade(List<MemberEndpoint> endpoints, String version) {
+    return membership.enableDowngrade(endpoints, version);
+  }
+
+  @Override
+  public Outcome cancelDowngrade(List<MemberEndpoint> endpoints) {
+    return membership.cancelDowngrade(endpoints);
+  }
 }

@@ -30,6 +30,7 @@ record Subjects(Wiring wiring, EtcdCluster cluster, Turn turn, StatusReport repo
   void all(Optional<Refusal> earlier, ClusterRequest asked, CertificateState certificates) {
     volumes();
     boolean followed = budgetsAndClaims(earlier);
+    downgrade(asked, earlier.isEmpty());
     restores();
     boolean upkeepAllowed = BackupPrecedence.allowsUpkeep(backups());
     boolean writes = earlier.filter(Refusal::leavesAlone).isEmpty();
@@ -76,6 +77,21 @@ record Subjects(Wiring wiring, EtcdCluster cluster, Turn turn, StatusReport repo
           refusal.ifPresent(one -> wiring.status.announceRefusal(cluster, one.reason(), one.why()));
           report.warnOfPods();
           return refusal.isEmpty();
+        });
+  }
+
+  private void downgrade(ClusterRequest asked, boolean followed) {
+    Optional<String> tag =
+        followed ? Optional.of(ClusterRequest.tagOf(asked.version())) : Optional.empty();
+    attempt(
+        () -> {
+          var backups =
+              Optional.ofNullable(cluster.getSpec().backup).map(any -> cluster.backupRecord());
+          wiring
+              .downgrades
+              .advance(turn, asked.policy(), tag, backups)
+              .ifPresent(report::downgrading);
+          return true;
         });
   }
 

@@ -2,6 +2,7 @@ package dev.requorum.operator.round;
 
 import dev.requorum.core.Decision;
 import dev.requorum.core.Observation;
+import dev.requorum.core.downgrade.DowngradeEngine;
 import dev.requorum.core.engine.Ports;
 import dev.requorum.core.engine.RecoveryEngine;
 import dev.requorum.core.engine.TurnListener;
@@ -71,6 +72,7 @@ public final class Wiring implements AutoCloseable {
   final DiskHealth disks;
   final Ports ports;
   final RecoveryEngine engine;
+  final DowngradeEngine downgrades;
   final StatusWriter status;
   final RebuildsFirst rebuildsFirst;
   final FirstRounds firstRounds;
@@ -128,6 +130,7 @@ public final class Wiring implements AutoCloseable {
     List<TurnListener> all = new ArrayList<>(List.of(new TransitionLog(), metrics, rebuildsFirst));
     all.addAll(listeners);
     engine = new RecoveryEngine(ports, new InOrder(all));
+    downgrades = new DowngradeEngine(ports.workload(), ports.membership());
     volumes = new VolumeUpkeep(ports.restoration(), new ApiServer(client), image);
     databases = new Databases(ports.probe(), ports.membership(), new JetcdDefragmenter(channels));
     status = new StatusWriter(client, ports.announcer(), clock);

@@ -4,20 +4,28 @@ import dev.requorum.core.RecoveryPolicy;
 import dev.requorum.core.release.EtcdRelease;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.ports.ClusterGoal;
+import java.util.Optional;
 
 /**
  * What a manifest asks for. If it is refused, use only the goal and the policy: they are enough for
  * a recovery.
+ *
+ * @param keptTag the tag that the pod template keeps instead of {@code spec.version}
  */
 public record ClusterRequest(
     EtcdCluster cluster,
     ClusterGoal goal,
     RecoveryPolicy policy,
     String imageRegistry,
-    MemberSecrets secrets) {
+    MemberSecrets secrets,
+    Optional<String> keptTag) {
 
   public ClusterRequest with(MemberSecrets others) {
-    return new ClusterRequest(cluster, goal, policy, imageRegistry, others);
+    return new ClusterRequest(cluster, goal, policy, imageRegistry, others, keptTag);
+  }
+
+  public ClusterRequest keeping(Optional<String> tag) {
+    return new ClusterRequest(cluster, goal, policy, imageRegistry, secrets, tag);
   }
 
   public EtcdRelease version() {
@@ -25,6 +33,10 @@ public record ClusterRequest(
   }
 
   public String image() {
-    return imageRegistry + ":v" + version();
+    return imageRegistry + ":" + keptTag.orElseGet(() -> tagOf(version()));
+  }
+
+  public static String tagOf(EtcdRelease version) {
+    return "v" + version;
   }
 }

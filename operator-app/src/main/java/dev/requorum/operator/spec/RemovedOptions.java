@@ -11,7 +11,7 @@ import java.util.Optional;
  * <p>They are those of etcd's guides upgrade_3_6 and upgrade_3_7 and of its source, without the
  * options that the operator sets itself.
  */
-final class RemovedOptions {
+public final class RemovedOptions {
 
   private static final String NO_V2 =
       "Remove it, if \"etcdutl check v2store\" finds no data of the v2 API";
@@ -43,7 +43,7 @@ final class RemovedOptions {
   private RemovedOptions() {}
 
   /** Says what to do if this version does not have the option. */
-  static Optional<String> refusal(String option, EtcdRelease version) {
+  public static Optional<String> refusal(String option, EtcdRelease version) {
     String given = CharMatcher.is('-').trimLeadingFrom(option);
     String name = given.split("[= ]", 2)[0];
     for (Removed row : TABLE) {

@@ -58,6 +58,6 @@ public record SpecReader(
             domains.apply(cluster));
     String registry = requireNonNullElse(spec.imageRegistry, imageRegistry);
     return new ClusterRequest(
-        cluster, goal, recovery.policy(defaults), registry, MemberSecrets.none());
+        cluster, goal, recovery.policy(defaults), registry, MemberSecrets.none(), Optional.empty());
   }
 }

@@ -123,6 +123,15 @@ public final class StatusReport {
     return this;
   }
 
+  /** Names the step of a downgrade, unless the turn or a refusal says what it waits for. */
+  public void downgrading(String message) {
+    busy();
+    if (finding(PROGRESSING).orElseThrow().reason() == Reason.AS_DESIRED) {
+      unmet(Reason.DOWNGRADING, message);
+      set(PROGRESSING.is(true, Reason.DOWNGRADING, message));
+    }
+  }
+
   private void unmet(Reason reason, String message) {
     troubled = true;
     if (unmet.isEmpty()) {

@@ -47,6 +47,9 @@ record LogProver(
     BackupDescription backup,
     PodFiles place,
     BackupProgress progress) {
+  /** No etcd opens the former backup, which is of a newer version after a downgrade. */
+  private static final String ANY_ETCD = "3.99.0";
+
   private static final Duration PAUSE = Duration.ofSeconds(1);
 
   /** A termination message has room for some thousand bytes. */
@@ -150,7 +153,7 @@ record LogProver(
             Optional.of(order.former()),
             Optional.empty(),
             Optional.empty(),
-            backup.etcdVersion(),
+            ANY_ETCD,
             Optional.empty(),
             order.keys(),
             Optional.empty());

@@ -9,6 +9,7 @@ import dev.requorum.core.backup.BackupDecision.Start;
 import dev.requorum.core.backup.BackupRequest.Answer;
 import dev.requorum.core.backup.BackupRequest.Phase;
 import dev.requorum.core.engine.Turn;
+import dev.requorum.core.internal.downgrade.Downgrade;
 import dev.requorum.ports.Announcement;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.backup.BackupOrder;
@@ -84,8 +85,8 @@ public final class Backups {
 
   /**
    * Brings the remembered backups up to date. The next backup is due at once if a rebuild found one
-   * unusable, after a requested restore, or if backups were just turned on again or got another
-   * place.
+   * unusable, after a requested restore, if a downgrade waits for it, or if backups were just
+   * turned on again or got another place.
    */
   private void review(BackupPlace place) {
     int before = record.backups().size();
@@ -94,7 +95,8 @@ public final class Backups {
     boolean moved =
         record.failures() == 0 && record.newest().filter(one -> one.isOutside(place)).isPresent();
     boolean resumed = record.newest().isPresent() && record.nextAt().isEmpty();
-    if (resumed || ((forgot || moved || wentBack()) && !record.isDue(seen.at()))) {
+    if (resumed
+        || ((forgot || moved || wentBack() || downgradeWaits()) && !record.isDue(seen.at()))) {
       record = record.dueAt(seen.at());
     }
   }
@@ -109,6 +111,11 @@ public final class Backups {
             .flatMap(Incident::dataLoss)
             .filter(loss -> newest < loss.retainedRevision() + loss.revisionBump())
             .isPresent();
+  }
+
+  private boolean downgradeWaits() {
+    return record.failures() == 0
+        && seen.cluster().flatMap(Downgrade::of).filter(one -> one.needsBackup(record)).isPresent();
   }
 
   /** Plans the next backup if none is planned yet, or the interval became shorter. */

@@ -41,4 +41,24 @@ class UpgradePathTest {
     refusal.ifPresent(
         text -> assertThat(text).startsWith("spec.version " + why).hasSizeLessThan(250));
   }
+
+  @Table(
+      """
+      3.6.16 | 3.5.32
+      3.7.3  | 3.6.11
+      3.6.16 | 3.6.15
+      3.6.16 | 3.5.31 | must be 3.5.32 or a newer 3.5 first, not 3.5.31: no other downgrade
+      3.6.3  | 3.5.36 | must be 3.6.4 or a newer 3.6 first
+      3.7.3  | 3.5.36 | must be 3.6.11 or a newer 3.6 first
+      3.6.16 | 3.7.3  | must be 3.6.16 until the downgrade is called off
+      3.6.16 | 3.6.3  | must be 3.6.16 until the downgrade is called off
+      """)
+  @DisplayName("A downgrade leads one minor version back, if the way up again is safe")
+  void downgrade(String from, String wanted, String why) {
+    Optional<String> refusal =
+        UpgradePath.downgradeRefusal(
+            EtcdRelease.parse(wanted).orElseThrow(), EtcdRelease.parse(from).orElseThrow());
+    assertThat(refusal.isEmpty()).isEqualTo(why == null);
+    refusal.ifPresent(text -> assertThat(text).startsWith("spec.version " + why));
+  }
 }

@@ -163,6 +163,7 @@ final class AdviceStory {
     List<Reason> all = new ArrayList<>(List.of(world.operator(0).last.reason()));
     world.record().ongoing().map(Incident::reason).ifPresent(all::add);
     world.unacknowledged().forEach(any -> all.add(Reason.POSSIBLE_DATA_LOSS));
+    world.versions.said.ifPresent(any -> all.add(Reason.DOWNGRADING));
     if (world.backsUp) {
       all.add(BackupCondition.of(backups(), world.buckets.record, world.now()).reason());
     }

@@ -92,6 +92,7 @@ final class Buckets {
   static DataDir snapshot(Etcd source) {
     DataDir snapshot = source.data.copy();
     snapshot.flush();
+    snapshot.storage = source.minor();
     return snapshot;
   }
 
@@ -169,7 +170,12 @@ final class Buckets {
     files(place).addAll(itsFiles);
     everStored.computeIfAbsent(place, any -> new HashSet<>()).add(backup.name());
     return new StoredBackup(
-        backup, Optional.empty(), "3.6.16", 1, OptionalLong.of(1), StoredBackup.Comparison.AGREED);
+        backup,
+        Optional.empty(),
+        ClusterVersions.release(snapshot.storage),
+        1,
+        OptionalLong.of(1),
+        StoredBackup.Comparison.AGREED);
   }
 
   boolean wasStoredAsRecorded(StoredBackup backup) {

@@ -1,6 +1,8 @@
 package dev.requorum.core.sim;
 
+import dev.requorum.core.release.EtcdRelease;
 import dev.requorum.ports.Fact;
+import dev.requorum.ports.kubernetes.DowngradeMark;
 import dev.requorum.ports.kubernetes.InitialCluster;
 import dev.requorum.ports.kubernetes.NodeView;
 import dev.requorum.ports.kubernetes.OrdinalWindow;
@@ -68,6 +70,7 @@ final class ControlPlane {
 
   Optional<String> loginsRevokedAt = Optional.empty();
   String imageTag = "v3.6.16";
+  Optional<DowngradeMark> downgrade = Optional.empty();
   long generation = 1;
 
   /** The resource version of the initial cluster. */
@@ -271,7 +274,9 @@ final class ControlPlane {
             Optional.of(imageTag),
             template.serving(),
             toRestart)
-        .withLoginsRevokedAt(loginsRevokedAt);
+        .withLoginsRevokedAt(loginsRevokedAt)
+        .withDowngrade(downgrade)
+        .withTemplateDigest(downgrade.map(any -> imageTag + template));
   }
 
   private VolumeView volumeView(String member) {
@@ -326,12 +331,19 @@ final class ControlPlane {
 
   /** Changes something in the template that is neither the flag nor the scheme. */
   void editTemplate(int number) {
-    apply(new Pod.Template(template.armedFor(), template.serving(), number));
+    apply(new Pod.Template(template.armedFor(), template.serving(), template.minor(), number));
   }
 
   /** As the operator does it: the pods are to restart, and could do so before as well. */
   void serveOverTls() {
-    apply(new Pod.Template(template.armedFor(), Serving.TLS, template.number()));
+    apply(new Pod.Template(template.armedFor(), Serving.TLS, template.minor(), template.number()));
+  }
+
+  void setImageTag(String tag) {
+    if (!tag.equals(imageTag)) {
+      imageTag = tag;
+      apply(template.of(EtcdRelease.parse(tag).orElseThrow().minor()));
+    }
   }
 
   void restartAllPods() {
@@ -339,7 +351,7 @@ final class ControlPlane {
   }
 
   void armFor(Optional<String> incident) {
-    apply(new Pod.Template(incident, template.serving(), template.number()));
+    apply(new Pod.Template(incident, template.serving(), template.minor(), template.number()));
   }
 
   void apply(Pod.Template next) {

@@ -1,5 +1,6 @@
 package dev.requorum.core.sim;
 
+import dev.requorum.core.sim.ClusterVersions.Agreed;
 import dev.requorum.ports.disk.LogPosition;
 import dev.requorum.ports.etcd.ClusterId;
 import dev.requorum.ports.etcd.Member;
@@ -23,8 +24,10 @@ final class DataDir {
   /** Where a log begins: an empty cluster, or what was restored. */
   record Base(long revision, List<Member> members, BitSet writes) {}
 
-  /** A client's write, the whole membership from here on, or neither. */
-  record Entry(long term, int write, Optional<List<Member>> members) {}
+  /**
+   * A client's write, the whole membership from here on, the version of the cluster, or nothing.
+   */
+  record Entry(long term, int write, Optional<List<Member>> members, Optional<Agreed> agreed) {}
 
   static final int NO_WRITE = -1;
 
@@ -44,6 +47,10 @@ final class DataDir {
   List<Member> members;
   long flushedRevision;
   int flushed;
+  Agreed agreed = Agreed.FIRST;
+
+  /** The oldest minor version that starts on it. For a backup, the one that made it. */
+  int storage = ClusterVersions.NEWER;
 
   /** What a defragmentation would give back. */
   long freeBytes;
@@ -81,7 +88,7 @@ final class DataDir {
   }
 
   DataDir copy() {
-    DataDir copy = new DataDir(id, cluster, members, epoch);
+    DataDir copy = new DataDir(id, cluster, members, epoch).withVersionOf(this);
     copy.removed.addAll(removed);
     copy.log.addAll(log);
     copy.writes.or(writes);
@@ -180,11 +187,25 @@ final class DataDir {
   }
 
   void write(int number) {
-    append(new Entry(term, number, Optional.empty()));
+    append(new Entry(term, number, Optional.empty(), Optional.empty()));
   }
 
   void propose(List<Member> next) {
-    append(new Entry(term, NO_WRITE, Optional.of(List.copyOf(next))));
+    append(new Entry(term, NO_WRITE, Optional.of(List.copyOf(next)), Optional.empty()));
+  }
+
+  void propose(Agreed next) {
+    append(new Entry(term, NO_WRITE, Optional.empty(), Optional.of(next)));
+  }
+
+  boolean opensWith(int minor) {
+    return minor >= Math.max(storage, agreed.minor());
+  }
+
+  DataDir withVersionOf(DataDir other) {
+    agreed = other.agreed;
+    storage = other.storage;
+    return this;
   }
 
   private void append(Entry entry) {
@@ -240,6 +261,7 @@ final class DataDir {
     while (commit < size) {
       Entry entry = log.get(commit++);
       entry.members().ifPresent(this::become);
+      agreed = entry.agreed().filter(next -> next.number() > agreed.number()).orElse(agreed);
       revision += entry.write() >= 0 ? 1 : 0;
     }
   }

@@ -74,6 +74,9 @@ final class Disks {
     if (from == null) {
       return Optional.of("no such file or directory");
     }
+    if (!from.opensWith(pod.template.minor())) {
+      return Optional.of("the data is of a newer etcd");
+    }
     boolean forces = order.newCluster().isEmpty();
     if (!killed
         && order.drains()
@@ -173,7 +176,8 @@ final class Disks {
     MemberId id = world.etcd.nextId();
     Member alone = new Member(id, order.survivor(), List.of(cluster.peerUrl()), false);
     DataDir.Base base = new DataDir.Base(revision, List.of(alone), from.flushedWrites());
-    return new DataDir(id, new ClusterId(cluster.token().hashCode()), base, epoch);
+    return new DataDir(id, new ClusterId(cluster.token().hashCode()), base, epoch)
+        .withVersionOf(from);
   }
 
   /** Removes the directories of acknowledged losses, as the operator does beside its engine. */

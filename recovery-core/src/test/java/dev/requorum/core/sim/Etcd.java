@@ -34,8 +34,13 @@ final class Etcd {
     this.trusted = pod.files.orElseThrow().trusted();
   }
 
+  int minor() {
+    return pod.template.minor();
+  }
+
   void second() {
     data.flush();
+
     if (defragmenting > 0 && !hangs && --defragmenting == 0) {
       data.freeBytes = 0;
     }

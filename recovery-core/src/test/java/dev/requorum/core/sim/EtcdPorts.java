@@ -87,19 +87,20 @@ record EtcdPorts(World world, OperatorProcess operator)
     }
     world.etcd.alarms.forEach(alarm -> errors.add(alarm.toString()));
     return new MemberStatus(
-        data.id,
-        data.cluster,
-        process.leader,
-        data.term,
-        data.raftIndex(),
-        data.raftIndex(),
-        data.revision,
-        !data.isVoter(),
-        "3.6.16",
-        BYTES_IN_USE + data.freeBytes,
-        errors,
-        BYTES_IN_USE,
-        Fact.known(hash(data)));
+            data.id,
+            data.cluster,
+            process.leader,
+            data.term,
+            data.raftIndex(),
+            data.raftIndex(),
+            data.revision,
+            !data.isVoter(),
+            ClusterVersions.release(process.minor()),
+            BYTES_IN_USE + data.freeBytes,
+            errors,
+            BYTES_IN_USE,
+            Fact.known(hash(data)))
+        .withDowngrade(ClusterVersions.status(process));
   }
 
   private static DataHash hash(DataDir data) {
@@ -206,6 +207,16 @@ record EtcdPorts(World world, OperatorProcess operator)
       throw new PortFailure(what, TIMEOUT + ", leader transfer took too long");
     }
     return done();
+  }
+
+  @Override
+  public Outcome enableDowngrade(List<MemberEndpoint> endpoints, String version) {
+    return world.versions.enable(leader(endpoints, "enable the downgrade"), version);
+  }
+
+  @Override
+  public Outcome cancelDowngrade(List<MemberEndpoint> endpoints) {
+    return world.versions.setDowngrading(leader(endpoints, "cancel the downgrade"), false);
   }
 
   @Override

@@ -4,6 +4,7 @@ import dev.requorum.ports.etcd.Alarm;
 import dev.requorum.ports.etcd.ClusterUnderTest;
 import dev.requorum.ports.etcd.Defragmenter;
 import dev.requorum.ports.etcd.DefragmenterContract;
+import dev.requorum.ports.etcd.DowngradeContract;
 import dev.requorum.ports.etcd.MemberEndpoint;
 import dev.requorum.ports.etcd.MemberProbe;
 import dev.requorum.ports.etcd.MemberProbeContract;
@@ -31,6 +32,14 @@ class EtcdPortsTest {
 
   @Nested
   class Changes extends MembershipContract {
+    @Override
+    protected ClusterUnderTest healthy(int voters) {
+      return new Cluster(voters);
+    }
+  }
+
+  @Nested
+  class Downgrade extends DowngradeContract {
     @Override
     protected ClusterUnderTest healthy(int voters) {
       return new Cluster(voters);
@@ -127,6 +136,7 @@ class EtcdPortsTest {
       Interceptor later =
           call -> {
             world.raft.second();
+            world.versions.second();
             return call.proceed();
           };
       return later.wrap(MemberProbe.class, asked);

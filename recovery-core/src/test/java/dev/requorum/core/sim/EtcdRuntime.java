@@ -88,6 +88,10 @@ final class EtcdRuntime {
     if (data.wentBack) {
       return Optional.of("tocommit(9) is out of range [lastIndex(8)]");
     }
+    if (!data.opensWith(pod.template.minor())) {
+      world.report.count("starts on data of a newer etcd");
+      return Optional.of("invalid downgrade");
+    }
     if (data.crashes || data.isDamaged()) {
       return Optional.of("panic");
     }
@@ -171,6 +175,9 @@ final class EtcdRuntime {
       boolean answers =
           !expired && !other.hangs && world.net.talk(machine.place, other.machine.place);
       if (answers && !other.name.equals(pod.name) && asked.peerUrls().equals(urls)) {
+        if (asked.agreed.downgrading() || asked.agreed.minor() > pod.template.minor()) {
+          return Optional.empty();
+        }
         return asked.members.stream()
             .filter(member -> member.peerUrls().contains(own))
             .findFirst()
@@ -181,7 +188,7 @@ final class EtcdRuntime {
   }
 
   private DataDir joined(MemberId id, DataDir asked) {
-    DataDir data = new DataDir(id, asked.cluster, asked.members, asked.epoch);
+    DataDir data = new DataDir(id, asked.cluster, asked.members, asked.epoch).withVersionOf(asked);
     data.joinedFormerLife = !world.isCurrent(asked);
     return data;
   }

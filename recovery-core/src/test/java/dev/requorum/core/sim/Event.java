@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -231,6 +232,15 @@ record Event(Kind kind, int a, int b, int c) {
         (w, e) -> w.kube.editTemplate(Pod.Template.NEVER_READY)),
     IMAGE_WITHOUT_VERSION(
         "the tag of the image names no version", (w, e) -> w.kube.imageTag = "latest"),
+    DOWNGRADE(
+        "the owner asks for etcd 3.5",
+        (w, e) -> w.versions.wanted = Optional.of(ClusterVersions.OLDER)),
+    UPGRADE(
+        "the owner asks for etcd 3.6",
+        (w, e) -> w.versions.wanted = Optional.of(ClusterVersions.NEWER)),
+    LOSE_VOLUMES(
+        "pods and claims of the first %d members are deleted by force",
+        (w, e) -> IntStream.range(0, e.a).forEach(one -> Event.of(LOSE_VOLUME, one).happenTo(w))),
     OLD_ETCD(
         "databases go on listing promoted members as learners",
         (w, e) -> w.etcd.forgetsPromotions = true),

@@ -58,7 +58,13 @@ record HoldChecks(World world) {
       case SURVIVOR_VOLUME_DOOMED ->
           kube.claims.values().stream().anyMatch(claim -> claim.terminating);
       case TEMPLATE_CHANGED ->
-          kube.pods.values().stream().anyMatch(pod -> !pod.template.equals(kube.template));
+          kube.pods.values().stream()
+              .anyMatch(
+                  pod ->
+                      !pod.template.equals(
+                          kube.downgrade.isEmpty()
+                              ? kube.template
+                              : kube.template.of(pod.template.minor())));
       default -> false;
     };
   }

@@ -10,6 +10,7 @@ import dev.requorum.ports.Outcome;
 import dev.requorum.ports.PortRefusal;
 import dev.requorum.ports.backup.LogBase;
 import dev.requorum.ports.backup.LogRecord;
+import dev.requorum.ports.kubernetes.DowngradeMark;
 import dev.requorum.ports.kubernetes.InitialCluster;
 import dev.requorum.ports.kubernetes.OrdinalWindow;
 import dev.requorum.ports.kubernetes.PersistentVolumeView;
@@ -111,6 +112,20 @@ record KubePorts(World world, ControlPlane kube, OperatorProcess operator)
     }
     kube.calledOff = mark;
     kube.initialClusterVersion++;
+    return done();
+  }
+
+  @Override
+  public Outcome setVersion(
+      ClusterRef cluster, StatefulSetView seen, String imageTag, Optional<DowngradeMark> mark) {
+    if (kube.imageTag.equals(imageTag) && kube.downgrade.equals(mark)) {
+      return done();
+    }
+    if (changedSince(seen)) {
+      return changed();
+    }
+    kube.setImageTag(imageTag);
+    kube.downgrade = mark;
     return done();
   }
 
@@ -281,7 +296,7 @@ record KubePorts(World world, ControlPlane kube, OperatorProcess operator)
     world.quota.created(order);
     world.rebuildChecks.restores(operator, order.survivor());
     String uid = kube.nextUid("uid");
-    RestorePod pod = new RestorePod(order, uid, kube.ensureClaim(order.survivor()));
+    RestorePod pod = new RestorePod(order, uid, kube.ensureClaim(order.survivor()), kube.template);
     pod.logLocation =
         order.timeline().flatMap(any -> world.logs.chain()).map(LogRecord.Chain::location);
     kube.restore = Optional.of(pod);

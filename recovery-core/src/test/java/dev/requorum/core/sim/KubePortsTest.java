@@ -13,6 +13,7 @@ import dev.requorum.ports.kubernetes.InitialCluster;
 import dev.requorum.ports.kubernetes.Restoration;
 import dev.requorum.ports.kubernetes.RestorationContract;
 import dev.requorum.ports.kubernetes.RestorationWorld;
+import dev.requorum.ports.kubernetes.VersionContract;
 import dev.requorum.ports.kubernetes.VolumeReplacementContract;
 import dev.requorum.ports.kubernetes.Workload;
 import dev.requorum.ports.kubernetes.WorkloadContract;
@@ -33,6 +34,14 @@ class KubePortsTest {
 
   @Nested
   class Basics extends WorkloadContract {
+    @Override
+    protected WorkloadWorld world() {
+      return new OneCluster();
+    }
+  }
+
+  @Nested
+  class Version extends VersionContract {
     @Override
     protected WorkloadWorld world() {
       return new OneCluster();

@@ -142,6 +142,9 @@ record LivenessChecks(World world) {
     if (restarts && world.kube.pods.values().stream().anyMatch(pod -> !pod.ready)) {
       return Optional.of("the corrected template does not reach a pod");
     }
+    if (restarts && !world.versions.isSettled()) {
+      return Optional.of("the members do not get the wanted version");
+    }
     return restarts && !world.certificates.isSettled()
         ? Optional.of("the CA is still being replaced")
         : Optional.empty();

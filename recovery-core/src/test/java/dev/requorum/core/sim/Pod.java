@@ -7,12 +7,20 @@ import java.util.Optional;
 /** A pod: its object, and what its kubelet last reported of it. */
 class Pod {
 
-  /** The pod template: the incident that set the flag, the scheme, and a number for the rest. */
-  record Template(Optional<String> armedFor, Serving serving, int number) {
-    static final Template FIRST = new Template(Optional.empty(), Serving.PLAIN_TEXT, 1);
+  /**
+   * The pod template: the incident that set the flag, the scheme, etcd's minor version, and a
+   * number for the rest.
+   */
+  record Template(Optional<String> armedFor, Serving serving, int minor, int number) {
+    static final Template FIRST =
+        new Template(Optional.empty(), Serving.PLAIN_TEXT, ClusterVersions.NEWER, 1);
 
     /** With this number, etcd serves, but fails its probe. */
     static final int NEVER_READY = 7;
+
+    Template of(int otherMinor) {
+      return new Template(armedFor, serving, otherMinor, number);
+    }
 
     boolean forceFlag() {
       return armedFor.isPresent();
@@ -73,7 +81,9 @@ class Pod {
         terminating,
         template.forceFlag(),
         template.serving(),
-        template.forceFlag() != now.forceFlag() || template.number != now.number,
+        template.forceFlag() != now.forceFlag()
+            || template.number != now.number
+            || template.minor != now.minor,
         Math.max(0, starts - 1),
         running ? "" : detail);
   }

@@ -29,8 +29,8 @@ final class RestorePod extends Pod {
 
   private State state = State.UNDER_WAY;
 
-  RestorePod(RestoreOrder order, String uid, Claim claim) {
-    super("demo-restore", World.ordinal(order.survivor()), uid, claim, Template.FIRST);
+  RestorePod(RestoreOrder order, String uid, Claim claim, Template template) {
+    super("demo-restore", World.ordinal(order.survivor()), uid, claim, template);
     this.order = order;
   }
 

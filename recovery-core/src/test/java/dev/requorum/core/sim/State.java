@@ -27,6 +27,9 @@ record State(List<?> decision, Set<Set<Trait>> members, List<Boolean> surroundin
     DAMAGED_DATABASE,
     DAMAGED_WAL,
     RUNS,
+    OLDER_ETCD,
+    OLDER_STORAGE,
+    DOWNGRADING,
     HANGS,
     NODE_AWAY
   }
@@ -48,6 +51,8 @@ record State(List<?> decision, Set<Set<Trait>> members, List<Boolean> surroundin
             world.kube.refusesPods,
             world.quota.refusedParts > 0,
             world.keepsLog,
+            world.kube.downgrade.isPresent(),
+            world.kube.template.minor() == ClusterVersions.OLDER,
             world.kube.window.replicas() > 1));
   }
 
@@ -68,6 +73,11 @@ record State(List<?> decision, Set<Set<Trait>> members, List<Boolean> surroundin
               case DAMAGED_DATABASE -> data.filter(one -> one.databaseDamaged).isPresent();
               case DAMAGED_WAL -> data.filter(one -> one.walDamaged).isPresent();
               case RUNS -> process.isPresent();
+              case OLDER_ETCD ->
+                  process.filter(one -> one.minor() == ClusterVersions.OLDER).isPresent();
+              case OLDER_STORAGE ->
+                  data.filter(one -> one.storage == ClusterVersions.OLDER).isPresent();
+              case DOWNGRADING -> data.filter(one -> one.agreed.downgrading()).isPresent();
               case HANGS -> process.filter(one -> one.hangs).isPresent();
               case NODE_AWAY ->
                   member

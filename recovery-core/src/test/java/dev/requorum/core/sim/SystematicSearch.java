@@ -18,9 +18,9 @@ import java.util.stream.Stream;
 
 /**
  * Plays each fault at each point of each course, and then each further fault at each point of these
- * schedules: {@code make sim-faults}. A course is a rebuild from one of the sources, growth, or the
- * replacement of a member. A point is the moment before a turn that leads to a {@link State} which
- * the course has not had yet.
+ * schedules: {@code make sim-faults}. A course is a rebuild from one of the sources, growth, a
+ * downgrade, or the replacement of a member. A point is the moment before a turn that leads to a
+ * {@link State} which the course has not had yet.
  */
 public final class SystematicSearch {
 
@@ -64,7 +64,7 @@ public final class SystematicSearch {
       courses(size)
           .forEach(
               (name, course) ->
-                  new SystematicSearch(findings, faults(course.setup().size(), size))
+                  new SystematicSearch(findings, faults(course, size))
                       .search(name + " of " + size, course, mostFaults));
     }
     Report total = findings.finish();
@@ -140,6 +140,12 @@ public final class SystematicSearch {
       all.put(
           "replacement",
           course(size, Strategy.RESTORE, Stream.of(Event.of(Kind.DAMAGE_DATABASE, 1))));
+      all.put(
+          "downgrade",
+          course(
+              size,
+              Strategy.RESTORE,
+              Stream.of(Kind.SCHEDULE_BACKUPS, Kind.DOWNGRADE).map(Event::of)));
     }
     return all;
   }
@@ -168,7 +174,8 @@ public final class SystematicSearch {
   }
 
   /** Faults of members hit the first one, and the one that joins first. */
-  private static List<Event> faults(int sizeBefore, int size) {
+  private static List<Event> faults(Story course, int size) {
+    int sizeBefore = course.setup().size();
     List<Event> all = new ArrayList<>();
     for (int member : size == 1 ? List.of(0) : List.of(0, size > sizeBefore ? sizeBefore : 1)) {
       OF_MEMBERS.forEach(kind -> all.add(Event.of(kind, member)));
@@ -182,6 +189,13 @@ public final class SystematicSearch {
     all.add(Event.of(Kind.REFUSE_PODS));
     all.add(Event.of(Kind.LIMIT_RESTORES, RestoreQuota.ALL));
     all.add(Event.of(Kind.SCALE, size));
+    if (course.events().contains(Event.of(Kind.DOWNGRADE))) {
+      all.add(Event.of(Kind.LOSE_VOLUME, size - 1));
+      all.add(Event.of(Kind.LOSE_VOLUMES, size / 2 + 1));
+      all.add(Event.of(Kind.LOSE_VOLUMES, size));
+      all.add(Event.of(Kind.UPGRADE));
+      all.add(Event.of(Kind.DOWNGRADE));
+    }
     return all;
   }
 }

@@ -9,6 +9,8 @@ import dev.requorum.core.backup.LogEngine;
 import dev.requorum.core.database.DatabaseUpkeep;
 import dev.requorum.core.database.UpkeepGoal;
 import dev.requorum.core.database.UpkeepStep;
+import dev.requorum.core.downgrade.DowngradeEngine;
+import dev.requorum.core.engine.Ports;
 import dev.requorum.core.engine.Turn;
 import dev.requorum.core.trust.CaEngine;
 import dev.requorum.core.trust.CaReplacement;
@@ -29,8 +31,8 @@ import java.util.Optional;
 
 /**
  * What one process of the operator does around the turns of its engine, in the order of the real
- * one: the CA before a turn, and backups, the log and defragmentation after it. A subject is played
- * once the story has asked for it.
+ * one: the CA before a turn, and a downgrade, backups, the log and defragmentation after it. A
+ * subject is played once the story has asked for it.
  */
 final class Upkeep {
 
@@ -63,6 +65,11 @@ final class Upkeep {
   }
 
   void beforeTurn() {
+    world
+        .versions
+        .wanted
+        .filter(any -> operator.reachesApiServer())
+        .ifPresent(minor -> world.versions.followManifest(minor, clock.instant()));
     Certificates cas = world.certificates;
     if (cas.askedSince.isEmpty() || !operator.reachesApiServer()) {
       return;
@@ -103,6 +110,7 @@ final class Upkeep {
 
   /** Returns whether work is under way, for which the next turn comes soon. */
   boolean afterTurn(Turn turn) {
+    boolean downgrades = world.versions.wanted.isPresent() && downgrade(turn);
     Optional<BackupTurn> backups = world.backsUp ? backUp(turn) : Optional.empty();
     boolean logChanges = world.keepsLog && keepLog(turn);
     Optional<UpkeepStep> step =
@@ -111,7 +119,21 @@ final class Upkeep {
             : Optional.empty();
     step.ifPresent(one -> world.report.detail("%s", one.words()));
     boolean backingUp = backups.filter(one -> one.decision().isUnderWay()).isPresent();
-    return backingUp || logChanges || step.isPresent();
+    return downgrades || backingUp || logChanges || step.isPresent();
+  }
+
+  private boolean downgrade(Turn turn) {
+    Ports ports = Interceptor.around(operator.ports(clock), operator);
+    ClusterVersions versions = world.versions;
+    versions.said =
+        new DowngradeEngine(ports.workload(), ports.membership())
+            .advance(
+                turn,
+                world.policy,
+                versions.wanted.map(ClusterVersions::tag),
+                Optional.of(world.buckets.record).filter(any -> world.backsUp));
+    versions.said.ifPresent(words -> world.report.detail("downgrade: %s", words));
+    return versions.said.isPresent();
   }
 
   private Optional<BackupTurn> backUp(Turn cluster) {

@@ -66,6 +66,7 @@ final class World {
   final RestoreRequests restores = new RestoreRequests(this);
   final Certificates certificates = new Certificates(this);
   final Snapshots snapshots = new Snapshots(this);
+  final ClusterVersions versions = new ClusterVersions(this);
   final BackupChecks backupChecks;
   final List<Look> looks = new ArrayList<>();
 
@@ -192,6 +193,7 @@ final class World {
     diskPods.second();
     disks.cleanUp();
     raft.second();
+    versions.second();
     etcd.running.forEach(one -> one.serves |= openEarly);
     if (chance.nextInt(100) < setup.busy()) {
       write();

@@ -1,5 +1,6 @@
 package dev.requorum.ports.etcd;
 
+import dev.requorum.ports.Additions;
 import dev.requorum.ports.Fact;
 import java.util.Comparator;
 import java.util.List;
@@ -19,6 +20,7 @@ import java.util.Optional;
  * @param dbSizeInUse the bytes of the database that are not free. etcd counts them only when it
  *     writes
  * @param hash of all its data. A probe asks for it only if the member {@link #suspectsCorruption}
+ * @param additions holds {@link #downgrade}
  */
 public record MemberStatus(
     MemberId id,
@@ -33,9 +35,45 @@ public record MemberStatus(
     long dbSize,
     List<String> errors,
     long dbSizeInUse,
-    Fact<DataHash> hash) {
+    Fact<DataHash> hash,
+    Additions additions) {
 
   private static final Fact<DataHash> NOT_ASKED = Fact.unknown("it was not asked for a hash");
+
+  private static final Additions.Key<DowngradeStatus> DOWNGRADE =
+      new Additions.Key<>("downgrade", DowngradeStatus.class);
+
+  /** Without additions. */
+  public MemberStatus(
+      MemberId id,
+      ClusterId clusterId,
+      Optional<MemberId> leader,
+      long raftTerm,
+      long raftIndex,
+      long raftAppliedIndex,
+      long revision,
+      boolean learner,
+      String version,
+      long dbSize,
+      List<String> errors,
+      long dbSizeInUse,
+      Fact<DataHash> hash) {
+    this(
+        id,
+        clusterId,
+        leader,
+        raftTerm,
+        raftIndex,
+        raftAppliedIndex,
+        revision,
+        learner,
+        version,
+        dbSize,
+        errors,
+        dbSizeInUse,
+        hash,
+        Additions.none());
+  }
 
   /** Without a hash. */
   public MemberStatus(
@@ -125,7 +163,31 @@ public record MemberStatus(
         dbSize,
         errors,
         dbSizeInUse,
-        ofData);
+        ofData,
+        additions);
+  }
+
+  /** Empty if the member does not tell, as in etcd 3.5. */
+  public Optional<DowngradeStatus> downgrade() {
+    return additions.get(DOWNGRADE);
+  }
+
+  public MemberStatus withDowngrade(Optional<DowngradeStatus> said) {
+    return new MemberStatus(
+        id,
+        clusterId,
+        leader,
+        raftTerm,
+        raftIndex,
+        raftAppliedIndex,
+        revision,
+        learner,
+        version,
+        dbSize,
+        errors,
+        dbSizeInUse,
+        hash,
+        additions.with(DOWNGRADE, said));
   }
 
   /**

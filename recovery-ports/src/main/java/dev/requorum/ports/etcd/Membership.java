@@ -51,4 +51,23 @@ public interface Membership {
    * @param successor refused if it is not a voter of the cluster
    */
   Outcome moveLeader(MemberEndpoint leader, MemberId successor);
+
+  /**
+   * Enables etcd's downgrade. Succeeds if one is enabled. Once etcd reaches all members, each
+   * lowers its {@linkplain DowngradeStatus#storageVersion storage version}.
+   *
+   * @param version such as {@code 3.5}; refused unless it is one minor version below the cluster's
+   */
+  default Outcome enableDowngrade(List<MemberEndpoint> endpoints, String version) {
+    return Outcome.refused("this adapter cannot enable a downgrade");
+  }
+
+  /**
+   * Cancels etcd's downgrade. Succeeds if none is enabled. etcd 3.6 hides a failure, so check
+   * {@link MemberStatus#downgrade} afterwards. If all members run the newer version, they raise
+   * their storage version again.
+   */
+  default Outcome cancelDowngrade(List<MemberEndpoint> endpoints) {
+    return Outcome.refused("this adapter cannot cancel a downgrade");
+  }
 }

@@ -18,7 +18,7 @@ import java.util.Set;
  *     version; empty if the image is not named by a tag
  * @param serving how members serve according to the pod template
  * @param toRestart the uids of pods to restart although their template is current
- * @param additions holds {@link #loginsRevokedAt}
+ * @param additions holds {@link #loginsRevokedAt}, {@link #downgrade} and {@link #templateDigest}
  */
 public record StatefulSetView(
     String uid,
@@ -35,6 +35,10 @@ public record StatefulSetView(
 
   private static final Additions.Key<String> LOGINS_REVOKED_AT =
       new Additions.Key<>("loginsRevokedAt", String.class);
+  private static final Additions.Key<DowngradeMark> DOWNGRADE =
+      new Additions.Key<>("downgrade", DowngradeMark.class);
+  private static final Additions.Key<String> TEMPLATE_DIGEST =
+      new Additions.Key<>("templateDigest", String.class);
 
   /** Creates a view without additions. */
   public StatefulSetView(
@@ -100,11 +104,14 @@ public record StatefulSetView(
   }
 
   /**
-   * Whether an action based on this view may still change the StatefulSet: its spec is the same,
-   * and no rebuild was called off since. Its status may have changed.
+   * Whether an action based on this view may still change the StatefulSet: its spec and its mark of
+   * a downgrade are the same, and no rebuild was called off since. Its status may have changed.
    */
   public boolean isStill(StatefulSetView now) {
-    return uid.equals(now.uid) && generation == now.generation && calledOff.equals(now.calledOff);
+    return uid.equals(now.uid)
+        && generation == now.generation
+        && calledOff.equals(now.calledOff)
+        && downgrade().equals(now.downgrade());
   }
 
   /** Whether the flag or its annotation is set. */
@@ -118,6 +125,37 @@ public record StatefulSetView(
   }
 
   public StatefulSetView withLoginsRevokedAt(Optional<String> time) {
+    return with(additions.with(LOGINS_REVOKED_AT, time));
+  }
+
+  /** Empty unless a downgrade is under way. */
+  public Optional<DowngradeMark> downgrade() {
+    return additions.get(DOWNGRADE);
+  }
+
+  public StatefulSetView withDowngrade(Optional<DowngradeMark> mark) {
+    return with(additions.with(DOWNGRADE, mark));
+  }
+
+  /**
+   * Is equal for equal pod templates, and only for those. May be empty unless a downgrade is under
+   * way.
+   */
+  public Optional<String> templateDigest() {
+    return additions.get(TEMPLATE_DIGEST);
+  }
+
+  public StatefulSetView withTemplateDigest(Optional<String> digest) {
+    return with(additions.with(TEMPLATE_DIGEST, digest));
+  }
+
+  /** Whether a downgrade has returned to the pod template with which all members ran before. */
+  public boolean hasProvenTemplate() {
+    return templateDigest().isPresent()
+        && templateDigest().equals(downgrade().flatMap(DowngradeMark::provenTemplate));
+  }
+
+  private StatefulSetView with(Additions next) {
     return new StatefulSetView(
         uid,
         generation,
@@ -129,6 +167,6 @@ public record StatefulSetView(
         imageTag,
         serving,
         toRestart,
-        additions.with(LOGINS_REVOKED_AT, time));
+        next);
   }
 }

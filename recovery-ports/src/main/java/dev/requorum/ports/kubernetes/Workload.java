@@ -135,4 +135,16 @@ public interface Workload {
   default Outcome setAside(ClusterRef cluster, PodView seen, String uid) {
     return Outcome.refused("this adapter cannot set the volume of %s aside".formatted(seen.name()));
   }
+
+  /**
+   * Sets the tag of etcd's image in the pod template, and sets or removes the mark of a downgrade,
+   * in one write. It restarts no pod.
+   *
+   * <p>Succeeds if both are so already. Otherwise refused unless the StatefulSet {@linkplain
+   * StatefulSetView#isStill is still} as it was seen.
+   */
+  default Outcome setVersion(
+      ClusterRef cluster, StatefulSetView seen, String imageTag, Optional<DowngradeMark> mark) {
+    return Outcome.refused("this adapter cannot change the version of etcd");
+  }
 }

@@ -173,7 +173,9 @@ public record Plan(Optional<RecoveryPlan> plan, Optional<NextStep> hold) {
       return notStopped;
     }
     Optional<PodView> pod = now.workload().pod(survivor);
-    if (pod.filter(PodView::outdated).isPresent() && !now.statefulSet().armed()) {
+    if (pod.filter(PodView::outdated).isPresent()
+        && !now.statefulSet().armed()
+        && !now.statefulSet().hasProvenTemplate()) {
       return blocked(
           Reason.TEMPLATE_CHANGED,
           "The pod template changed after pod %1$s was created, so %1$s may not start again. Take the change back until the cluster is rebuilt"
