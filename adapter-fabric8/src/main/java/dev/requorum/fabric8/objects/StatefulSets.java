@@ -73,7 +73,7 @@ public final class StatefulSets {
             etcd.serving(),
             Set.copyOf(Splitter.on(',').omitEmptyStrings().splitToList(toRestart)))
         .withLoginsRevokedAt(annotation(set, REVOKED_AT))
-        .withDowngrade(annotation(set, DOWNGRADE).flatMap(StatefulSets::readDowngrade))
+        .withDowngrade(downgrade(set))
         .withTemplateDigest(annotation(set, DOWNGRADE).map(any -> templateDigest(set)));
   }
 
@@ -81,6 +81,11 @@ public final class StatefulSets {
     return Hashing.sha256()
         .hashUnencodedChars(Serialization.asJson(set.getSpec().getTemplate()))
         .toString();
+  }
+
+  /** Also reads a StatefulSet that is yet to be created. */
+  public static Optional<DowngradeMark> downgrade(StatefulSet set) {
+    return annotation(set, DOWNGRADE).flatMap(StatefulSets::readDowngrade);
   }
 
   /** The value of {@link #DOWNGRADE} for this mark. */

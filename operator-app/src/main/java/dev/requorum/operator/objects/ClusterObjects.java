@@ -208,7 +208,7 @@ public final class ClusterObjects {
     if (live.isEmpty()) {
       return Optional.of("Creating the StatefulSet");
     }
-    if (StatefulSets.view(live.get()).downgrade().isPresent()) {
+    if (StatefulSets.downgrade(live.get()).isPresent()) {
       return Optional.of("Continuing the downgrade");
     }
     return TemplateHash.isOutdated(live.get(), cluster.getSpec())

@@ -76,7 +76,7 @@ record VersionChange(ClusterRequest request, Optional<StatefulSet> set) {
   }
 
   private Optional<String> markedTag() {
-    return set.flatMap(live -> StatefulSets.view(live).downgrade())
+    return set.flatMap(StatefulSets::downgrade)
         .map(DowngradeMark::from)
         .filter(from -> EtcdRelease.parse(from).isPresent());
   }
