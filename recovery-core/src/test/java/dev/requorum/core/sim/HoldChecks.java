@@ -2,6 +2,7 @@ package dev.requorum.core.sim;
 
 import dev.requorum.core.Decision;
 import dev.requorum.ports.Reason;
+import dev.requorum.ports.etcd.Member;
 import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.ports.record.Commitment;
 import dev.requorum.ports.record.Incident;
@@ -202,6 +203,12 @@ record HoldChecks(World world) {
                     other.volumeUid().filter(world.member(other.name())::hasVolumeOf).isPresent());
   }
 
+  /** etcd lists a member with its name once it has started. */
+  private boolean hasHadData(Member member) {
+    return !member.name().isEmpty()
+        || world.disks.all().anyMatch(its -> its.id.equals(member.id()));
+  }
+
   /**
    * Only a lost leader may have known of a removal or promotion. The members that are left are then
    * a majority by the record, but elect nobody: one of them is mute, or counts other voters that
@@ -216,10 +223,7 @@ record HoldChecks(World world) {
             voters.stream().allMatch(data::votes)
                 && data.members.stream()
                     .noneMatch(
-                        one ->
-                            !one.learner()
-                                && !voters.contains(one.id())
-                                && world.disks.all().anyMatch(its -> its.id.equals(one.id())));
+                        one -> !one.learner() && !voters.contains(one.id()) && hasHadData(one));
     return 2 * alive.size() > voters.size()
         && alive.stream().anyMatch(one -> !one.serves || !agrees.test(one.data));
   }

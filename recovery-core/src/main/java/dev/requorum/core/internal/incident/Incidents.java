@@ -21,6 +21,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** Adds incidents to a record and removes them. */
 public final class Incidents {
@@ -125,6 +126,18 @@ public final class Incidents {
     }
     Incident before = history.remove(history.size() - 1);
     return record.withHistory(history).withIncident(Optional.of(before));
+  }
+
+  /**
+   * The earlier rebuilds of the current loss that lost their new directory, the oldest first. The
+   * incidents of one loss share the time of its detection.
+   */
+  public static Stream<Incident> withLostDirectory(RecoveryRecord record) {
+    Instant detected = record.incident().orElseThrow().detectedAt();
+    return record.history().stream()
+        .filter(
+            old ->
+                old.abandoned() && old.dataLoss().isPresent() && old.detectedAt().equals(detected));
   }
 
   /** Drops the current incident for one of the history. */

@@ -21,6 +21,7 @@ import dev.requorum.ports.kubernetes.WorkloadView;
 import dev.requorum.ports.record.Backup;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.KnownMember;
+import dev.requorum.ports.record.Missing;
 import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.RecoveryRecord;
 import java.time.Instant;
@@ -112,6 +113,18 @@ public final class LastBackup {
         : fresher(
             "The last backup is older than PersistentVolume %s, which a member had. Bring it back with a claim for that member, or if its data is lost, annotate it with %s=true"
                 .formatted(volume.get(), Remains.DATA_LOST));
+  }
+
+  /**
+   * Whether a container runs that is about to crash, and no other voter in a pod may be alive. A
+   * voter outside of the pods counts as alive for that moment.
+   */
+  public static boolean awaitsCrash(Situation now) {
+    List<Voter> inPods =
+        now.assessment().missing(Missing.UNREACHABLE).stream()
+            .filter(voter -> now.seen().goal().cluster().ordinalOf(voter.name()).isPresent())
+            .toList();
+    return !inPods.isEmpty() && inPods.stream().allMatch(voter -> onlyCrashes(voter, now));
   }
 
   /** Its container runs for a moment at each start. */

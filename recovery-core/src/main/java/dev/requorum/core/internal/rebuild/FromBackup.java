@@ -41,7 +41,10 @@ record FromBackup(RebuildContext context) implements Source {
 
   private Optional<Decision> ifBackupIsUnfit() {
     Optional<NextStep> why = LastBackup.obstacle(context.plan, context.now);
-    return why.isEmpty() || why.get().reason() == Reason.EVIDENCE_INCOMPLETE
+    return why.isEmpty()
+            || why.get().reason() == Reason.EVIDENCE_INCOMPLETE
+            || (why.get().reason() == Reason.MEMBER_UNREACHABLE
+                && LastBackup.awaitsCrash(context.now))
         ? why.map(context.now::within)
         : new AbandonedSurvivor(context).abandon(why.get().reason(), why.get().message());
   }

@@ -39,12 +39,9 @@ public record ReturnedDirectory(RebuildContext context) {
         .flatMap(old -> new AbandonedSurvivor(context).abandon(Reason.FRESHER_VOLUME, isBack(old)));
   }
 
-  /** The incidents of one loss share the time of its detection. */
   private static Optional<Incident> earlier(Situation now) {
-    return now.record().history().stream()
-        .filter(old -> old.dataLoss().isPresent())
+    return Incidents.withLostDirectory(now.record())
         .reduce((before, last) -> last)
-        .filter(old -> old.detectedAt().equals(now.incident().detectedAt()))
         .filter(old -> hasReturned(old, now));
   }
 

@@ -1,7 +1,10 @@
 package dev.requorum.core.internal.recovery;
 
+import dev.requorum.core.internal.incident.Incidents;
 import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.internal.quorum.QuorumRule;
+import dev.requorum.core.quorum.Voter;
+import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.ports.kubernetes.NodeView;
 import dev.requorum.ports.record.KnownMember;
 import java.util.Optional;
@@ -17,14 +20,27 @@ record UnseenVoters(Situation now) {
    * of different moments.
    */
   boolean mayHaveQuorum() {
-    long unseen =
-        now.assessment().missing().stream()
-            .flatMap(voter -> now.known().member(voter.id()).flatMap(KnownMember::node).stream())
-            .filter(node -> now.workload().node(node).filter(NodeView::reporting).isPresent())
-            .filter(node -> !showsMissingVoter(node))
-            .count();
-    return !now.known().diverged()
-        && unseen >= QuorumRule.majority(now.assessment().voters().size());
+    long unseen = now.assessment().missing().stream().map(Voter::id).filter(this::mayRun).count();
+    return mayServeAlone()
+        || (!now.known().diverged()
+            && unseen >= QuorumRule.majority(now.assessment().voters().size()));
+  }
+
+  /** A survivor that was started in its new directory needs no other vote. */
+  private boolean mayServeAlone() {
+    return Incidents.withLostDirectory(now.record())
+        .map(old -> old.survivor().orElseThrow().id())
+        .filter(id -> now.assessment().voter(id).filter(Voter::isUp).isEmpty())
+        .anyMatch(this::mayRun);
+  }
+
+  private boolean mayRun(MemberId member) {
+    return now.known()
+        .member(member)
+        .flatMap(KnownMember::node)
+        .filter(node -> now.workload().node(node).filter(NodeView::reporting).isPresent())
+        .filter(node -> !showsMissingVoter(node))
+        .isPresent();
   }
 
   /**
