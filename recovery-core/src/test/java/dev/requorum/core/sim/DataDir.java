@@ -57,6 +57,10 @@ final class DataDir {
 
   boolean crashes;
   boolean corrupt;
+
+  /** Somebody put it in the place of corrupt data, whose replacement may be decided already. */
+  boolean overwroteCorrupt;
+
   boolean foreign;
 
   /** It lacks entries that its leader knows it to have had. */

@@ -71,6 +71,7 @@ record GrowthChecks(World world) {
                 data ->
                     !data.isDamaged()
                         && !data.corrupt
+                        && !data.overwroteCorrupt
                         && !data.wentBack
                         && !world.removedMembers().contains(data.id))
             .isPresent();

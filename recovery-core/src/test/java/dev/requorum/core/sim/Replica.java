@@ -93,6 +93,7 @@ record Replica(World world, String name) {
     DataDir data = new DataDir(id, new ClusterId(0xf0), base, new Epoch(-1, Optional.empty()));
     data.term = 1000;
     data.foreign = true;
+    data.overwroteCorrupt = data().filter(former -> former.corrupt).isPresent();
     claim().get().directories.put(world.directory().orElse(""), data);
   }
 

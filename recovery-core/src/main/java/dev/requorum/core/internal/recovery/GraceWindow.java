@@ -17,6 +17,8 @@ import dev.requorum.core.quorum.Verdict;
 import dev.requorum.core.quorum.Voter;
 import dev.requorum.core.quorum.WhyMissing;
 import dev.requorum.ports.Reason;
+import dev.requorum.ports.disk.DiskContent;
+import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.ports.record.LossEvidence;
 import dev.requorum.ports.record.Missing;
 import dev.requorum.ports.record.PassedOver;
@@ -80,15 +82,29 @@ record GraceWindow(Duration observed, Duration length) {
   private static boolean mayGain(Situation now) {
     MemberDisks disks = now.disks();
     List<Voter> voters = now.assessment().voters();
-    long left =
+    List<MemberId> left =
         voters.stream()
             .filter(voter -> !voter.isMissing(Missing.GONE) && !disks.isDamaged(voter.id()))
-            .count();
+            .map(Voter::id)
+            .toList();
     boolean enough =
-        left >= QuorumRule.majority(voters.size())
-            || (mayHavePromotedLearner(now) && left + 1 >= QuorumRule.majority(voters.size() + 1));
+        left.size() >= QuorumRule.majority(voters.size())
+            || areMajorityByOwnWal(left, disks)
+            || (mayHavePromotedLearner(now)
+                && left.size() + 1 >= QuorumRule.majority(voters.size() + 1));
     return now.assessment().missing(Missing.DOWN).stream()
         .anyMatch(voter -> enough || disks.of(voter.id()).isEmpty());
+  }
+
+  /** A WAL can have a removal that the record lacks. */
+  private static boolean areMajorityByOwnWal(List<MemberId> left, MemberDisks disks) {
+    return left.stream()
+        .flatMap(
+            id -> disks.of(id).flatMap(DiskContent::log).flatMap(DiskContent.Log::voters).stream())
+        .anyMatch(
+            listed ->
+                listed.stream().filter(left::contains).count()
+                    >= QuorumRule.majority(listed.size()));
   }
 
   /** Without an answer, the voters are those of the record, which lacks the last promotion. */
