@@ -20,6 +20,7 @@ BENCH := dev.requorum.e2e.bench.Bench
 BACKUP_BENCH := dev.requorum.e2e.bench.BackupBench
 LOG_BENCH := dev.requorum.e2e.bench.LogBench
 KEYS_BENCH := dev.requorum.e2e.bench.KeysBench
+MOVE_BENCH := dev.requorum.e2e.bench.MoveBench
 CLUSTER_BENCH := dev.requorum.e2e.bench.ClusterBench
 REBUILD_BENCH := dev.requorum.e2e.bench.RebuildBench
 BESIDE_RELEASE ?= 20269f0
@@ -36,7 +37,7 @@ on_a_cluster = scripts/on-cluster $(PLAIN_JAVA) $(RUN)
 rebuilds = scripts/bench rebuild scripts/on-cluster scripts/beside-release $(BESIDE_RELEASE) $(PLAIN_JAVA) $(RUN) $(REBUILD_BENCH)
 fleet = REQUORUM_BIN="$$(cat $(BIN_FILE))" scripts/bench fleet scripts/fleet $(FLEET) $(FLEET_NODES) $(FLEET_SECONDS)
 
-.PHONY: help demo picture check test bench bench-rebuild bench-fleet bench-log bench-keys binaries package ready image format lint clean tools world-tools cluster cluster-down cluster-tools e2e
+.PHONY: help demo picture check test bench bench-rebuild bench-fleet bench-log bench-keys bench-move binaries package ready image format lint clean tools world-tools cluster cluster-down cluster-tools e2e
 .PHONY: bench-backup release install-library assurance scenarios ipv6 recipes sim sim-faults sim-guided sim-mutants disks histories chaos crashpoints upgrades smallest mutation coverage api
 
 help:
@@ -61,6 +62,7 @@ help:
 	@echo 'make bench-fleet    measures only the 1,000 clusters: calm, and with hourly backups, for FLEET_SECONDS=60 each'
 	@echo 'make bench-log      measures only the continuous log: its cost under hard use, its losses, and a replay. LOG_PARTS=delete,outage chooses'
 	@echo 'make bench-keys     measures only how the keys of a prefix come back, and their history. KEYS_MIB=1024 is the size of the cluster'
+	@echo 'make bench-move     measures only how a running etcd moves in. MOVE_MIB=1024 is its size'
 	@echo 'make binaries       downloads or builds etcd and Kubernetes into ~/.cache/requorum'
 	@echo 'make clean          removes what the build made, except for ~/.cache/requorum'
 	@echo
@@ -128,6 +130,7 @@ bench: ready
 	@scripts/bench backup env $(in_the_world) $(BACKUP_BENCH)
 	@scripts/bench log env $(in_the_world) $(LOG_BENCH)
 	@scripts/bench keys env $(in_the_world) $(KEYS_BENCH)
+	@$(move)
 	@[ $(FLEET) = 0 ] || $(fleet)
 	@scripts/bench
 endif
@@ -150,6 +153,12 @@ bench-log: ready
 
 bench-keys: ready
 	@scripts/bench keys env $(in_the_world) $(KEYS_BENCH)
+	@scripts/bench
+
+move = e2e/binaries/ensure.sh steady >/dev/null && e2e/binaries/ensure.sh --for cluster kubectl >/dev/null && \
+  scripts/bench move env $(in_the_world) $(MOVE_BENCH)
+bench-move: ready
+	@$(move)
 	@scripts/bench
 
 picture:
@@ -212,7 +221,7 @@ test: world-tools
 	@scripts/test
 
 scenarios: world-tools binaries
-	@for program in age azurite fake-gcs-server garage prometheus helm docker-registry health; do e2e/binaries/ensure.sh $$program >/dev/null || true; done
+	@for program in age azurite fake-gcs-server garage prometheus helm docker-registry health steady; do e2e/binaries/ensure.sh $$program >/dev/null || true; done
 	@e2e/binaries/ensure.sh --for cluster kubectl >/dev/null || true
 	@e2e/binaries/ensure.sh --for versions etcd etcdctl etcdutl >/dev/null || true
 	@scripts/example all

@@ -803,6 +803,39 @@ spec:
                     required:
                     - endpoints
                     type: object
+                  join:
+                    description: An etcd that runs, and keeps serving. The members
+                      join it, and take the place of its own.
+                    properties:
+                      endpoints:
+                        description: Client URLs of that etcd, such as http://etcd.shop.svc:2379.
+                        items:
+                          maxLength: 512
+                          type: string
+                        maxItems: 9
+                        minItems: 1
+                        type: array
+                        x-kubernetes-validations:
+                        - message: spec.bootstrap.join.endpoints must have URLs with
+                            a host and a port, such as http://etcd.shop.svc:2379
+                          optionalOldSelf: true
+                          rule: oldSelf.hasValue() && self == oldSelf.value() || self.all(url,
+                            url.matches('^https?://[a-zA-Z0-9.-]+:[0-9]{1,5}$'))
+                      goBack:
+                        description: Whether the new members leave that etcd again.
+                          It has no effect after the last old member has left.
+                        type: boolean
+                      secretRef:
+                        description: A Secret with the password of root in ETCDCTL_PASSWORD,
+                          password or etcd-root-password. ETCDCTL_USER or username
+                          names another user with the role root.
+                        properties:
+                          name:
+                            type: string
+                        type: object
+                    required:
+                    - endpoints
+                    type: object
                   snapshot:
                     description: A snapshot that somebody made, such as with etcdctl.
                     properties:
@@ -1003,9 +1036,11 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - message: spec.bootstrap must have exactly one of backup, snapshot,
-                    etcd and volumes
-                  rule: '[has(self.backup), has(self.snapshot), has(self.etcd), has(self.volumes)].filter(given,
-                    given).size() == 1'
+                    etcd, volumes and join
+                  optionalOldSelf: true
+                  rule: oldSelf.hasValue() && self == oldSelf.value() || [has(self.backup),
+                    has(self.snapshot), has(self.etcd), has(self.volumes), has(self.join)].filter(given,
+                    given).size() == 1
               clientService:
                 description: Settings of the Service <name>-client.
                 properties:
@@ -3996,6 +4031,71 @@ spec:
                   - isHealthy
                   type: object
                 type: array
+              move:
+                description: The move of spec.bootstrap.join, from its approval on.
+                properties:
+                  clientsMoved:
+                    description: Whether a human has confirmed that all clients use
+                      the new members.
+                    type: boolean
+                  clusterID:
+                    description: The cluster id of the source, in hexadecimal.
+                    type: string
+                  lostAt:
+                    description: Since when there is no quorum, and no old member
+                      answers.
+                    type: string
+                  oldMembers:
+                    description: The members of the source that have not left yet.
+                    items:
+                      properties:
+                        clientURL:
+                          type: string
+                        id:
+                          type: string
+                        name:
+                          type: string
+                        peerURL:
+                          type: string
+                      required:
+                      - clientURL
+                      - id
+                      - name
+                      - peerURL
+                      type: object
+                    type: array
+                  phase:
+                    description: Moving, MovedIn or MovedBack.
+                    type: string
+                  plan:
+                    description: The hash of the plan that was approved.
+                    type: string
+                  removing:
+                    description: The id of the member that the operator last set out
+                      to remove.
+                    type: string
+                  services:
+                    additionalProperties:
+                      additionalProperties:
+                        type: string
+                      type: object
+                    description: The selectors that the Services of the source had,
+                      by their names.
+                    type: object
+                  settings:
+                    description: The settings that must not change until the move
+                      has ended.
+                    type: string
+                  sourceSize:
+                    description: How many members the source had.
+                    type: integer
+                required:
+                - clusterID
+                - phase
+                - plan
+                - settings
+                - sourceSize
+                type: object
               observedGeneration:
                 description: The generation of the manifest that the operator observed
                   last.

@@ -18,7 +18,7 @@
 #
 # versitygw and garage are servers that speak S3; azurite and fake-gcs-server emulate the storage of Azure and Google. Of a cluster,
 # coredns, volumes and pause are programs of our own (../cluster), always built here and named without a version. So are check-history
-# (../histories), lock (../lock), health (../health) and cert-manager (../cluster). Those four, age, garage, the emulators, helm, prometheus,
+# (../histories), lock (../lock), steady (../steady), health (../health) and cert-manager (../cluster). Those five, age, garage, the emulators, helm, prometheus,
 # promtool, actionlint, docker-registry, patroni and postgres are fetched only if you name them.
 # postgres is the one that Debian or Ubuntu has installed, or that of conda-forge.
 set -euo pipefail
@@ -38,7 +38,7 @@ etcd="etcd etcdctl etcdutl"
 kube="kube-apiserver kube-controller-manager"
 s3=versitygw
 own=""
-asked_for="age check-history cert-manager garage azurite fake-gcs-server helm prometheus promtool actionlint docker-registry lock health patroni postgres"
+asked_for="age check-history cert-manager garage azurite fake-gcs-server helm prometheus promtool actionlint docker-registry lock steady health patroni postgres"
 
 refuse() {
   echo "ensure.sh: $*" >&2

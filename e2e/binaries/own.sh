@@ -1,11 +1,11 @@
 # Our own small programs: the cluster's (../cluster), each built from its sources and the modules that it needs, and the checker of
-# histories (../histories), the client with a lock (../lock) and the judge of health (../health), modules with their sums. Read by ensure.sh.
+# histories (../histories), the clients with a lock (../lock, ../steady) and the judge of health (../health), modules with their sums. Read by ensure.sh.
 # shellcheck shell=bash disable=SC2154,SC2164
 
 source_of() { # source_of NAME
   case "$1" in
     check-history) echo "$here/../histories" ;;
-    lock | health) echo "$here/../$1" ;;
+    lock | steady | health) echo "$here/../$1" ;;
     *) echo "$here/../cluster/$1" ;;
   esac
 }

@@ -22,6 +22,7 @@ secrets:
   - tls.providerCfg.certManagerCfg.caBundleSecret
   - auth.rootPasswordSecret
   - bootstrap.etcd.secretRef.name
+  - bootstrap.join.secretRef.name
   - backup.encryption.secretRef.name
   - bootstrap.backup.encryption.secretRef.name
   - bootstrap.snapshot.encryption.secretRef.name

@@ -16,9 +16,11 @@ import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import io.grpc.netty.shaded.io.netty.buffer.ByteBufAllocator;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.nio.NioEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
 import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -34,6 +36,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Holds all connections to etcd members, and the threads that serve them.
@@ -172,8 +176,25 @@ public final class EtcdChannels implements AutoCloseable {
   CompletableFuture<PeerPort.Answer> askPeerPort(MemberEndpoint endpoint, TimeLimit limit) {
     return endpoint
         .peerUrl()
+        .filter(url -> !hasAutomaticTls(endpoint, url))
         .map(url -> new PeerPort(url, MemberTls.of(identities, endpoint, url)).ask(io, limit))
         .orElseGet(() -> CompletableFuture.completedFuture(PeerPort.Answer.NONE));
+  }
+
+  /** Gets a page without a login. */
+  Fact<String> page(
+      MemberEndpoint member, URI url, Predicate<CharSequence> isEnough, TimeLimit limit) {
+    Optional<Function<ByteBufAllocator, SslHandler>> tls =
+        hasAutomaticTls(member, url)
+            ? Optional.of(MemberTls::newUnverifiedHandler)
+            : MemberTls.of(identities, member, url)
+                .map(known -> buffers -> known.newHandler(buffers, url.getPort()));
+    return new HttpPage(url, tls, isEnough).get(io, limit);
+  }
+
+  /** A member that serves clients in plain text has no CA that we know. */
+  private static boolean hasAutomaticTls(MemberEndpoint member, URI url) {
+    return "http".equals(member.clientUrl().getScheme()) && "https".equals(url.getScheme());
   }
 
   private ManagedChannel build(MemberEndpoint endpoint) {

@@ -244,7 +244,7 @@ final class MemberChannel implements AutoCloseable {
     return response.getMembersList().stream().map(MemberChannel::readMember).sorted().toList();
   }
 
-  private static Member readMember(io.etcd.jetcd.api.Member member) {
+  static Member readMember(io.etcd.jetcd.api.Member member) {
     List<URI> urls = member.getPeerURLsList().stream().map(URI::create).toList();
     return new Member(new MemberId(member.getID()), member.getName(), urls, member.getIsLearner());
   }

@@ -10,6 +10,7 @@ import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslProvider;
+import io.grpc.netty.shaded.io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.net.URI;
@@ -28,7 +29,8 @@ record MemberTls(String host, Contexts contexts) {
       CacheBuilder.newBuilder().weakKeys().build();
 
   /**
-   * Empty for plain text. Only the URL decides that.
+   * Empty for plain text. Only the URL decides that. A member in no pod of its cluster needs a
+   * certificate for the host of that URL.
    *
    * @throws PortFailure if there are no certificates for the member's cluster, or useless ones
    */
@@ -41,7 +43,28 @@ record MemberTls(String host, Contexts contexts) {
       throw failure(endpoint, "no certificates are known for its cluster");
     }
     Contexts contexts = IN_USE.asMap().computeIfAbsent(identity.get(), one -> load(one, endpoint));
-    return endpoint.cluster().map(ref -> new MemberTls(ref.hostOf(endpoint.name()), contexts));
+    return endpoint
+        .cluster()
+        .map(
+            ref ->
+                new MemberTls(
+                    ref.ordinalOf(endpoint.name()).isPresent()
+                        ? ref.hostOf(endpoint.name())
+                        : url.getHost(),
+                    contexts));
+  }
+
+  /** For a peer with etcd's automatic TLS, whose certificate nobody can verify. Send no secret. */
+  static SslHandler newUnverifiedHandler(ByteBufAllocator buffers) {
+    try {
+      return SslContextBuilder.forClient()
+          .sslProvider(SslProvider.JDK)
+          .trustManager(InsecureTrustManagerFactory.INSTANCE)
+          .build()
+          .newHandler(buffers);
+    } catch (SSLException e) {
+      throw new PortFailure("prepare TLS", e);
+    }
   }
 
   /** For a connection that is not gRPC's, which checks the name by itself. */

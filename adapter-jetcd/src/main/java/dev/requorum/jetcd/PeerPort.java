@@ -73,11 +73,15 @@ final class PeerPort extends SimpleChannelInboundHandler<ByteBuf> {
   protected void channelRead0(ChannelHandlerContext context, ByteBuf part) {
     int end = head.append(part.toString(StandardCharsets.US_ASCII)).indexOf(END_OF_HEAD);
     if (end >= 0) {
-      var named = HEAD.matcher(head.substring(0, end + END_OF_HEAD.length())).results().findFirst();
-      answer.complete(new Answer(named.map(id -> ClusterId.parse(id.group(1))), Optional.empty()));
+      answer.complete(
+          new Answer(clusterIn(head.substring(0, end + END_OF_HEAD.length())), Optional.empty()));
     } else if (head.length() > HEAD_CHARACTERS_MAX) {
       answer.complete(Answer.NONE);
     }
+  }
+
+  static Optional<ClusterId> clusterIn(CharSequence response) {
+    return HEAD.matcher(response).results().findFirst().map(id -> ClusterId.parse(id.group(1)));
   }
 
   /** Netty reports a failed handshake here before it closes the connection. */

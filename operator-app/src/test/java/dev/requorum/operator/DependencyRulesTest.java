@@ -51,8 +51,8 @@ class DependencyRulesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "core, access clients restore keys backup downgrade database trust upkeep engine recovery rebuild plan incident growth disk bootstrap quorum volumes release account",
-    "operator, round lease telemetry config access backup volumes database certificates objects status spec api",
+    "core, access clients restore keys backup downgrade database trust upkeep engine move recovery rebuild plan incident growth disk bootstrap quorum volumes release account",
+    "operator, round lease telemetry config move access backup volumes database certificates objects status spec api",
     "programs, keys save fetch topup ship log compare packing bucket volumes disk bolt pod"
   })
   @DisplayName("Each package knows only those after it")
@@ -69,6 +69,7 @@ class DependencyRulesTest {
     "lease, LeaderElection",
     "backup, ClusterBackups|ClusterRestores|ClusterKeyRestores|BootstrapFetch|ListingPodCommand",
     "volumes, VolumeUpkeep",
+    "move, ClusterMoves",
     "access, ClusterAccess|AuthSecrets",
     "database, Databases|DiskHealth|UpkeepAsked",
     "certificates, ClusterCertificates|CertificateState",

@@ -111,7 +111,7 @@ public record ClusterGoal(
 
   /** Returns this goal with {@link RecoveryWish#restores}. */
   public ClusterGoal restoringTo(Fact<List<RestorePoint>> points) {
-    var wish =
+    return withRecovery(
         new RecoveryWish(
             recovery.mode(),
             recovery.strategy(),
@@ -119,7 +119,11 @@ public record ClusterGoal(
             recovery.maxBackupAge(),
             recovery.survivor(),
             recovery.longestSession(),
-            points);
+            points,
+            recovery.additions()));
+  }
+
+  public ClusterGoal withRecovery(RecoveryWish wish) {
     return new ClusterGoal(
         cluster, size, scheme, acknowledgedIncident, wish, domain, vocabulary, compareAfter);
   }

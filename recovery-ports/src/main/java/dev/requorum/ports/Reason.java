@@ -125,6 +125,24 @@ public enum Reason implements Worded {
   STARTED_EMPTY,
   /** {@code spec.bootstrap} has no effect, because the claims have data. */
   BOOTSTRAP_IGNORED,
+  /** Something in the source or in the manifest is in the way of a move. */
+  MOVE_REFUSED,
+  /** The plan of a move waits for its approval. */
+  MOVE_PLANNED,
+  /** A running etcd is moving in. */
+  MOVING,
+  /** The next step of a move is for a human. */
+  MOVE_AWAITS_OWNER,
+  /** New members were removed from the source, and not by the operator. */
+  MEMBERS_REMOVED,
+  /** An etcd with other data answers in the place of an old member. */
+  SOURCE_DIVERGED,
+  /** No quorum answers in a move. */
+  MOVE_WITHOUT_QUORUM,
+  /** The last old member has left. */
+  MOVED_IN,
+  /** The new members have left the source again. */
+  MOVED_BACK,
   /** The destination does not have the file or the backup that {@code spec.bootstrap} names. */
   SNAPSHOT_MISSING,
   /** The file that {@code spec.bootstrap} names is empty, cut off, damaged, or no snapshot. */

@@ -1,10 +1,12 @@
 package dev.requorum.ports;
 
+import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.ports.record.Strategy;
 import dev.requorum.ports.restore.RestorePoint;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The recovery settings of a cluster.
@@ -26,8 +28,34 @@ public record RecoveryWish(
     Duration maxBackupAge,
     Optional<Integer> survivor,
     Optional<Duration> longestSession,
-    Fact<List<RestorePoint>> restores) {
+    Fact<List<RestorePoint>> restores,
+    Additions additions) {
   private static final Duration DEFAULT_AGE = Duration.ofHours(2);
+
+  private static final Additions.Key<Stopped> STOPPED =
+      new Additions.Key<>("stoppedOutsiders", Stopped.class);
+
+  private record Stopped(Set<MemberId> members) {}
+
+  /** Creates settings without additions. */
+  public RecoveryWish(
+      Mode mode,
+      Optional<Strategy> strategy,
+      Optional<String> approvedPlan,
+      Duration maxBackupAge,
+      Optional<Integer> survivor,
+      Optional<Duration> longestSession,
+      Fact<List<RestorePoint>> restores) {
+    this(
+        mode,
+        strategy,
+        approvedPlan,
+        maxBackupAge,
+        survivor,
+        longestSession,
+        restores,
+        Additions.none());
+  }
 
   /** Creates settings that ask for no restore. */
   public RecoveryWish(
@@ -95,6 +123,33 @@ public record RecoveryWish(
   /** Returns these settings with a {@link #longestSession}. */
   public RecoveryWish endingLeasesUpTo(Duration ttl) {
     return new RecoveryWish(
-        mode, strategy, approvedPlan, maxBackupAge, survivor, Optional.of(ttl), restores);
+        mode,
+        strategy,
+        approvedPlan,
+        maxBackupAge,
+        survivor,
+        Optional.of(ttl),
+        restores,
+        additions);
+  }
+
+  /**
+   * The voters outside of the cluster's pods that are off for good, as a human says who approves a
+   * rebuild without them.
+   */
+  public Set<MemberId> stoppedOutsiders() {
+    return additions.get(STOPPED).map(Stopped::members).orElse(Set.of());
+  }
+
+  public RecoveryWish withStoppedOutsiders(Set<MemberId> members) {
+    return new RecoveryWish(
+        mode,
+        strategy,
+        approvedPlan,
+        maxBackupAge,
+        survivor,
+        longestSession,
+        restores,
+        additions.with(STOPPED, Optional.of(new Stopped(Set.copyOf(members)))));
   }
 }

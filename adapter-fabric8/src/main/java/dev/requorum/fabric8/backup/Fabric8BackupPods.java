@@ -10,7 +10,9 @@ import dev.requorum.ports.backup.BackupOrder;
 import dev.requorum.ports.backup.BackupPods;
 import dev.requorum.ports.backup.BackupTry;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Optional;
 import java.util.function.Function;
@@ -58,7 +60,7 @@ public final class Fabric8BackupPods implements BackupPods {
           "the members serve over TLS, and BackupPodSettings has no certificates");
     }
     Pod member =
-        api.find(Pod.class, cluster.namespace(), order.preferred())
+        podLike(cluster, order.preferred())
             .orElseThrow(() -> new PortFailure("make a backup", order.preferred() + " has no pod"));
     // for the restored database, and for the snapshot or the former backup that takes its place
     long former =
@@ -68,6 +70,14 @@ public final class Fabric8BackupPods implements BackupPods {
         new ScratchSpace(api, cluster, asked.scratch(), asked.metadata())
             .provide(draft.spec(member), needed);
     return owned(cluster).create(draft.annotations(), spec, asked);
+  }
+
+  /** An old member of a move has no pod here. The new members have the same minor version. */
+  private Optional<Pod> podLike(ClusterRef cluster, String member) {
+    return cluster.ordinalOf(member).isPresent()
+        ? api.find(Pod.class, cluster.namespace(), member)
+        : api.find(StatefulSet.class, cluster.namespace(), cluster.name())
+            .map(set -> new PodBuilder().withSpec(set.getSpec().getTemplate().getSpec()).build());
   }
 
   @Override

@@ -12,9 +12,11 @@ import java.util.List;
 /** {@code spec.bootstrap} of an EtcdCluster. */
 @ValidationRule(
     value =
-        "[has(self.backup), has(self.snapshot), has(self.etcd), has(self.volumes)].filter(given,"
+        ValidationRules.UNCHANGED
+            + "[has(self.backup), has(self.snapshot), has(self.etcd), has(self.volumes), has(self.join)].filter(given,"
             + " given).size() == 1",
-    message = "spec.bootstrap must have exactly one of backup, snapshot, etcd and volumes")
+    optionalOldSelf = true,
+    message = "spec.bootstrap must have exactly one of backup, snapshot, etcd, volumes and join")
 public class BootstrapSpec implements SparseJson {
 
   @JsonPropertyDescription("The newest backup of a cluster.")
@@ -29,6 +31,10 @@ public class BootstrapSpec implements SparseJson {
   @JsonPropertyDescription(
       "The data on the claims of this cluster, which are copies of another one's.")
   public FromVolumes volumes;
+
+  @JsonPropertyDescription(
+      "An etcd that runs, and keeps serving. The members join it, and take the place of its own.")
+  public Join join;
 
   @ValidationRule(
       value =
@@ -128,5 +134,30 @@ public class BootstrapSpec implements SparseJson {
 
     @JsonPropertyDescription("The ordinal of the member whose copy is used. The default is 0.")
     public Integer ordinal;
+  }
+
+  public static class Join implements SparseJson {
+    /** In RE2 and Java. */
+    public static final String URL = "^https?://[a-zA-Z0-9.-]+:[0-9]{1,5}$";
+
+    public static final String INVALID_ENDPOINTS =
+        "spec.bootstrap.join.endpoints must have URLs with a host and a port, such as http://etcd.shop.svc:2379";
+
+    @JsonPropertyDescription("Client URLs of that etcd, such as http://etcd.shop.svc:2379.")
+    @Required
+    @Size(min = 1, max = 9)
+    @ValidationRule(
+        value = ValidationRules.UNCHANGED + "self.all(url, url.matches('" + URL + "'))",
+        optionalOldSelf = true,
+        message = INVALID_ENDPOINTS)
+    public List<@Size(max = 512) String> endpoints;
+
+    @JsonPropertyDescription(
+        "A Secret with the password of root in ETCDCTL_PASSWORD, password or etcd-root-password. ETCDCTL_USER or username names another user with the role root.")
+    public LocalObjectReference secretRef;
+
+    @JsonPropertyDescription(
+        "Whether the new members leave that etcd again. It has no effect after the last old member has left.")
+    public Boolean goBack;
   }
 }

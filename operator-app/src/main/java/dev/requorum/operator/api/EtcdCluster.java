@@ -13,6 +13,7 @@ import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.RecoveryWish;
 import dev.requorum.ports.backup.BackupRecord;
 import dev.requorum.ports.backup.LogRecord;
+import dev.requorum.ports.move.MoveRecord;
 import dev.requorum.ports.record.RecoveryRecord;
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
 import io.fabric8.generator.annotation.Default;
@@ -148,5 +149,19 @@ public class EtcdCluster extends CustomResource<EtcdClusterSpec, EtcdClusterStat
     return Optional.ofNullable(getStatus())
         .map(status -> status.rotation)
         .flatMap(RotationStatus::read);
+  }
+
+  public Optional<BootstrapSpec.Join> join() {
+    return Optional.ofNullable(getSpec()).map(given -> given.bootstrap).map(first -> first.join);
+  }
+
+  /** What {@code status.move} remembers. Throws a {@code PortFailure} if that cannot be read. */
+  public Optional<MoveRecord> move() {
+    return Optional.ofNullable(getStatus()).map(status -> status.move).map(MoveStatus::read);
+  }
+
+  /** Whether a move was approved, and has not ended. */
+  public boolean moving() {
+    return move().filter(move -> move.phase() == MoveRecord.Phase.MOVING).isPresent();
   }
 }

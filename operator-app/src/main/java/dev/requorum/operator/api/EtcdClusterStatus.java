@@ -92,4 +92,7 @@ public class EtcdClusterStatus implements SparseJson {
   @JsonPropertyDescription(
       "The last rotation of the secrets. Condition SecretsRotated explains it.")
   public RotationStatus rotation;
+
+  @JsonPropertyDescription("The move of spec.bootstrap.join, from its approval on.")
+  public MoveStatus move;
 }

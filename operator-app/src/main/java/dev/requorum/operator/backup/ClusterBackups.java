@@ -23,6 +23,8 @@ import dev.requorum.jetcd.TlsIdentities;
 import dev.requorum.jetcd.Tokens;
 import dev.requorum.operator.api.EtcdBackup;
 import dev.requorum.operator.api.EtcdCluster;
+import dev.requorum.operator.objects.ClusterApi;
+import dev.requorum.operator.objects.SourceLogin;
 import dev.requorum.operator.spec.BackupAsked;
 import dev.requorum.operator.status.Finding;
 import dev.requorum.operator.status.StatusReport;
@@ -194,8 +196,10 @@ public final class ClusterBackups {
       ManifestBackups asked, Optional<Turn> members, List<EtcdBackup> open, StatusReport report) {
     EtcdCluster cluster = asked.cluster();
     BackupRecord stored = cluster.backupRecord();
+    Supplier<Optional<SourceLogin>> login =
+        () -> cluster.moving() ? SourceLogin.read(new ClusterApi(api, cluster)) : Optional.empty();
     BackupTurn turn =
-        engine(asked.podSettings(identities, tokens))
+        engine(asked.podSettings(identities, tokens, login))
             .turn(
                 asked.goal(),
                 stored,
@@ -215,7 +219,9 @@ public final class ClusterBackups {
     if (turn.decision().isUnderWay()) {
       report.busy();
     }
-    if (asked.asked().logEvery().isPresent() || asked.cluster().logRecord().isPresent()) {
+    boolean logged =
+        asked.asked().logEvery().isPresent() || asked.cluster().logRecord().isPresent();
+    if (logged && !asked.cluster().moving()) {
       log(asked, turn, members, report);
     }
   }

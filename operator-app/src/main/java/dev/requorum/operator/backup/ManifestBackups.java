@@ -14,6 +14,7 @@ import dev.requorum.operator.database.UpkeepAsked;
 import dev.requorum.operator.objects.EtcdTls;
 import dev.requorum.operator.objects.Ownership;
 import dev.requorum.operator.objects.PodDefaults;
+import dev.requorum.operator.objects.SourceLogin;
 import dev.requorum.operator.spec.BackupAsked;
 import dev.requorum.operator.spec.TaskPodsAsked;
 import dev.requorum.operator.spec.Times;
@@ -23,6 +24,8 @@ import dev.requorum.ports.backup.StoredBackup;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
  * Turns the manifest of a cluster into the goal of its backups, and the settings of their pods.
@@ -73,20 +76,15 @@ record ManifestBackups(EtcdCluster cluster, BackupAsked asked) {
 
   /** Pods speak to members as the operator does. */
   BackupPodSettings podSettings(TlsIdentities identities, Tokens tokens) {
+    return podSettings(identities, tokens, Optional::empty);
+  }
+
+  /** In a move, the password of the source is the only login that all members take. */
+  BackupPodSettings podSettings(
+      TlsIdentities identities, Tokens tokens, Supplier<Optional<SourceLogin>> login) {
     var tls =
         new BackupPodSettings.Tls(
-            () ->
-                identities
-                    .find(cluster.ref())
-                    .map(
-                        own ->
-                            Map.of(
-                                "tls.crt",
-                                own.certificate(),
-                                "tls.key",
-                                own.key(),
-                                "ca.crt",
-                                own.trusted())),
+            () -> clientFiles(identities, login.get()),
             EtcdTls.volumes(cluster),
             EtcdTls.mounts(),
             EtcdTls.clientArgs().toList());
@@ -103,6 +101,24 @@ record ManifestBackups(EtcdCluster cluster, BackupAsked asked) {
             asked.compression(),
             asked.encryption().flatMap(EncryptionSpec::secret),
             asked.logEvery().isPresent()));
+  }
+
+  private Optional<Map<String, String>> clientFiles(
+      TlsIdentities identities, Optional<SourceLogin> login) {
+    Map<String, String> files = new TreeMap<>(login.map(SourceLogin::files).orElse(Map.of()));
+    identities
+        .find(cluster.ref())
+        .ifPresent(
+            own ->
+                files.putAll(
+                    Map.of(
+                        "tls.crt",
+                        own.certificate(),
+                        "tls.key",
+                        own.key(),
+                        "ca.crt",
+                        own.trusted())));
+    return Optional.of(files).filter(any -> !files.isEmpty());
   }
 
   /** No database is larger than its quota or its claim. */

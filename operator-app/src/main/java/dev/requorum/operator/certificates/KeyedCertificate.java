@@ -118,7 +118,9 @@ record KeyedCertificate(X509Certificate certificate, PrivateKey key) {
         addUsages(profile, draft.addExtension(Extension.authorityKeyIdentifier, false, id));
       }
       PrivateKey signer = ca == null ? keys.getPrivate() : ca.key();
-      var signed = draft.build(new JcaContentSignerBuilder("SHA256withECDSA").build(signer));
+      // the CA of an etcd that has moved in may have a key of RSA
+      String algorithm = signer.getAlgorithm().equals("RSA") ? "SHA256withRSA" : "SHA256withECDSA";
+      var signed = draft.build(new JcaContentSignerBuilder(algorithm).build(signer));
       return new KeyedCertificate(
           new JcaX509CertificateConverter().getCertificate(signed), keys.getPrivate());
     } catch (IOException | GeneralSecurityException | OperatorCreationException e) {

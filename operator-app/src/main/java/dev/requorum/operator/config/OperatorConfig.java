@@ -1,6 +1,8 @@
 package dev.requorum.operator.config;
 
+import com.google.common.collect.Sets;
 import dev.requorum.core.RecoveryPolicy;
+import dev.requorum.core.move.AllowedHosts;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.etcd.ProbeLimits;
 import java.nio.file.Path;
@@ -22,7 +24,8 @@ public record OperatorConfig(
     Duration diskInterval,
     Optional<String> image,
     Optional<String> podNamespace,
-    Optional<String> podName) {
+    Optional<String> podName,
+    AllowedHosts joinHosts) {
 
   private static final String DOMAIN =
       "[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*";
@@ -81,7 +84,15 @@ public record OperatorConfig(
         env.duration("DISK_INTERVAL").orElse(Duration.ofMinutes(2)),
         env.text("OPERATOR_IMAGE"),
         env.text("POD_NAMESPACE"),
-        env.text("POD_NAME"));
+        env.text("POD_NAME"),
+        readHosts(env));
+  }
+
+  private static AllowedHosts readHosts(Environment env) {
+    Set<String> patterns = env.names("JOIN_HOSTS");
+    return patterns.isEmpty()
+        ? AllowedHosts.all()
+        : new AllowedHosts(Sets.difference(patterns, Set.of("none")));
   }
 
   private static Lease readLease(Environment env) {

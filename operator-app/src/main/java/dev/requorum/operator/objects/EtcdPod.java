@@ -186,6 +186,9 @@ public record EtcdPod(ClusterRequest request, boolean inOrder, Serving serving) 
       EtcdTls.peerArgs().forEach(args::add);
       request.secrets().peerName().map(EtcdTls::peerNameArg).ifPresent(args::add);
     }
+    if (!isSecure() && hasOldPeersOverTls()) {
+      args.add("--peer-auto-tls");
+    }
     if (hasMetricsPort()) {
       args.add("--listen-metrics-urls=http://0.0.0.0:" + METRICS_PORT);
     }
@@ -257,6 +260,16 @@ public record EtcdPod(ClusterRequest request, boolean inOrder, Serving serving) 
     return isSecure()
         || requireNonNullElse(spec().etcdOptions, List.<String>of()).stream()
             .anyMatch(option -> option.matches("--?enable-v2(=(1|[tT].*))?"));
+  }
+
+  /**
+   * No member restarts after a move only to lose that option, so {@link TemplateHash} leaves it
+   * out.
+   */
+  private boolean hasOldPeersOverTls() {
+    return request.cluster().move().stream()
+        .flatMap(move -> move.members().stream())
+        .anyMatch(old -> "https".equals(old.peerUrl().getScheme()));
   }
 
   private boolean isSecure() {

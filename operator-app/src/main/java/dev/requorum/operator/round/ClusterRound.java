@@ -25,6 +25,7 @@ import dev.requorum.ports.record.UnreadableRecord;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,10 +44,10 @@ record ClusterRound(
     Ensured keys) {
 
   private static final int TURNS_AT_ONCE = 10;
-  private static final Duration AT_ONCE = Duration.ofMillis(100);
-  private static final Duration WHILE_WAITING = Duration.ofSeconds(1);
+  static final Duration AT_ONCE = Duration.ofMillis(100);
+  static final Duration WHILE_WAITING = Duration.ofSeconds(1);
   private static final Duration WHILE_BUSY = Duration.ofSeconds(2);
-  private static final Duration WHILE_REFUSED = Duration.ofSeconds(30);
+  static final Duration WHILE_REFUSED = Duration.ofSeconds(30);
 
   /**
    * Runs a round, and returns when to run the next one; empty if the cluster was deleted.
@@ -99,14 +100,15 @@ record ClusterRound(
   }
 
   /**
-   * Every round renews certificates, and reads the key of tokens. A refused or paused cluster gets
-   * no new CA.
+   * Every round renews certificates, and reads the key of tokens. A refused, paused or moving
+   * cluster gets no new CA.
    */
   private static Optional<ClusterRound> begin(Wiring wiring, @Nullable EtcdCluster cluster) {
     if (cluster == null || cluster.isMarkedForDeletion()) {
       return Optional.empty();
     }
-    boolean followed = wiring.specs.refusal(cluster).isEmpty() && !cluster.paused();
+    boolean followed =
+        wiring.specs.refusal(cluster).isEmpty() && !cluster.paused() && !cluster.moving();
     CertificateState certificates = wiring.certificates.ensure(cluster, followed);
     return Optional.of(
         new ClusterRound(
@@ -122,7 +124,10 @@ record ClusterRound(
     if (cluster.paused()) {
       return paused(record);
     }
-    Ensured ensured = ensureObjects(record);
+    if (wiring.moves.isInCharge(cluster, record)) {
+      return new MoveRound(this, wiring, cluster).run(record);
+    }
+    Ensured ensured = obstacle().orElseGet(() -> ensureObjects(record));
     if (ensured instanceof Ensured.Overtaken) {
       return AT_ONCE;
     }
@@ -147,20 +152,27 @@ record ClusterRound(
         .orElse(AT_ONCE);
   }
 
-  private Ensured ensureObjects(RecoveryRecord record) {
-    Optional<String> invalid = wiring.specs.refusal(cluster);
-    if (invalid.isPresent()) {
-      return new Refusal(Reason.INVALID_SPEC, invalid.get());
-    }
-    if (!(certificates.result() instanceof Ensured.Done)) {
-      return certificates.result();
-    }
-    if (!(keys instanceof Ensured.Done)) {
-      return keys;
-    }
+  /** Why the objects cannot be written: the manifest, the certificates or the keys. */
+  Optional<Ensured> obstacle() {
+    return wiring
+        .specs
+        .refusal(cluster)
+        .<Ensured>map(why -> new Refusal(Reason.INVALID_SPEC, why))
+        .or(
+            () ->
+                Stream.of(certificates.result(), keys)
+                    .filter(one -> !(one instanceof Ensured.Done))
+                    .findFirst());
+  }
+
+  /** In a move the engine does not see the old members, and would miss their quorum. */
+  Ensured ensureObjects(RecoveryRecord record) {
     ClusterRequest asked = withSecrets();
     return wiring.objects.ensure(
-        asked, record, () -> wiring.engine.holdsTemplate(asked.goal(), asked.policy(), record));
+        asked,
+        record,
+        () ->
+            !cluster.moving() && wiring.engine.holdsTemplate(asked.goal(), asked.policy(), record));
   }
 
   private ClusterRequest withSecrets() {
@@ -168,7 +180,9 @@ record ClusterRound(
         .orElseThrow()
         .with(
             new MemberSecrets(
-                certificates.trust(), wiring.access.tokenKeys(cluster), certificates.peerName()));
+                certificates.trust(),
+                wiring.access.tokenKeys(cluster),
+                certificates.peerName().filter(any -> !cluster.moving())));
   }
 
   /** Runs turns until one has to wait. Empty if another process changed the record. */
@@ -262,6 +276,7 @@ record ClusterRound(
         && BOOTSTRAPPED.reasonIn(cluster).isEmpty()) {
       report.set(BOOTSTRAPPED.is(false, Reason.BOOTSTRAP_IGNORED, Bootstrap.TOO_LATE));
     }
+    cluster.move().map(MoveRound::progress).ifPresent(report::set);
     return report;
   }
 }

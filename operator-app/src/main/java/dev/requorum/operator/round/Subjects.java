@@ -54,6 +54,14 @@ record Subjects(Wiring wiring, EtcdCluster cluster, Turn turn, StatusReport repo
     events();
   }
 
+  /** Changes nothing in etcd. */
+  void whileMoving() {
+    budgetsAndClaims(Optional.empty());
+    backups();
+    clientService(false, true);
+    events();
+  }
+
   /** Changes no object and no member. */
   void withoutRecord() {
     backups();

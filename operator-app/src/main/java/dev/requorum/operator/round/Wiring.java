@@ -30,6 +30,7 @@ import dev.requorum.operator.certificates.ClusterCertificates;
 import dev.requorum.operator.config.OperatorConfig;
 import dev.requorum.operator.database.Databases;
 import dev.requorum.operator.database.DiskHealth;
+import dev.requorum.operator.move.ClusterMoves;
 import dev.requorum.operator.objects.ClientServices;
 import dev.requorum.operator.objects.ClusterObjects;
 import dev.requorum.operator.objects.MemberDomains;
@@ -65,6 +66,7 @@ public final class Wiring implements AutoCloseable {
   final SpecReader specs;
   final ClusterCertificates certificates;
   final ClusterObjects objects;
+  final ClusterMoves moves;
   final ClientServices clientServices;
   final NetworkPolicies networkPolicies;
   final VolumeUpkeep volumes;
@@ -134,6 +136,9 @@ public final class Wiring implements AutoCloseable {
     volumes = new VolumeUpkeep(ports.restoration(), new ApiServer(client), image);
     databases = new Databases(ports.probe(), ports.membership(), new JetcdDefragmenter(channels));
     status = new StatusWriter(client, ports.announcer(), clock);
+    moves =
+        new ClusterMoves(
+            new ApiServer(client), ports, new InOrder(all), config.joinHosts(), certificates);
   }
 
   private TaskPodMetadata taskPods(ClusterRef cluster) {
@@ -145,6 +150,7 @@ public final class Wiring implements AutoCloseable {
 
   @Override
   public void close() {
+    moves.close();
     channels.close();
   }
 

@@ -126,10 +126,11 @@ record SpecRules(Objections objections) {
   }
 
   private void bootstrap(EtcdClusterSpec spec, BootstrapSpec given) {
-    Stream<Object> sources = Stream.of(given.backup, given.snapshot, given.etcd, given.volumes);
+    Stream<Object> sources =
+        Stream.of(given.backup, given.snapshot, given.etcd, given.volumes, given.join);
     objections.require(
         sources.filter(Objects::nonNull).count() == 1,
-        "spec.bootstrap must have exactly one of backup, snapshot, etcd and volumes");
+        "spec.bootstrap must have exactly one of backup, snapshot, etcd, volumes and join");
     objections.require(
         spec.hasOwnClaims(),
         "spec.bootstrap needs a spec.storageSpec with a claim for each member");
@@ -146,6 +147,12 @@ record SpecRules(Objections objections) {
     encryption("spec.bootstrap.backup", given.backup == null ? null : given.backup.encryption);
     encryption(
         "spec.bootstrap.snapshot", given.snapshot == null ? null : given.snapshot.encryption);
+    if (given.join != null) {
+      List<String> urls = requireNonNullElse(given.join.endpoints, List.of());
+      objections.require(
+          !urls.isEmpty() && urls.stream().allMatch(url -> url.matches(BootstrapSpec.Join.URL)),
+          BootstrapSpec.Join.INVALID_ENDPOINTS);
+    }
     if (given.etcd != null) {
       List<String> urls = requireNonNullElse(given.etcd.endpoints, List.of());
       objections.require(

@@ -64,6 +64,14 @@ final class Explanation {
     return explanation.text.toString();
   }
 
+  /** The lines that follow in a move. Only the round that wrote the status knows them. */
+  static String ofMove(EtcdCluster cluster, List<String> plan, List<String> commands) {
+    Explanation more = new Explanation(cluster, true);
+    plan.forEach(sentence -> more.line("Plan", "%s.", sentence));
+    commands.forEach(command -> more.line("Type", "  %s", command));
+    return more.text.toString();
+  }
+
   private void explain() {
     Condition available = cluster.condition("Available").orElse(null);
     if (available == null) {

@@ -79,7 +79,9 @@ record NextStatus(EtcdCluster cluster, StatusReport report, Instant now) {
     after.setSpec(cluster.getSpec());
     after.setStatus(whole);
     ExplanationStatus explanation = new ExplanationStatus();
-    explanation.text = Explanation.of(after, report.turn.isPresent());
+    explanation.text =
+        Explanation.of(after, report.turn.isPresent())
+            + Explanation.ofMove(after, report.plan, report.commands);
     explanation.basis = ExplanationBasis.of(whole);
     return explanation;
   }

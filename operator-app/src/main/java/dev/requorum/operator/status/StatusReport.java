@@ -35,6 +35,8 @@ public final class StatusReport {
   final Optional<Turn> turn;
   Optional<BackupStatus> backup = Optional.empty();
   Optional<RotationStatus> rotation = Optional.empty();
+  List<String> plan = List.of();
+  List<String> commands = List.of();
 
   /** The first cause for which this round may not have applied all of the manifest. */
   Optional<Finding> unmet = Optional.empty();
@@ -181,6 +183,13 @@ public final class StatusReport {
   public StatusReport rotation(RotationStatus status) {
     rotation = Optional.of(status);
     troubled = true;
+    return this;
+  }
+
+  /** Adds the plan of a move, and what a human has to type, to the explanation. */
+  public StatusReport instructing(List<String> sentences, List<String> toType) {
+    plan = sentences;
+    commands = toType;
     return this;
   }
 

@@ -19,8 +19,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Writes the status and the Events of an EtcdCluster, but never {@code status.recovery}. A request
- * that fails is a {@link PortFailure}.
+ * Writes the status and the Events of an EtcdCluster, but never {@code status.recovery} or {@code
+ * status.move}. A request that fails is a {@link PortFailure}.
  */
 public record StatusWriter(KubernetesClient client, Announcer events, InstantSource clock) {
 
@@ -52,7 +52,10 @@ public record StatusWriter(KubernetesClient client, Announcer events, InstantSou
     stored.fieldNames().forEachRemaining(fields::add);
     next.fieldNames().forEachRemaining(fields::add);
     fields.removeIf(
-        field -> field.equals("recovery") || stored.path(field).equals(next.get(field)));
+        field ->
+            field.equals("recovery")
+                || field.equals("move")
+                || stored.path(field).equals(next.get(field)));
     for (String field : fields) {
       if (stored.path(field).isObject() && next.get(field) instanceof ObjectNode after) {
         changes.set(field, replacing(stored.get(field), after));

@@ -89,8 +89,8 @@ class SpecReaderTest {
           backup: {destination: {provider: s3}} | spec.backup.destination.s3.bucket is required
           backup: {destination: {provider: s3, s3: {bucket: b}}} | needs secretRef, such as {name: s3}, or the serviceAccountName
           backup: {destination: {provider: volume}} | spec.backup.destination.volume.claimName is required
-          CLAIMS, bootstrap: {} | must have exactly one of backup, snapshot, etcd and volumes
-          CLAIMS, bootstrap: {volumes: {}, etcd: {}} | must have exactly one of backup, snapshot, etcd and volumes
+          CLAIMS, bootstrap: {} | must have exactly one of backup, snapshot, etcd, volumes and join
+          CLAIMS, bootstrap: {volumes: {}, etcd: {}} | must have exactly one of backup, snapshot, etcd, volumes and join
           CLAIMS, bootstrap: {backup: {cluster: a}} | spec.bootstrap.backup.destination is required, such as
           CLAIMS, bootstrap: {backup: {cluster: a, before: noon, BUCKET}} | before must be a time such as 2026-12-23T09:00:00Z, not "noon"
           CLAIMS, bootstrap: {etcd: {endpoints: ["a:2379"]}} | endpoints must have one URL, such as http://old-etcd:2379

@@ -1,5 +1,6 @@
 package dev.requorum.core.backup;
 
+import dev.requorum.core.Observation;
 import dev.requorum.core.engine.Turn;
 import dev.requorum.core.quorum.Verdict;
 import dev.requorum.core.quorum.Voter;
@@ -43,10 +44,26 @@ record BackupMembers(List<String> voters, Map<String, URI> sources, long databas
     }
     List<String> voters = turn.assessment().voters().stream().map(Voter::name).toList();
     Map<String, URI> sources = new LinkedHashMap<>();
-    running.forEach(name -> sources.put(name, turn.observation().goal().clientUrl(name)));
+    running.forEach(name -> sources.put(name, clientUrl(turn.observation(), name)));
     var sizes =
         turn.assessment().up().stream().mapToLong(one -> one.status().orElseThrow().dbSize());
     return Optional.of(new BackupMembers(voters, sources, sizes.max().orElseThrow()));
+  }
+
+  /** Whether a voter outside of the cluster's pods answers. Only a move asks those. */
+  static boolean areMoving(Turn turn) {
+    return turn.assessment().up().stream()
+        .anyMatch(one -> isOutside(turn.observation(), one.name()));
+  }
+
+  private static URI clientUrl(Observation seen, String member) {
+    return isOutside(seen, member)
+        ? seen.etcd().answer(member).orElseThrow().endpoint().clientUrl()
+        : seen.goal().clientUrl(member);
+  }
+
+  private static boolean isOutside(Observation seen, String member) {
+    return seen.goal().cluster().ordinalOf(member).isEmpty();
   }
 
   private static int minorVersion(MemberStatus status) {

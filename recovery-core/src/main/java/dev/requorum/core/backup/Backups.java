@@ -124,6 +124,11 @@ public final class Backups {
     if (record.nextAt().orElse(Instant.MAX).isAfter(now.plus(goal.every()))) {
       record = record.dueAt(record.newest().isEmpty() ? schedule.first(now) : schedule.next(now));
     }
+    boolean moveWaits =
+        record.newest().isEmpty() && seen.cluster().filter(BackupMembers::areMoving).isPresent();
+    if (moveWaits && record.failures() == 0 && !record.isDue(now)) {
+      record = record.dueAt(now);
+    }
   }
 
   private Act begin() {

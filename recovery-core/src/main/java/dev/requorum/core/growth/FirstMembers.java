@@ -39,7 +39,7 @@ public record FirstMembers(
         record.lastKnown().members().stream()
             .flatMapToInt(member -> goal.cluster().ordinalOf(member.name()).stream())
             .toArray();
-    return lived.length == 0 ? all : new OrdinalWindow(0, 0).including(lived);
+    return record.lastKnown().members().isEmpty() ? all : new OrdinalWindow(0, 0).including(lived);
   }
 
   /**

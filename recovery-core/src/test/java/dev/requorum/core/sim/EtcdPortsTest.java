@@ -10,7 +10,9 @@ import dev.requorum.ports.etcd.MemberProbe;
 import dev.requorum.ports.etcd.MemberProbeContract;
 import dev.requorum.ports.etcd.Membership;
 import dev.requorum.ports.etcd.MembershipContract;
+import dev.requorum.ports.etcd.SourceEtcdContract;
 import dev.requorum.ports.kubernetes.InitialCluster;
+import dev.requorum.ports.move.SourceEtcd;
 import java.net.URI;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +29,19 @@ class EtcdPortsTest {
     @Override
     protected ClusterUnderTest healthy(int voters) {
       return new Cluster(voters);
+    }
+  }
+
+  @Nested
+  class Source extends SourceEtcdContract {
+    @Override
+    protected ClusterUnderTest healthy(int voters) {
+      return new Cluster(voters);
+    }
+
+    @Override
+    protected SourceEtcd source(ClusterUnderTest of) {
+      return new SourceAnswers(((Cluster) of).world);
     }
   }
 

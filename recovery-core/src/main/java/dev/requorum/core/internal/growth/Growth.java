@@ -15,7 +15,6 @@ import dev.requorum.core.quorum.Voter;
 import dev.requorum.core.volumes.CopiedData;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.etcd.Member;
-import dev.requorum.ports.kubernetes.OrdinalWindow;
 import dev.requorum.ports.record.RecoveryRecord;
 import java.net.URI;
 import java.time.Instant;
@@ -149,11 +148,7 @@ public final class Growth {
    * Stops non-member pods at the window's edges. They have left, or must join with an empty disk.
    */
   private Optional<NextStep> runMembersOnly() {
-    int[] members = context.ours.stream().mapToInt(context::ordinal).toArray();
-    OrdinalWindow span = new OrdinalWindow(0, 0).including(members);
-    return members.length == 0
-        ? Optional.empty()
-        : GrowthContext.run(context.statefulSet, span, "Running only the members' pods: " + span);
+    return context.ours.isEmpty() ? Optional.empty() : context.runMembersOnly();
   }
 
   /**

@@ -65,6 +65,12 @@ final class GrowthContext {
         : Optional.of(act(new Action.Resize(set, window), Reason.RESIZING, message));
   }
 
+  Optional<NextStep> runMembersOnly() {
+    OrdinalWindow span =
+        new OrdinalWindow(0, 0).including(ours.stream().mapToInt(this::ordinal).toArray());
+    return run(statefulSet, span, "Running only the members' pods: " + span);
+  }
+
   /** Removes a member, so that it is added again. */
   static NextStep replace(Action.Remove removal, String pod, String why) {
     String message =

@@ -190,18 +190,31 @@ public final class QuorumAssessor {
   }
 
   /**
-   * Voters outside of the cluster's pods are no majority, and no voter inside can be following one
-   * of them.
+   * Voters outside of the cluster's pods that may run are no majority, and no voter inside can be
+   * following one of them.
    */
   private boolean outsidersCannotLead(List<Voter> voters) {
     List<Voter> inside = voters.stream().filter(voter -> !isOutside(voter.name())).toList();
+
+    long outside =
+        voters.stream().filter(voter -> isOutside(voter.name()) && !isOffForGood(voter)).count();
     return !leaderKnown
         && !etcd.linearizableMembers().isKnown()
-        && voters.size() - inside.size() < QuorumRule.majority(voters.size())
+        && outside < QuorumRule.majority(voters.size())
         && inside.stream().noneMatch(voter -> voter.isMissing(Missing.UNREACHABLE));
   }
 
+  private boolean isOffForGood(Voter outsider) {
+    return observation.goal().recovery().stoppedOutsiders().contains(outsider.id());
+  }
+
   private Voter withoutLeader(Voter outsider) {
+    if (isOffForGood(outsider)) {
+      return Voter.missing(
+          outsider.id(),
+          outsider.name(),
+          new WhyMissing(Missing.GONE, false, "a human has said that it is off for good"));
+    }
     WhyMissing why =
         neverStarted(outsider.id())
             ? new WhyMissing(Missing.GONE, false, "it was added by hand, and has never started")

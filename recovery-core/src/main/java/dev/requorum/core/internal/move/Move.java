@@ -1,0 +1,161 @@
+package dev.requorum.core.internal.move;
+
+import dev.requorum.core.Decision;
+import dev.requorum.core.Messages;
+import dev.requorum.core.RecoveryPolicy;
+import dev.requorum.core.internal.NextStep;
+import dev.requorum.core.internal.RemovedMembers;
+import dev.requorum.core.internal.account.Words;
+import dev.requorum.core.internal.growth.OwnMembers;
+import dev.requorum.core.internal.growth.StoppedVoters;
+import dev.requorum.core.internal.growth.UnstartedPod;
+import dev.requorum.core.internal.incident.Incidents;
+import dev.requorum.core.internal.incident.LastKnownUpdate;
+import dev.requorum.core.internal.incident.Situation;
+import dev.requorum.ports.Reason;
+import dev.requorum.ports.etcd.Member;
+import dev.requorum.ports.etcd.MemberId;
+import dev.requorum.ports.kubernetes.WorkloadView;
+import dev.requorum.ports.move.MoveRecord;
+import dev.requorum.ports.move.OldMember;
+import dev.requorum.ports.record.KnownMember;
+import dev.requorum.ports.record.LastKnown;
+import dev.requorum.ports.record.RecoveryRecord;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Decides one turn of a move that is under way. A pure function of its arguments. */
+public record Move(MoveLook look, RecoveryRecord stored, RecoveryPolicy policy) {
+  /** The caller stores the record of the decision, then that of the move, and then acts. */
+  public record Next(Decision decision, MoveRecord move, List<String> commands) {}
+
+  public Next decide() {
+    MoveRecord move = look.sides().move().withLostAt(Optional.empty());
+    Optional<MoveStep> doubt =
+        NextStep.first(
+            () -> OldAddresses.forbidden(move.members(), look.goal()).map(MoveStep::refusing),
+            this::stranger,
+            () ->
+                look.assessment().members().isEmpty()
+                    ? Optional.of(new LostQuorum(look).next())
+                    : removedByOthers());
+    if (doubt.isPresent()) {
+      return next(
+          doubt.get(),
+          stored.withLastKnown(LastKnownUpdate.withNodes(look.seen(), stored.lastKnown())),
+          move);
+    }
+    RecoveryRecord record = withMembersOfNow();
+    List<OldMember> old = oldMembers();
+    MoveStep step =
+        move.members().containsAll(old)
+            ? step(record)
+            : MoveStep.waiting("An old member has joined");
+    return next(step, record, move.withMembers(old));
+  }
+
+  private Next next(MoveStep wanted, RecoveryRecord record, MoveRecord before) {
+    MoveRecord move = wanted.note().apply(before);
+    NextStep step =
+        wanted.step().waits()
+            ? StoppedVoters.runLastKnown(look.seen(), record.lastKnown())
+                .or(() -> UnstartedPod.makeAnew(look.seen(), record.lastKnown()))
+                .orElse(wanted.step())
+            : wanted.step();
+    Duration recheck =
+        step.waits() && move.equals(look.sides().move())
+            ? policy.incidentInterval()
+            : Situation.AT_ONCE;
+    return new Next(
+        step.decided(record, recheck, List.of()),
+        move,
+        step.waits() ? wanted.commands() : List.of());
+  }
+
+  private MoveStep step(RecoveryRecord record) {
+    if (look.old().isEmpty()) {
+      return MoveStep.ending(MoveRecord.Phase.MOVED_IN);
+    }
+    WorkloadView workload = look.seen().workload();
+    Optional<String> unreadable =
+        Words.unreadable(
+            "Kubernetes",
+            workload.statefulSet(),
+            workload.pods(),
+            workload.volumes(),
+            look.selectors(),
+            look.set());
+    if (unreadable.isPresent()) {
+      return MoveStep.of(NextStep.hold(Reason.EVIDENCE_INCOMPLETE, unreadable.get()));
+    }
+    if (workload.statefulSet().value().orElseThrow().isEmpty()) {
+      return MoveStep.waiting("Waiting for the StatefulSet of the new members");
+    }
+    OwnMembers own = new OwnMembers(look.seen(), look.assessment(), record, policy);
+    Departures departures = new Departures(look);
+    return look.goal().goesBack()
+        ? new WayBack(look, own, departures).next()
+        : new WayIn(look, own, departures).next();
+  }
+
+  private Optional<MoveStep> stranger() {
+    return Optional.of(look.sides().strangers())
+        .filter(names -> !names.isEmpty())
+        .map(
+            names ->
+                MoveStep.of(
+                    NextStep.block(
+                        Reason.SOURCE_DIVERGED,
+                        "An etcd with other data answers in the place of %s, perhaps after a start on an empty disk. No member is added or removed while it runs"
+                            .formatted(Messages.names(names)))));
+  }
+
+  /**
+   * The claims of such members may have the last data, so the record keeps them until a human
+   * decides.
+   */
+  private Optional<MoveStep> removedByOthers() {
+    List<MemberId> expected =
+        Stream.concat(look.ours().stream().map(Member::id), look.sides().move().removing().stream())
+            .toList();
+    List<KnownMember> removed =
+        stored.lastKnown().members().stream()
+            .filter(one -> look.isOurs(one.name()) && !expected.contains(one.id()))
+            .toList();
+    String subject = "removed " + removed.stream().map(KnownMember::id).toList();
+    if (removed.isEmpty() || look.isApproved(subject)) {
+      return Optional.empty();
+    }
+    String message =
+        "The source no longer lists %s, which the operator did not remove. A helm upgrade of Bitnami's chart does that"
+            .formatted(Messages.names(removed.stream().map(KnownMember::name).sorted().toList()));
+    List<String> services = look.ours().isEmpty() ? look.pointingServicesBack() : List.of();
+    return Optional.of(
+        MoveStep.of(NextStep.block(Reason.MEMBERS_REMOVED, message))
+            .typing(Stream.concat(services.stream(), Stream.of(look.approval(subject))).toList()));
+  }
+
+  /** The cluster counts as bootstrapped from the start, so that no member ever begins a new one. */
+  private RecoveryRecord withMembersOfNow() {
+    LastKnown before =
+        stored.lastKnown().bootstrapped()
+            ? new RemovedMembers(look.seen(), stored.lastKnown()).withoutEnded(policy.gracePeriod())
+            : new LastKnown(true, Optional.empty(), List.of());
+    return (stored.ongoing().isPresent() ? Incidents.forget(stored) : stored)
+        .withLastKnown(
+            LastKnownUpdate.after(
+                look.seen(), look.assessment(), before, policy.lastKnownInterval()));
+  }
+
+  private List<OldMember> oldMembers() {
+    return look.old().stream()
+        .flatMap(
+            member ->
+                Stream.concat(look.sides().move().members().stream(), look.listed().stream())
+                    .filter(one -> one.id().equals(member.id()))
+                    .limit(1))
+        .toList();
+  }
+}
