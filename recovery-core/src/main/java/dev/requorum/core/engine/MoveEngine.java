@@ -26,9 +26,9 @@ import java.util.stream.Collectors;
  * Runs the turns of a cluster that a running etcd moves into, in the place of a {@link
  * RecoveryEngine} and with its guarantees. That takes over when the record says {@code MOVED_IN}.
  *
- * <p>Create the cluster's objects only when its {@link RecoveryRecord} says that it is
- * bootstrapped: then they are sealed, and run no pod. Take no turn while the goal has a {@link
- * MoveGoal#refusal}.
+ * <p>Create the cluster's objects only when its {@link dev.requorum.ports.record.RecoveryRecord}
+ * says that it is bootstrapped: then they are sealed, and run no pod. Take no turn while the goal
+ * has a {@link MoveGoal#refusal}.
  */
 public record MoveEngine(Ports ports, MovePorts source, TurnListener listener) {
   /**
