@@ -29,7 +29,7 @@ import java.util.Optional;
  * last confirmed one. A loss is certain only if both show it, with one exception: no voter in the
  * confirmed list can know more than the members that answer. This covers a member that was promoted
  * and then lost before the promotion was observed, so that only the freshest list has it as a
- * voter.
+ * voter. A list that is older than the confirmed one does not speak against a loss.
  */
 public final class QuorumAssessor {
 
@@ -164,7 +164,22 @@ public final class QuorumAssessor {
     if (!known.members().isEmpty()) {
       accounts.add(votersOf(known.members().stream().map(KnownMember::asMember).toList()));
     }
-    return accounts;
+    boolean refuted =
+        accounts.size() == 2
+            && !lost(accounts.get(0))
+            && lost(accounts.get(1))
+            && answersPrecedeRecord();
+    return refuted ? accounts.subList(1, 2) : accounts;
+  }
+
+  /** Such members know of no later membership, and each leader must have the confirmed one. */
+  private boolean answersPrecedeRecord() {
+    long recorded = known.members().stream().mapToLong(KnownMember::revision).max().orElse(0);
+    return !leaderKnown
+        && etcd.answers().values().stream()
+            .flatMap(answer -> answer.status().value().stream())
+            .filter(this::isOurs)
+            .allMatch(status -> status.revision() < recorded);
   }
 
   /** The membership as the freshest member that answers knows it. */
