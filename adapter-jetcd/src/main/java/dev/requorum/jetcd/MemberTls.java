@@ -54,7 +54,10 @@ record MemberTls(String host, Contexts contexts) {
                     contexts));
   }
 
-  /** For a peer with etcd's automatic TLS, whose certificate nobody can verify. Send no secret. */
+  /**
+   * Accepts any certificate, as etcd's automatic peer TLS has no CA. Do not send secrets through
+   * it.
+   */
   static SslHandler newUnverifiedHandler(ByteBufAllocator buffers) {
     try {
       return SslContextBuilder.forClient()

@@ -21,18 +21,6 @@ import java.util.Map;
 
 /** Moves a StatefulSet of three members with {@code MOVE_MIB} of data in, under a Go client. */
 public final class MoveBench {
-  private static final String OWNER =
-      """
-      apiVersion: v1
-      kind: ServiceAccount
-      metadata: {name: owner}
-      ---
-      apiVersion: rbac.authorization.k8s.io/v1
-      kind: RoleBinding
-      metadata: {name: owner}
-      roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin}
-      subjects: [{kind: ServiceAccount, name: owner}]
-      """;
 
   private MoveBench() {}
 
@@ -48,13 +36,13 @@ public final class MoveBench {
     // An etcd that has lived sends its database to a learner, and not its whole WAL.
     old.start(Map.of("ETCD_SNAPSHOT_COUNT", "1000"), home);
     Filling.KUBERNETES_TEXT.write(new Member(bench.cluster("old").member(0)), mebibytes);
-    bench.site.apply(bench.namespace, OWNER);
+
     String kubectl =
         Binaries.path("kubectl")
             + " --cache-dir="
             + home
             + " --kubeconfig="
-            + bench.site.world().kubeconfigFor(bench.namespace, "owner");
+            + bench.site.kubeconfigOfOwner(bench.namespace);
     MoveOwner owner =
         new MoveOwner(
             cluster,

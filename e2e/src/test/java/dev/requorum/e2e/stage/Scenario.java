@@ -184,20 +184,7 @@ public abstract class Scenario {
 
   /** In the local world: a terminal whose kubectl has all rights in the namespace. */
   protected Terminal kubectl(Path home) throws IOException {
-    apply(
-        """
-   apiVersion: v1
-   kind: ServiceAccount
-   metadata: {name: owner}
-   ---
-   apiVersion: rbac.authorization.k8s.io/v1
-   kind: RoleBinding
-   metadata: {name: owner}
-   roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin}
-   subjects: [{kind: ServiceAccount, name: owner, namespace: %s}]
-   """,
-        namespace);
-    return Terminal.with(home, "kubectl").using(site.world().kubeconfigFor(namespace, "owner"));
+    return Terminal.with(home, "kubectl").using(site.kubeconfigOfOwner(namespace));
   }
 
   /** The block of a page that has these words, for this namespace. */

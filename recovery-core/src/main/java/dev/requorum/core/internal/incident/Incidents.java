@@ -128,6 +128,11 @@ public final class Incidents {
     return record.withHistory(history).withIncident(Optional.of(before));
   }
 
+  /** Whether its rebuild was abandoned after the point of no return. */
+  public static boolean hasLostDirectory(Incident incident) {
+    return incident.abandoned() && incident.dataLoss().isPresent();
+  }
+
   /**
    * The earlier rebuilds of the current loss that lost their new directory, the oldest first. The
    * incidents of one loss share the time of its detection.
@@ -135,9 +140,7 @@ public final class Incidents {
   public static Stream<Incident> withLostDirectory(RecoveryRecord record) {
     Instant detected = record.incident().orElseThrow().detectedAt();
     return record.history().stream()
-        .filter(
-            old ->
-                old.abandoned() && old.dataLoss().isPresent() && old.detectedAt().equals(detected));
+        .filter(old -> hasLostDirectory(old) && old.detectedAt().equals(detected));
   }
 
   /** Drops the current incident for one of the history. */

@@ -46,8 +46,7 @@ public record ReturnedDirectory(RebuildContext context) {
   }
 
   private static boolean hasReturned(Incident incident, Situation now) {
-    if (!incident.abandoned()
-        || incident.dataLoss().isEmpty()
+    if (!Incidents.hasLostDirectory(incident)
         || incident.restore().filter(made -> !made.unusable()).isEmpty()) {
       return false;
     }
