@@ -1,6 +1,7 @@
 package dev.requorum.core.engine;
 
 import dev.requorum.core.Decision;
+import dev.requorum.core.Observation;
 import dev.requorum.core.RecoveryPolicy;
 import dev.requorum.core.internal.move.LostQuorum;
 import dev.requorum.core.internal.move.Move;
@@ -8,6 +9,7 @@ import dev.requorum.core.internal.move.MoveLook;
 import dev.requorum.core.internal.move.MovePlan;
 import dev.requorum.core.move.MoveGoal;
 import dev.requorum.core.move.MoveProgress;
+import dev.requorum.core.quorum.Verdict;
 import dev.requorum.ports.ClusterGoal;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.etcd.MemberId;
@@ -48,7 +50,11 @@ public record MoveEngine(Ports ports, MovePorts source, TurnListener listener) {
     }
     Versioned stored = ports.records().load(goal.ref());
     return switch (stored.record().ongoing().map(Incident::phase).orElse(Phase.COMPLETED)) {
-      case REBUILDING -> rebuild(goal, policy, move, stored);
+      case REBUILDING ->
+          stored.record().incident().flatMap(Incident::noReturnAt).isPresent()
+              ? rebuild(goal, policy, move, stored)
+              : rebuildUnlessOldAnswer(
+                  observer.look(ports, move, stored.record().lastKnown()), stored, policy);
       case SCALING_OUT -> {
         MoveRecord over = move.ended(MoveRecord.Phase.MOVED_IN);
         yield store(goal.ref(), move, over) ? Optional.of(ended(over)) : Optional.empty();
@@ -105,6 +111,37 @@ public record MoveEngine(Ports ports, MovePorts source, TurnListener listener) {
     return next.equals(seen)
         ? source.records().load(cluster).equals(Optional.of(seen))
         : source.records().replace(cluster, Optional.of(seen), next);
+  }
+
+  /**
+   * The recovery asks only our members, and those are stopped by now. So it is shown a quorum that
+   * is back.
+   */
+  private Optional<MoveTurn> rebuildUnlessOldAnswer(
+      MoveLook look, Versioned stored, RecoveryPolicy policy) {
+    MoveRecord move = look.sides().move();
+    if (look.assessment().verdict() == Verdict.QUORATE) {
+      Observation seen = look.seen();
+      Observation withRestore =
+          new Observation(
+              seen.at(),
+              seen.goal(),
+              seen.workload(),
+              seen.etcd(),
+              ports.restoration().find(look.goal().ref()));
+      return new RecoveryEngine(ports, listener)
+          .turn(withRestore, stored, policy)
+          .map(turn -> taken(move, turn, List.of()));
+    }
+    return new LostQuorum(look)
+        .holdRebuild()
+        .map(hold -> hold.decided(stored.record(), policy.incidentInterval(), List.of()))
+        .map(
+            held ->
+                new Turn(
+                    look.seen(), look.assessment(), held, Optional.empty(), held.recheckAfter()))
+        .map(turn -> taken(move, turn, List.of()))
+        .or(() -> rebuild(look.goal(), policy, move, stored));
   }
 
   private Optional<MoveTurn> rebuild(

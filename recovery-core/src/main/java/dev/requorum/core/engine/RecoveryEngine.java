@@ -123,7 +123,7 @@ public final class RecoveryEngine {
         && new Recovery(look, record, policy, health).decide().action() instanceof Action.Remove;
   }
 
-  private Optional<Turn> turn(Observation look, Versioned stored, RecoveryPolicy policy) {
+  Optional<Turn> turn(Observation look, Versioned stored, RecoveryPolicy policy) {
     return turn(look, stored, policy, new Basis(stored.record(), Rehearsals.none()));
   }
 

@@ -180,6 +180,24 @@ class MoveProperties {
     assertEnds("0+3");
   }
 
+  @Property
+  @Tag("M03")
+  @Label(
+      "If old members come back during the rebuild of a move, it waits. If they have a quorum, it is called off")
+  void oldComeBack(@ForAll boolean withQuorum, @ForAll @IntRange(max = 2) int turns) {
+    given("3+2");
+    MoveFault.ALL_OLD_DOWN.strike(story);
+    assertThat(story.followUntil(() -> story.world.kube.window.replicas() == 0)).isTrue();
+    IntStream.range(0, turns).forEach(any -> story.turn());
+
+    MoveFault.mend(story);
+    story.old.offForGood.removeAll(story.old.pods.subList(0, withQuorum ? 3 : 1));
+    story.old.supervise();
+
+    assertLasts(withQuorum ? Reason.MOVE_AWAITS_OWNER : Reason.MOVE_WITHOUT_QUORUM);
+    assertEnds(withQuorum ? "0+3" : "0+1");
+  }
+
   private void given(String voters) {
     assertThat(story.followUntil(() -> story.voters().equals(voters))).isTrue();
     story.turn();

@@ -21,6 +21,16 @@ public record LostQuorum(MoveLook look) {
         && look.sides().move().lostAt().filter(at -> look.isApproved(subject(at))).isPresent();
   }
 
+  /** Empty if a rebuild that has begun may go on towards its point of no return. */
+  public Optional<NextStep> holdRebuild() {
+    return areOldSilent()
+        ? Optional.empty()
+        : Optional.of(
+            NextStep.block(
+                Reason.MOVE_WITHOUT_QUORUM,
+                "An old member may run again, so the rebuild waits: it could split the cluster. Bring a quorum back, or stop all old members for good"));
+  }
+
   MoveStep next() {
     if (hasLeader()) {
       return MoveStep.waiting("Waiting until a quorum confirms the member list");
@@ -46,12 +56,16 @@ public record LostQuorum(MoveLook look) {
 
   private boolean areOnlyOursLeft() {
     return !hasLeader()
-        && !look.servesPeers()
+        && areOldSilent()
+        && look.assessment().voters().stream().map(Voter::name).anyMatch(look::isOurs);
+  }
+
+  private boolean areOldSilent() {
+    return !look.servesPeers()
         && OldAddresses.forbidden(look.sides().move().members(), look.goal()).isEmpty()
         && look.sides().move().members().stream()
             .map(OldMember::name)
-            .noneMatch(look.sides()::isAlive)
-        && look.assessment().voters().stream().map(Voter::name).anyMatch(look::isOurs);
+            .noneMatch(look.sides()::isAlive);
   }
 
   private boolean hasLeader() {
