@@ -39,8 +39,10 @@ final class DecisionChecks {
   /** How often the operators took turns to look since one of them saw a quorum. */
   private int handovers;
 
-  /** Whether a human had approved the last rebuild when it began. */
+  /** Whether a human had approved the last rebuild when it began, or a later plan of it. */
   private boolean approved;
+
+  private String committedPlan = "";
 
   private final World world;
 
@@ -78,6 +80,16 @@ final class DecisionChecks {
     if (decision.action() instanceof Action.Restore restore && !restore.order().replays()) {
       omitsLog(seen, decision.next().incident().flatMap(Incident::plan).orElseThrow());
     }
+    approved |=
+        before
+            .ongoing()
+            .flatMap(Incident::plan)
+            .map(RecoveryPlan::hash)
+            .filter(
+                hash ->
+                    !hash.equals(committedPlan)
+                        && seen.goal().recovery().approvedPlan().equals(Optional.of(hash)))
+            .isPresent();
     if (decision.next().attempts() > before.attempts()) {
       Decision next =
           new Recovery(seen, decision.next(), world.policy, SurvivorHealth.leadsItself()).decide();
@@ -103,6 +115,7 @@ final class DecisionChecks {
       mustHaveWaited(survivor, world.kube.second - (answered ? quorumLastThere : quorumLastSeen));
     }
     approved = world.approved.equals(Optional.of(plan.hash()));
+    committedPlan = plan.hash();
     boolean allowed = approved || mode() == RecoveryWish.Mode.AUTOMATIC;
     world.forbid(!allowed, "committed to a rebuild that nobody approved");
     world.forbid(mode() == RecoveryWish.Mode.NEVER, "committed to a rebuild in mode Never");

@@ -197,6 +197,36 @@ class LogProperties {
     assertThat(Incidents.begunWithin(Duration.ofDays(1), world.record(), world.now())).hasSize(1);
   }
 
+  @Property
+  @Tag("L02")
+  @Label(
+      "A restore that ends before an abandoned one of the same loss waits for an approval of its own")
+  void shorterThanAbandoned(@ForAll @IntRange(max = 2) int gap) {
+    givenLastBackup();
+    long latest = revision();
+    loseAllBut(-1);
+    until(() -> world.kube.restore.isPresent());
+    operator().step();
+    world.pass(Duration.ofSeconds(20));
+    world.chosen = Optional.of(1);
+    until(() -> world.rebuilding().isEmpty());
+    world.chosen = Optional.empty();
+    world.logs.lose(gap);
+    until(
+        () -> {
+          world.approvePlan();
+          return world.kube.restore.isPresent();
+        });
+
+    until(() -> operator().last.reason() == Reason.AWAITING_APPROVAL);
+
+    assertThat(operator().last.message())
+        .startsWith("The restore ends at revision " + (latest - gap - 1))
+        .hasSizeLessThanOrEqualTo(Words.LONGEST);
+    world.approvePlan();
+    assertThat(recovered(2).lostAtLeast()).isEqualTo(gap + 1);
+  }
+
   @Property(tries = 8)
   @Tag("L02")
   @Tag("S27")

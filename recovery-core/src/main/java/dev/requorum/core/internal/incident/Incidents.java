@@ -2,6 +2,7 @@ package dev.requorum.core.internal.incident;
 
 import dev.requorum.core.AttemptLimits;
 import dev.requorum.core.internal.Origin;
+import dev.requorum.core.internal.SameLoss;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.core.quorum.Voter;
 import dev.requorum.core.quorum.WhyMissing;
@@ -133,14 +134,20 @@ public final class Incidents {
     return incident.abandoned() && incident.dataLoss().isPresent();
   }
 
-  /**
-   * The earlier rebuilds of the current loss that lost their new directory, the oldest first. The
-   * incidents of one loss share the time of its detection.
-   */
+  /** The earlier rebuilds of the current loss that lost their new directory, the oldest first. */
   public static Stream<Incident> withLostDirectory(RecoveryRecord record) {
-    Instant detected = record.incident().orElseThrow().detectedAt();
-    return record.history().stream()
-        .filter(old -> hasLostDirectory(old) && old.detectedAt().equals(detected));
+    return SameLoss.earlierIncidents(record).filter(Incidents::hasLostDirectory);
+  }
+
+  /**
+   * Whether its rebuild ordered a new directory for this member, and is not known to have failed at
+   * that.
+   */
+  public static boolean mayHaveMadeDirectory(Incident incident, String member) {
+    return incident.restore().isPresent()
+        && incident.reason() != Reason.BACKUP_UNUSABLE
+        && !wentBackToLog(incident)
+        && incident.survivor().filter(one -> one.name().equals(member)).isPresent();
   }
 
   /** Drops the current incident for one of the history. */

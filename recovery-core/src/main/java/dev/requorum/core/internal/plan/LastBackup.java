@@ -218,7 +218,10 @@ public final class LastBackup {
                     .filter(
                         claim ->
                             since.stream()
-                                .anyMatch(one -> keeps(claim, one) || copied(member, one)))
+                                .anyMatch(
+                                    one ->
+                                        keeps(claim, one)
+                                            || Incidents.mayHaveMadeDirectory(one, member.name())))
                     .stream())
         .filter(claim -> !usable(remains.volumes(), now).containsKey(claim.uid()))
         .flatMap(claim -> Optional.ofNullable(remains.volumes().get(claim.uid())).stream())
@@ -227,13 +230,6 @@ public final class LastBackup {
 
   private static boolean keeps(VolumeView claim, Incident incident) {
     return claim.marks().kept().stream().anyMatch(kept -> kept.incident().equals(incident.id()));
-  }
-
-  private static boolean copied(KnownMember member, Incident incident) {
-    return incident.restore().isPresent()
-        && incident.reason() != Reason.BACKUP_UNUSABLE
-        && !Incidents.wentBackToLog(incident)
-        && incident.survivor().filter(one -> one.name().equals(member.name())).isPresent();
   }
 
   private static boolean wasMadeForAnotherClaim(VolumeView claim) {

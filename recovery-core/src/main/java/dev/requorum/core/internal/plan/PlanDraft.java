@@ -80,6 +80,21 @@ public record PlanDraft(RecoveryPolicy policy, String incident) {
         whole.unusableVolumes());
   }
 
+  /** The same plan, once its restore has ended at this revision. No former approval fits it. */
+  public RecoveryPlan endingAt(RecoveryPlan plan, long revision) {
+    return new RecoveryPlan(
+        plan.strategy(),
+        plan.why(),
+        plan.survivor(),
+        plan.revisionBump(),
+        plan.passedOver(),
+        plan.databaseBytes(),
+        plan.backup(),
+        hash("incident %s\nup to %d".formatted(incident, revision)),
+        plan.drains(),
+        plan.unusableVolumes());
+  }
+
   private RecoveryPlan of(
       Survivor survivor,
       StrategyChoice choice,

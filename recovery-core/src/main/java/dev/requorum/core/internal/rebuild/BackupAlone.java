@@ -42,7 +42,7 @@ record BackupAlone(RebuildContext context) {
   }
 
   private Optional<Decision> awaitApproval(RestoreView pod) {
-    if (isApproved()) {
+    if (context.isApproved()) {
       return context
           .noting(draft -> draft.restartingStep(context.now.seen().at()))
           .discard(pod, Reason.RESTORING, "the plan without the log is approved");
@@ -60,7 +60,7 @@ record BackupAlone(RebuildContext context) {
 
   /** No pod omits the log without an approval, or after that has failed, too. */
   Optional<Decision> ifLogIsTriedAgain() {
-    return isPlanned() && context.restorePod().isEmpty() && !(isApproved() && suspectsLog())
+    return isPlanned() && context.restorePod().isEmpty() && !(context.isApproved() && suspectsLog())
         ? new AbandonedSurvivor(context)
             .abandon(
                 Reason.RESTORE_FAILED,
@@ -74,15 +74,5 @@ record BackupAlone(RebuildContext context) {
 
   private boolean suspectsLog() {
     return context.incident.omittedLog().flatMap(TopUp::whyNot).isPresent();
-  }
-
-  private boolean isApproved() {
-    return context
-        .now
-        .seen()
-        .goal()
-        .recovery()
-        .approvedPlan()
-        .equals(Optional.of(context.plan.hash()));
   }
 }

@@ -151,7 +151,11 @@ record FromBackup(RebuildContext context) implements Source {
   public Optional<Decision> check(RestoreView pod, RestoreTry tried) {
     return first(
         () -> new NewDirectory(context).mustHaveReadings(READINGS),
-        () -> new Extras(context).mustHaveEndedSessions(pod, tried));
+        () -> new Extras(context).mustHaveEndedSessions(pod, tried),
+        () ->
+            new BackupAlone(context).isPlanned()
+                ? Optional.empty()
+                : new EarlierDirectory(context).mustHaveNoMore(pod, result(pod, tried)));
   }
 
   @Override

@@ -123,6 +123,10 @@ final class RebuildContext {
     return !plan.complete() || tried.number() > 1;
   }
 
+  boolean isApproved() {
+    return now.seen().goal().recovery().approvedPlan().equals(Optional.of(plan.hash()));
+  }
+
   boolean pointsToNewDirectory() {
     return workload.told().filter(told -> told.directory().equals(newDirectory())).isPresent();
   }

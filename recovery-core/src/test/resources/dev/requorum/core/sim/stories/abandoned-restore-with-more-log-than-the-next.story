@@ -1,4 +1,4 @@
-# started etcd/demo/uid/20260131T120003Z-6.db.gz although a volume has later writes
+# A restore was abandoned, the log lost a segment, and the next restore went on unasked with fewer writes.
 seed 16000808
 setup size=5 strategy=FORCE_NEW_CLUSTER mode=AUTOMATIC openEarly=true busy=100 mended=true nodes=7 operator=1 storage=NETWORK
 LIMIT_RESTORES 7     # a quota refuses restore pods with the parts 7 (1 top-up, 2 draining, 4 sessions)
