@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -26,6 +28,20 @@ class CatalogueTest {
   @DisplayName("No two planted bugs have the same name, which would activate both")
   void names() {
     assertThat(Catalogue.bugs()).extracting(PlantedBug::name).doesNotHaveDuplicates();
+  }
+
+  @Test
+  @DisplayName("A hunt for several bugs at once finds a story for each that fails with it alone")
+  void hunt() {
+    List<String> names = List.of("act before record", "original started", "silent is gone");
+
+    var found = mutants.find(names, Duration.ofMinutes(2), false);
+
+    assertThat(Catalogue.bugs())
+        .filteredOn(bug -> names.contains(bug.name()))
+        .hasSameSizeAs(names)
+        .allSatisfy(
+            bug -> assertThat(mutants.firstWrong(bug, found.get(bug.name()).story())).isNotEmpty());
   }
 
   @ParameterizedTest(name = "{0}")

@@ -1,7 +1,6 @@
 package dev.requorum.core.sim;
 
 import dev.requorum.core.sim.Event.Kind;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -10,11 +9,9 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -60,24 +57,6 @@ public final class GuidedSearch {
             });
     System.out.printf("sim: reached %,d states%n", search.reached());
     System.exit(findings.finish().failed() ? 1 : 0);
-  }
-
-  /**
-   * Searches in this thread until a story fails that the caller wants. It uses only types of the
-   * JDK, because planted bugs are in another class loader.
-   */
-  static Optional<List<String>> find(
-      Duration limit, boolean guided, Predicate<List<String>> wanted) {
-    Instant end = Instant.now().plus(limit);
-    GuidedSearch search = new GuidedSearch();
-    for (long seed = 1; Instant.now().isBefore(end); seed++) {
-      Story story = guided ? search.next(seed) : StoryGenerator.of(seed % 8 == 0 ? -seed : seed);
-      Report report = guided ? search.play(story) : Simulator.play(story, false);
-      if (report.failed() && wanted.test(story.lines())) {
-        return Optional.of(story.lines());
-      }
-    }
-    return Optional.empty();
   }
 
   synchronized int reached() {

@@ -8,17 +8,16 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
 
-/** Loads the core and the simulator a second time, with bugs of which a story activates one. */
+/** Loads the core and the simulator a second time, with bugs of which a story activates some. */
 public final class MutantLoader extends ClassLoader {
 
   private static final String BASE = "dev.requorum.core.";
-  private static final ThreadLocal<String> ACTIVE = new ThreadLocal<>();
+  private static final ThreadLocal<Set<String>> ACTIVE = new ThreadLocal<>();
 
   /** Has the changed sources and their classes. */
   private final Path directory;
@@ -55,34 +54,45 @@ public final class MutantLoader extends ClassLoader {
 
   /** Whether this thread plays a story with this bug. The changed sources call it. */
   public static boolean isActive(String bug) {
-    return bug.equals(ACTIVE.get());
+    return ACTIVE.get().contains(bug);
+  }
+
+  /** Sets the bugs with which this thread plays from now on. */
+  public static void activate(List<String> bugs) {
+    ACTIVE.set(Set.copyOf(bugs));
   }
 
   /** Plays a story with the bug. Returns what goes wrong first, or an empty text. */
   String firstWrong(PlantedBug bug, Story story) {
-    return (String) call(bug, Simulator.class, "firstWrong", List.of(List.class), story.lines());
+    activate(List.of(bug.name()));
+    return (String) call(Simulator.class, "firstWrong", List.of(List.class), story.lines());
   }
 
-  /** Searches for a story that goes wrong with the bug, and well without it. */
-  Optional<Story> find(PlantedBug bug, Duration limit, boolean guided) {
-    Predicate<List<String>> wellWithout = lines -> Simulator.firstWrong(lines).isEmpty();
+  /** A story that goes wrong with a bug, and well without it. */
+  record Found(Duration after, Story story) {}
+
+  /** Runs a {@link BugHunt}, and returns what it found by the names of the bugs. */
+  Map<String, Found> find(List<String> bugs, Duration limit, boolean guided) {
+    Map<String, Found> all = new TreeMap<>();
     var found =
-        (Optional<?>)
+        (Map<?, ?>)
             call(
-                bug,
-                GuidedSearch.class,
-                "find",
-                List.of(Duration.class, boolean.class, Predicate.class),
+                BugHunt.class,
+                "run",
+                List.of(List.class, Duration.class, boolean.class),
+                bugs,
                 limit,
-                guided,
-                wellWithout);
-    return found.map(
-        lines -> Story.read(((List<?>) lines).stream().map(String.class::cast).toList()));
+                guided);
+    found.forEach((bug, result) -> all.put((String) bug, read((Map.Entry<?, ?>) result)));
+    return all;
   }
 
-  private Object call(
-      PlantedBug bug, Class<?> type, String name, List<Class<?>> parameters, Object... arguments) {
-    ACTIVE.set(bug.name());
+  private static Found read(Map.Entry<?, ?> result) {
+    List<String> lines = ((List<?>) result.getValue()).stream().map(String.class::cast).toList();
+    return new Found((Duration) result.getKey(), Story.read(lines));
+  }
+
+  private Object call(Class<?> type, String name, List<Class<?>> parameters, Object... arguments) {
     try {
       var method =
           loadClass(type.getName()).getDeclaredMethod(name, parameters.toArray(Class<?>[]::new));

@@ -1,11 +1,10 @@
 package dev.requorum.core.sim;
 
+import dev.requorum.core.sim.MutantLoader.Found;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -14,13 +13,12 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Plants one bug after another, and measures how long random stories and the {@link GuidedSearch}
- * take to find it: {@code make sim-mutants}. Keeps that story, shortened, for {@code make test},
- * unless the bug has one.
+ * Plants all bugs, and measures how long random stories and the {@link GuidedSearch} take to find
+ * each: {@code make sim-mutants}. Keeps that story, shortened, for {@code make test}, unless the
+ * bug has one.
  */
 public final class MutantSearch {
 
-  /** On one core, since two bugs are looked for at once. */
   private static final Duration LIMIT = Duration.ofSeconds(Integer.getInteger("sim.seconds", 300));
 
   private MutantSearch() {}
@@ -36,47 +34,40 @@ public final class MutantSearch {
     }
     Path root = Path.of(arguments[0]);
     MutantLoader mutants = new MutantLoader(root, Catalogue.bugs());
-    long missed =
-        Catalogue.bugs().parallelStream()
-            .filter(bug -> names.contains(bug.name()) && !hunt(root, mutants, bug))
-            .count();
-    System.out.printf("sim: %d planted bugs, %d not found%n", names.size(), missed);
-    System.exit(missed == 0 ? 0 : 1);
-  }
-
-  private static boolean hunt(Path root, MutantLoader mutants, PlantedBug bug) {
-    try {
-      Hunt random = Hunt.of(mutants, bug, false);
-      Hunt guided = Hunt.of(mutants, bug, true);
-      Optional<Story> found = guided.found.or(random::found);
-      if (found.isPresent() && bug.keptStory().isEmpty() && !hasStory(root, mutants, bug)) {
+    System.out.printf(
+        "sim: random stories, then the guided search, for up to %d s each%n", LIMIT.toSeconds());
+    Map<String, Found> random = mutants.find(names, LIMIT, false);
+    Map<String, Found> guided = mutants.find(names, LIMIT, true);
+    int missed = 0;
+    for (PlantedBug bug :
+        Catalogue.bugs().stream().filter(one -> names.contains(one.name())).toList()) {
+      Optional<Found> byChance = Optional.ofNullable(random.get(bug.name()));
+      Optional<Found> byGuide = Optional.ofNullable(guided.get(bug.name()));
+      Optional<Story> story = byGuide.or(() -> byChance).map(Found::story);
+      if (story.isPresent() && bug.keptStory().isEmpty() && !hasStory(root, mutants, bug)) {
         Files.write(
             bug.story(root),
-            found.get().shortened(shorter -> causedBy(mutants, bug, shorter)).lines());
+            story.get().shortened(shorter -> causedBy(mutants, bug, shorter)).lines());
       }
-      String what = found.map(story -> mutants.firstWrong(bug, story)).orElse("");
+      String what = story.map(one -> mutants.firstWrong(bug, one)).orElse("");
       enter(
           root,
           bug,
           String.join(
-              " | ", random.inWords(), guided.inWords(), what.split(": ", 2)[0].replace("|", "/")));
-      return guided.found.isPresent();
-    } catch (IOException failure) {
-      throw new UncheckedIOException(failure);
+              " | ",
+              inWords(byChance),
+              inWords(byGuide),
+              what.split(": ", 2)[0].replace("|", "/")));
+      missed += byGuide.isPresent() ? 0 : 1;
     }
+    System.out.printf("sim: %d planted bugs, %d not found%n", names.size(), missed);
+    System.exit(missed == 0 ? 0 : 1);
   }
 
-  private record Hunt(Optional<Story> found, Duration took) {
-    static Hunt of(MutantLoader mutants, PlantedBug bug, boolean guided) {
-      Instant start = Instant.now();
-      return new Hunt(mutants.find(bug, LIMIT, guided), Duration.between(start, Instant.now()));
-    }
-
-    String inWords() {
-      return found.isPresent()
-          ? (took.toSeconds() + 1) + " s"
-          : "not in %d s".formatted(LIMIT.toSeconds());
-    }
+  private static String inWords(Optional<Found> found) {
+    return found
+        .map(one -> (one.after().toSeconds() + 1) + " s")
+        .orElse("not in %d s".formatted(LIMIT.toSeconds()));
   }
 
   private static boolean hasStory(Path root, MutantLoader mutants, PlantedBug bug)
@@ -91,9 +82,8 @@ public final class MutantSearch {
     return what.isEmpty() || Simulator.firstWrong(story).isEmpty() ? what : "";
   }
 
-  /** Writes the bug's row into the page at once, so that a hunt that is cut short loses nothing. */
-  private static synchronized void enter(Path root, PlantedBug bug, String result)
-      throws IOException {
+  /** Writes the bug's row into the page. */
+  private static void enter(Path root, PlantedBug bug, String result) throws IOException {
     Path page = root.resolve("docs/planted-bugs.md");
     List<String> lines = new ArrayList<>(Files.readAllLines(page));
     int belowHead = lines.indexOf("<!-- planted bugs: begin (make sim-mutants) -->") + 3;
