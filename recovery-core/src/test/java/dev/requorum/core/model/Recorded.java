@@ -2,6 +2,7 @@ package dev.requorum.core.model;
 
 import static dev.requorum.ports.Copy.with;
 
+import dev.requorum.core.internal.incident.Incidents;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.record.Backup;
 import dev.requorum.ports.record.Commitment;
@@ -41,7 +42,11 @@ public final class Recorded {
   /** A loss that was detected a minute before the look, and last seen a second before it. */
   public static RecoveryRecord detecting(Look look, Duration observed, long raftIndex) {
     LossEvidence evidence =
-        new LossEvidence(observed, Look.AT.minusSeconds(1), raftIndex, List.of());
+        new LossEvidence(
+            observed,
+            Look.AT.minusSeconds(1),
+            raftIndex,
+            Incidents.evidence(look.assess(), observed, Look.AT, raftIndex).missing());
     Incident incident =
         new Incident(
             INCIDENT,

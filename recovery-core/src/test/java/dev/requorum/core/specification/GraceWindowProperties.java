@@ -197,6 +197,22 @@ class GraceWindowProperties extends OperatedCluster {
     endsWellAfterAttempts(1);
   }
 
+  @Example
+  @Tag("S20")
+  @Label("The grace period starts again if the member with the latest writes stops during it")
+  void fresherStopsLate() {
+    given(new Loss(5, Set.of(0, 1, 2), Set.of(), Set.of(4)));
+    operator.steps(6);
+    assertThat(observedLost()).isPositive();
+
+    world.breakProcess(3);
+    pass(1);
+    operator.turn();
+
+    assertThat(observedLost()).isZero();
+    endsWellAfterAttempts(1);
+  }
+
   private Duration observedLost() {
     return incident().evidence().observedLost();
   }

@@ -7,6 +7,7 @@ import dev.requorum.core.internal.account.Revisions;
 import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.internal.incident.Incidents;
 import dev.requorum.core.internal.incident.Situation;
+import dev.requorum.core.quorum.Voter;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.RecoveryWish;
@@ -45,6 +46,7 @@ record Clearance(RecoveryPlan plan, Situation now) {
         .flatMap(backup -> doubtAbout(backup, wish))
         .or(this::doubtAboutSurvivor)
         .or(this::doubtAboutOutsider)
+        .or(this::doubtAboutNewClaim)
         .or(() -> wish.mode() == RecoveryWish.Mode.AUTOMATIC ? Optional.empty() : awaited(wish));
   }
 
@@ -111,6 +113,26 @@ record Clearance(RecoveryPlan plan, Situation now) {
             "A voter that was added by hand may have later writes than %s. Bring it back, or to rebuild without it, %s"
                 .formatted(plan.source(), howToApprove()))
         : Optional.empty();
+  }
+
+  /**
+   * etcd exits on an empty volume. So if it runs on a new claim, somebody has bound that to former
+   * data.
+   */
+  private Optional<NextStep> doubtAboutNewClaim() {
+    return now.assessment().missing(Missing.GONE).stream()
+        .map(Voter::name)
+        .filter(
+            name ->
+                now.workload().volume(name).isPresent()
+                    && now.seen().etcd().servesPeersOnly(name, now.known().clusterId()))
+        .findFirst()
+        .flatMap(
+            name ->
+                Plan.blocked(
+                    Reason.AWAITING_APPROVAL,
+                    "%s runs with data of this cluster on a new claim, and may have later writes. Bring a majority back, or copy that data and %s"
+                        .formatted(name, howToApprove())));
   }
 
   private Optional<NextStep> awaited(RecoveryWish wish) {

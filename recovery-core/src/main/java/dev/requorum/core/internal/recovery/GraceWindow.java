@@ -48,6 +48,8 @@ import java.util.Optional;
  *       late, and until then repeats that its pods do not run.
  * </ul>
  *
+ * <p>It also starts again for a voter with later writes that has answered until now, and is down.
+ *
  * @param length the longer one if it is of use to wait for a voter that is down; none if a human
  *     has chosen the survivor, or no member may start on its volume as it is. Never shorter than it
  *     takes to notice {@link UnseenVoters}
@@ -59,7 +61,9 @@ record GraceWindow(Duration observed, Duration length) {
   static GraceWindow after(Situation now) {
     LossEvidence before = now.incident().evidence();
     Duration observed =
-        startsAnew(before, now) ? Duration.ZERO : before.observedLost().plus(credit(before, now));
+        startsAnew(before, now) || fresherHasStopped(before, now)
+            ? Duration.ZERO
+            : before.observedLost().plus(credit(before, now));
     return new GraceWindow(observed, length(now));
   }
 
@@ -184,6 +188,12 @@ record GraceWindow(Duration observed, Duration length) {
         now.verdict() != Verdict.LOST
             && now.missing().stream().anyMatch(voter -> mayServe(voter, situation));
     return committed || sawALeader || unseen;
+  }
+
+  private static boolean fresherHasStopped(LossEvidence before, Situation now) {
+    return SurvivorChoice.passedOver(now).stream()
+        .anyMatch(
+            later -> before.missing().stream().noneMatch(voter -> voter.id().equals(later.id())));
   }
 
   private static boolean mayServe(Voter voter, Situation now) {

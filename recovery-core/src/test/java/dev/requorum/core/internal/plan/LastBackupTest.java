@@ -53,6 +53,10 @@ class LastBackupTest {
         argumentSet("and nothing else is left", "sealed", Reason.RECOVERY_STARTED),
         argumentSet(
             "but a member that is down has its volume", "2 own volume; 2 down", Reason.NO_SURVIVOR),
+        argumentSet(
+            "but a member runs on a new claim, whose volume has a name that says nothing",
+            "1 new volume; 1 restarted; " + usedSinceTheBackup("new"),
+            Reason.AWAITING_APPROVAL),
         argumentSet("but a member may be alive", "2 unreachable", Reason.MEMBER_UNREACHABLE),
         argumentSet(
             "but the PersistentVolumes cannot be listed",
