@@ -1,6 +1,7 @@
 package dev.requorum.e2e.scenario.upkeep;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.requorum.e2e.fixture.AdmissionPolicy;
 import dev.requorum.e2e.fixture.BackupOnDemand;
@@ -10,6 +11,7 @@ import dev.requorum.e2e.fixture.TestMember;
 import dev.requorum.e2e.stage.RetryingClient;
 import dev.requorum.e2e.stage.Scenario;
 import dev.requorum.e2e.world.BackupBucket;
+import dev.requorum.fabric8.controlplane.Binaries;
 import dev.requorum.fabric8.objects.StatefulSets;
 import java.time.Duration;
 import java.util.List;
@@ -20,10 +22,11 @@ import org.junit.jupiter.api.Test;
 
 @Tag(Scenario.ASSURANCE)
 @Tag("B10")
-@DisplayName("When spec.version goes back from 3.6 to 3.5,")
+@DisplayName("When spec.version goes back by a minor version,")
 class DowngradeTest extends Scenario {
 
   private static final String OLDER = "3.5.36";
+  private static final String NEWEST = "3.7.5";
 
   @Test
   @DisplayName(
@@ -105,6 +108,23 @@ class DowngradeTest extends Scenario {
     awaitAllRun(OLDER);
     cluster.loseAllDisks();
     assertRebuiltAndDowngraded(keys);
+  }
+
+  @Test
+  @DisplayName("a cluster with authentication goes from 3.7 to 3.6")
+  void fromNewest() {
+    assumeTrue(
+        Binaries.find("etcd-" + NEWEST).isPresent(),
+        "etcd %s is missing: e2e/binaries/ensure.sh --for versions".formatted(NEWEST));
+    start("auth: {}, version: " + NEWEST);
+    cluster.awaitCondition("AuthenticationOn", "True");
+    Map<String, String> keys = member(0).writeSixKeys();
+
+    cluster.change("version: " + TestCluster.VERSION);
+
+    awaitAllRun(TestCluster.VERSION);
+    assertThat(member(1).read("six/")).isEqualTo(keys);
+    assertThat(cluster.attempts()).isZero();
   }
 
   private void assertRebuiltAndDowngraded(Map<String, String> keys) {
