@@ -134,15 +134,24 @@ final class RestoreRequests {
     if (begun.isEmpty()) {
       return 0;
     }
-    Epoch parent = epoch.origin.orElseThrow().parent();
-    BitSet missing = (BitSet) parent.required.clone();
-    world.disks.all().filter(data -> data.epoch == parent).forEach(data -> missing.or(data.writes));
+    BitSet missing = writesBefore(epoch);
     world
         .disks
         .all()
         .filter(data -> data.epoch == epoch)
         .forEach(data -> missing.andNot(data.writes));
     return missing.cardinality();
+  }
+
+  /**
+   * The report of a life that was lost unseen counts nothing, so the next one counts in its place.
+   */
+  private BitSet writesBefore(Epoch epoch) {
+    Epoch parent = epoch.origin.orElseThrow().parent();
+    BitSet all = world.records.toldLossOf(parent) ? writesBefore(parent) : new BitSet();
+    all.or(parent.required);
+    world.disks.all().filter(data -> data.epoch == parent).forEach(data -> all.or(data.writes));
+    return all;
   }
 
   void accounted(Incident incident, Epoch epoch) {
