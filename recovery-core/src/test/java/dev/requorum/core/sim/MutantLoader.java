@@ -71,13 +71,13 @@ public final class MutantLoader extends ClassLoader {
   /** A story that goes wrong with a bug, and well without it. */
   record Found(Duration after, Story story) {}
 
-  /** Runs a {@link BugHunt}, and returns what it found by the names of the bugs. */
+  /** Runs a {@link MutantHunt}, and returns what it found by the names of the bugs. */
   Map<String, Found> find(List<String> bugs, Duration limit, boolean guided) {
     Map<String, Found> all = new TreeMap<>();
     var found =
         (Map<?, ?>)
             call(
-                BugHunt.class,
+                MutantHunt.class,
                 "run",
                 List.of(List.class, Duration.class, boolean.class),
                 bugs,

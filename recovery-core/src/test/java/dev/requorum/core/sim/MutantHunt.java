@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * those that were not found yet. A bug counts as found only if that story fails with it alone, and
  * goes well without it.
  */
-final class BugHunt {
+final class MutantHunt {
 
   /** One bug can hide another, so each story lacks some. */
   private static final int LEFT_OUT_ONCE_IN = 4;
@@ -24,7 +24,7 @@ final class BugHunt {
   private final GuidedSearch search = new GuidedSearch();
   private final Instant start = Instant.now();
 
-  private BugHunt() {}
+  private MutantHunt() {}
 
   /**
    * Returns when each bug was found, and the lines of its story. It uses only types of the JDK,
@@ -32,7 +32,7 @@ final class BugHunt {
    */
   static Map<String, Map.Entry<Duration, List<String>>> run(
       List<String> bugs, Duration limit, boolean guided) {
-    BugHunt hunt = new BugHunt();
+    MutantHunt hunt = new MutantHunt();
     AtomicLong seeds = new AtomicLong();
     IntStream.range(0, Runtime.getRuntime().availableProcessors())
         .parallel()
