@@ -9,8 +9,10 @@ import dev.requorum.ports.record.TopUp;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A quota that accepts only smaller restore pods. It checks that nothing is left out before a
@@ -33,6 +35,7 @@ final class RestoreQuota {
   private final Map<String, Integer> wanted = new HashMap<>();
   private final Map<String, Integer> leftOut = new HashMap<>();
   private final Map<String, Instant> firstRefused = new HashMap<>();
+  private final Set<String> waitedFor = new HashSet<>();
   private final World world;
 
   RestoreQuota(World world) {
@@ -50,7 +53,10 @@ final class RestoreQuota {
     return Optional.of(REFUSAL);
   }
 
-  /** The minute is that of the operators' clocks. */
+  /**
+   * The minute is that of the clock of the operator that first orders less. Others repeat its
+   * record.
+   */
   void decided(Instant at, Decision decision) {
     decision
         .next()
@@ -61,7 +67,9 @@ final class RestoreQuota {
             directory ->
                 firstRefused.merge(
                     directory, at, (one, other) -> one.isBefore(other) ? one : other));
-    if (decision.action() instanceof Action.Restore restore && missingIn(restore.order()) != 0) {
+    if (decision.action() instanceof Action.Restore restore
+        && missingIn(restore.order()) != 0
+        && waitedFor.add(restore.order().directory())) {
       long waited = Duration.between(firstRefused.get(restore.order().directory()), at).toSeconds();
       world.forbid(waited < 60, "ordered a smaller restore pod after %d seconds", waited);
     }
