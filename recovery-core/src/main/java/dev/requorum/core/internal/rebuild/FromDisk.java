@@ -4,6 +4,7 @@ import static dev.requorum.core.internal.NextStep.first;
 
 import dev.requorum.core.Decision;
 import dev.requorum.core.quorum.Voter;
+import dev.requorum.core.quorum.WhyMissing;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.kubernetes.RestoreOrder;
 import dev.requorum.ports.kubernetes.RestoreView;
@@ -60,7 +61,8 @@ record FromDisk(RebuildContext context) implements Source {
   }
 
   private Optional<Decision> mustBeAsPlanned() {
-    Optional<Voter> voter = context.assessment.voter(context.survivor.id());
+    Optional<Voter> voter =
+        context.assessment.voter(context.survivor.id()).or(this::promotedSinceRecord);
     if (voter.filter(one -> one.isUp() || one.isMissing(Missing.DOWN)).isPresent()) {
       return Optional.empty();
     }
@@ -70,6 +72,23 @@ record FromDisk(RebuildContext context) implements Source {
         .impostor()
         .flatMap(other -> context.block(Reason.SURVIVOR_NOT_HEALTHY, notStopping + other))
         .or(() -> context.hold(Reason.SURVIVOR_NOT_HEALTHY, notStopping + why));
+  }
+
+  /** Only the members that the fence has stopped may have listed the survivor as a voter. */
+  private Optional<Voter> promotedSinceRecord() {
+    String name = context.survivor.name();
+    boolean peersOnly = context.now.seen().etcd().servesPeersOnly(name, context.known.clusterId());
+    return context
+        .known
+        .member(context.survivor.id())
+        .filter(KnownMember::learner)
+        .filter(any -> context.status().isEmpty())
+        .map(
+            last ->
+                Voter.missing(
+                    last.id(),
+                    name,
+                    WhyMissing.of(name, Optional.of(last), context.workload, peersOnly, false)));
   }
 
   @Override
