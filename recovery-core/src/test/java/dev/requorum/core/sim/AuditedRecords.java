@@ -25,12 +25,16 @@ import java.util.Set;
 /** Stores the record with optimistic locking. Compares it, and each Event, with what is true. */
 final class AuditedRecords implements RecoveryRecords, Announcer {
 
+  /** No story brings a volume back so often. */
+  private static final int MOST_RETURNS = 10;
+
   /** All that were stored, the oldest first. */
   final List<RecoveryRecord> all = new ArrayList<>(List.of(RecoveryRecord.empty()));
 
   final Map<String, Announcement> announced = new LinkedHashMap<>();
   private final Set<String> incidents = new HashSet<>();
   private final Map<String, DataLoss> firstAccounts = new HashMap<>();
+  private final Map<String, Integer> timesRebuilding = new HashMap<>();
   private final World world;
 
   AuditedRecords(World world) {
@@ -55,10 +59,11 @@ final class AuditedRecords implements RecoveryRecords, Announcer {
   }
 
   private void audit(RecoveryRecord before, RecoveryRecord next) {
-    boolean committed =
-        phase(next) == Phase.REBUILDING
-            && phase(before) != Phase.REBUILDING
-            && !before.history().contains(next.incident().orElseThrow());
+    boolean rebuilds = phase(next) == Phase.REBUILDING && phase(before) != Phase.REBUILDING;
+    int times =
+        rebuilds ? timesRebuilding.merge(next.incident().orElseThrow().id(), 1, Integer::sum) : 0;
+    world.forbid(times > MOST_RETURNS, "took up the same rebuild again and again");
+    boolean committed = times == 1;
     if (next.attempts() != before.attempts() + (committed ? 1 : 0)) {
       world.report.wrong("attempts went from %d to %d", before.attempts(), next.attempts());
     }

@@ -7,6 +7,8 @@ import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.Strategy;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Label;
 import net.jqwik.api.Property;
@@ -43,6 +45,27 @@ class ReturnedDirectoryProperties {
     assertThat(world.report.wrongs).isEmpty();
   }
 
+  @Example
+  @Tag("B08")
+  @Label(
+      "If the volume of a requested restore is lost and comes back, the cluster goes on with what was written on it")
+  void requested() {
+    world = new World(Setup.quiet(1, Volume.Kind.LOCAL), 1, new Report(false));
+    Simulator.begin(world, world.operator(0));
+    Stream.of(Event.Kind.BACK_UP, Event.Kind.ASK_RESTORE, Event.Kind.APPROVE_RESTORE)
+        .forEach(kind -> Event.of(kind).happenTo(world));
+    serveUnseen();
+    Incident restore = incident();
+    world.member(0).loseVolume();
+    until(() -> incident().abandoned());
+
+    world.member(0).bringBack();
+    until(() -> world.record().ongoing().isEmpty());
+
+    assertThat(world.directory()).isEqualTo(restore.newDirectory());
+    assertThat(world.report.wrongs).isEmpty();
+  }
+
   private void givenRebuiltMemberThatServesUnseen(Strategy strategy) {
     world = new World(Setup.quiet(3, Volume.Kind.LOCAL), 1, new Report(false));
     world.strategy = strategy;
@@ -51,6 +74,10 @@ class ReturnedDirectoryProperties {
     Event.of(Event.Kind.BACK_UP).happenTo(world);
     world.member(1).loseVolume();
     world.member(2).loseVolume();
+    serveUnseen();
+  }
+
+  private void serveUnseen() {
     until(() -> world.operator(0).last.reason() == Reason.VERIFYING);
     world.pass(Duration.ofSeconds(10));
     assertThat(world.leaders()).hasSize(1);

@@ -22,9 +22,10 @@ record FromRequest(RebuildContext context) implements Source {
   public Optional<Decision> obstacle() {
     AbandonedSurvivor abandoned = new AbandonedSurvivor(context);
     boolean canBeCalledOff = !context.isPastNoReturn() || context.hasFormerQuorum();
-    return abandoned
-        .ifRecorded()
-        .or(canBeCalledOff ? this::callOff : new LostDirectory(context)::giveUp);
+    return first(
+        new ReturnedDirectory(context)::resume,
+        abandoned::ifRecorded,
+        canBeCalledOff ? this::callOff : new LostDirectory(context)::giveUp);
   }
 
   private Optional<Decision> callOff() {
