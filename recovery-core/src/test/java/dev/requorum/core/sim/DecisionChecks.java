@@ -77,6 +77,10 @@ final class DecisionChecks {
         mode() == RecoveryWish.Mode.NEVER
             && !before.replacements().containsAll(decision.next().replacements()),
         "began to replace a member in mode Never");
+    world.forbid(
+        decision.action() instanceof Action.DiscardVolume
+            && !seen.etcd().linearizableMembers().isKnown(),
+        "decided to discard a volume without a quorum");
     if (decision.action() instanceof Action.Restore restore && !restore.order().replays()) {
       omitsLog(seen, decision.next().incident().flatMap(Incident::plan).orElseThrow());
     }

@@ -3,8 +3,10 @@ package dev.requorum.core.sim;
 import dev.requorum.ports.etcd.Member;
 import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.ports.kubernetes.InitialCluster;
+import dev.requorum.ports.record.Incident;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Checks each ticket, change of the membership and deletion of a claim before it takes effect. */
 record GrowthChecks(World world) {
@@ -92,10 +94,16 @@ record GrowthChecks(World world) {
     boolean toKeep =
         world.record().volumesToKeep().contains(claim.uid)
             || claim.marks.kept().stream()
-                .anyMatch(kept -> world.unacknowledged().anyMatch(kept.incident()::equals));
+                .anyMatch(
+                    kept ->
+                        Stream.concat(
+                                world.unacknowledged(),
+                                world.rebuilding().map(Incident::id).stream())
+                            .anyMatch(kept.incident()::equals));
     String act = "discarded the volume of " + member;
     world.forbid(inUse, "%s, which is a member", act);
-    world.forbid(world.leaders().isEmpty(), "%s while nobody leads", act);
+    world.forbid(
+        world.leaders().isEmpty() && !claim.directories.isEmpty(), "%s while nobody leads", act);
     world.forbid(toKeep, "%s, which was to be kept", act);
   }
 }
