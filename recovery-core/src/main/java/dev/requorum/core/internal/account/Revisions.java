@@ -11,6 +11,7 @@ import dev.requorum.ports.record.LastKnown;
 import dev.requorum.ports.record.PassedOver;
 import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.RecoveryRecord;
+import dev.requorum.ports.record.Replayed;
 import dev.requorum.ports.record.RestoreTry;
 import dev.requorum.ports.record.TopUp;
 import dev.requorum.ports.record.UnusableBackup;
@@ -129,8 +130,31 @@ public final class Revisions {
    *
    * @param once the normal bump of a restore
    */
-  public static long revisionBump(RecoveryRecord record, long once) {
+  public static long revisionBump(long revision, RecoveryRecord record, long once) {
+    return Math.max(forEachRebuild(record, once), pastLostDirectories(revision, record, once));
+  }
+
+  private static long forEachRebuild(RecoveryRecord record, long once) {
     return once * (1 + SameLoss.earlierIncidents(record).count());
+  }
+
+  /**
+   * No member was seen with the revisions of such a directory, and its replay may have passed
+   * another bump.
+   */
+  private static long pastLostDirectories(long revision, RecoveryRecord record, long once) {
+    return SameLoss.earlierIncidents(record)
+        .filter(old -> old.dataLoss().isPresent())
+        .mapToLong(old -> firstRevision(old) + once - revision)
+        .max()
+        .orElse(0);
+  }
+
+  private static long firstRevision(Incident rebuild) {
+    RecoveryPlan plan = rebuild.plan().orElseThrow();
+    long replayed =
+        rebuild.restore().flatMap(RestoreTry::replayed).map(Replayed::revision).orElse(0L);
+    return raised(Math.max(replayed, new PlannedData(plan).revision()), plan);
   }
 
   /** The revision with which a restore of this one begins. An empty database counts as 0. */
@@ -146,7 +170,9 @@ public final class Revisions {
     Backup file = backup.withoutLog();
     boolean throughRebuild = raisedSince(file.revision(), record) > 0;
     long uncertain = throughRebuild ? backup.revision() - file.revision() : 0;
-    return revisionBump(record, once) + lead(record, backup) + uncertain;
+    return Math.max(
+        forEachRebuild(record, once) + lead(record, backup) + uncertain,
+        pastLostDirectories(file.revision(), record, once));
   }
 
   /** How far the highest revision that was seen is above that of the backup. */

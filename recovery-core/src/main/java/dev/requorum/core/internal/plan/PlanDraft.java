@@ -33,7 +33,7 @@ public record PlanDraft(RecoveryPolicy policy, String incident) {
       Survivor survivor, StrategyChoice choice, List<PassedOver> passedOver, Situation now) {
     long bump =
         choice.strategy().equals(Optional.of(Strategy.RESTORE))
-            ? Revisions.revisionBump(now.record(), policy.revisionBump())
+            ? Revisions.revisionBump(survivor.revision(), now.record(), policy.revisionBump())
             : 0;
     return withDisks(
         of(survivor, choice, passedOver, bump, Optional.empty(), now.assessment()), now);
