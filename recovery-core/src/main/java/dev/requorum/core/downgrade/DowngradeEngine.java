@@ -2,12 +2,12 @@ package dev.requorum.core.downgrade;
 
 import dev.requorum.core.RecoveryPolicy;
 import dev.requorum.core.engine.Turn;
-import dev.requorum.core.internal.Endpoints;
 import dev.requorum.core.internal.downgrade.Downgrade;
 import dev.requorum.core.internal.downgrade.DowngradeStep;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Outcome;
 import dev.requorum.ports.backup.BackupRecord;
+import dev.requorum.ports.etcd.MemberAnswer;
 import dev.requorum.ports.etcd.MemberEndpoint;
 import dev.requorum.ports.etcd.Membership;
 import dev.requorum.ports.kubernetes.StatefulSetView;
@@ -74,6 +74,9 @@ public final class DowngradeEngine {
   }
 
   private static List<MemberEndpoint> voters(Turn turn) {
-    return Endpoints.ofVoters(turn.observation(), turn.assessment());
+    return turn.assessment().up().stream()
+        .flatMap(voter -> turn.observation().etcd().answer(voter.name()).stream())
+        .map(MemberAnswer::endpoint)
+        .toList();
   }
 }

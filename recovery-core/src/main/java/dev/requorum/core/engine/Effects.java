@@ -2,8 +2,8 @@ package dev.requorum.core.engine;
 
 import dev.requorum.core.Action;
 import dev.requorum.core.Observation;
-import dev.requorum.core.internal.Endpoints;
 import dev.requorum.core.quorum.Assessment;
+import dev.requorum.core.quorum.Voter;
 import dev.requorum.ports.Announcement;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Outcome;
@@ -67,25 +67,35 @@ record Effects(Ports ports) {
     } else if (action instanceof Action.MarkVolumes mark) {
       return ports.restoration().mark(cluster, mark.marks(), versions);
     } else if (action instanceof Action.AddLearner add) {
-      return ports.membership().addLearner(Endpoints.ofVoters(seen, quorum), add.peerUrl());
+      return ports.membership().addLearner(asked(seen, quorum), add.peerUrl());
     } else if (action instanceof Action.ClearAlarm clear) {
-      return ports.membership().clearAlarm(Endpoints.ofVoters(seen, quorum), clear.alarm());
+      return ports.membership().clearAlarm(asked(seen, quorum), clear.alarm());
     } else if (action instanceof Action.Promote promote) {
       return ports.membership().promote(leaderIfKnown(seen, quorum), promote.learner());
     } else if (action instanceof Action.Remove remove) {
       Outcome replaced =
           remove.lost().map(lost -> perform(seen, quorum, lost)).orElseGet(Outcome::done);
       return replaced.isDone()
-          ? ports.membership().remove(Endpoints.ofVoters(seen, quorum), remove.member())
+          ? ports.membership().remove(asked(seen, quorum), remove.member())
           : replaced;
     } else if (action instanceof Action.UpdatePeerUrl update) {
       return ports
           .membership()
-          .updatePeerUrl(Endpoints.ofVoters(seen, quorum), update.member(), update.peerUrl());
+          .updatePeerUrl(asked(seen, quorum), update.member(), update.peerUrl());
     } else if (action instanceof Action.MoveLeader move) {
       return ports.membership().moveLeader(move.leader(), move.successor());
     }
     return Outcome.done();
+  }
+
+  /** The voters that answered at this look. Another cluster's member may answer in a pod, too. */
+  static List<MemberEndpoint> asked(Observation seen, Assessment quorum) {
+    return quorum.up().stream()
+        .map(Voter::name)
+        .sorted()
+        .flatMap(name -> seen.etcd().answer(name).stream())
+        .map(answer -> answer.endpoint())
+        .toList();
   }
 
   /**
@@ -94,10 +104,10 @@ record Effects(Ports ports) {
    */
   private static List<MemberEndpoint> leaderIfKnown(Observation seen, Assessment quorum) {
     List<MemberEndpoint> leaders =
-        Endpoints.ofVoters(seen, quorum).stream()
+        asked(seen, quorum).stream()
             .filter(one -> seen.etcd().status(one.name()).orElseThrow().leadsItself())
             .toList();
-    return leaders.isEmpty() ? Endpoints.ofVoters(seen, quorum) : leaders;
+    return leaders.isEmpty() ? asked(seen, quorum) : leaders;
   }
 
   /** An announcement that fails is made at a later turn. It does not hold up the others. */

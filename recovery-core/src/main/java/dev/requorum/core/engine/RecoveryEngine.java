@@ -194,9 +194,7 @@ public final class RecoveryEngine {
     return readers
         .update(look, record, assessment)
         .withHashes(
-            compares
-                ? ports.probe().hashes(Endpoints.ofVoters(look, assessment))
-                : Optional.empty());
+            compares ? ports.probe().hashes(Effects.asked(look, assessment)) : Optional.empty());
   }
 
   /**

@@ -1,8 +1,5 @@
 package dev.requorum.core.internal;
 
-import dev.requorum.core.Observation;
-import dev.requorum.core.quorum.Assessment;
-import dev.requorum.core.quorum.Voter;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.etcd.MemberEndpoint;
 import dev.requorum.ports.kubernetes.PodView;
@@ -11,7 +8,7 @@ import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 
-/** The endpoints at which members are asked. */
+/** Derives the members' endpoints from their pod addresses. */
 public final class Endpoints {
 
   private static final int CLIENT_PORT = 2379;
@@ -26,16 +23,6 @@ public final class Endpoints {
     return workload.pods().value().orElse(List.of()).stream()
         .filter(pod -> pod.ip().isPresent() && !(pod.terminating() && workload.nodeReports(pod)))
         .map(pod -> endpoint(pod, cluster))
-        .toList();
-  }
-
-  /** The voters that answered at this look. Another cluster's member may answer in a pod, too. */
-  public static List<MemberEndpoint> ofVoters(Observation seen, Assessment quorum) {
-    return quorum.up().stream()
-        .map(Voter::name)
-        .sorted()
-        .flatMap(name -> seen.etcd().answer(name).stream())
-        .map(answer -> answer.endpoint())
         .toList();
   }
 
