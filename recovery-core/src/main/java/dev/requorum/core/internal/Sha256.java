@@ -8,6 +8,8 @@ import java.util.HexFormat;
 /** The digest that identifies plans and readings, and spreads schedules. */
 public final class Sha256 {
 
+  private static final int APPROVAL_DIGITS = 16;
+
   private Sha256() {}
 
   public static byte[] of(String text) {
@@ -16,6 +18,11 @@ public final class Sha256 {
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("every Java platform has SHA-256", e);
     }
+  }
+
+  /** The hash by which a human approves what this text describes. */
+  public static String toApprove(String text) {
+    return shortened(text, APPROVAL_DIGITS);
   }
 
   /** The first digits of the digest, in lower-case hexadecimal. */

@@ -17,8 +17,6 @@ import java.util.Optional;
  */
 record ByHand(GrowthContext context) {
 
-  private static final int HASH_DIGITS = 16;
-
   /**
    * Removes a voter that was added for one of the cluster's pods. The seal keeps it from starting,
    * so it has no data, and it raises the quorum. The operator adds only learners, and records their
@@ -61,7 +59,7 @@ record ByHand(GrowthContext context) {
 
   private NextStep removeIfApproved(Member outsider) {
     ClusterGoal goal = context.seen.goal();
-    String hash = Sha256.shortened("remove " + outsider.id(), HASH_DIGITS);
+    String hash = Sha256.toApprove("remove " + outsider.id());
     return goal.recovery().approvedPlan().equals(Optional.of(hash))
         ? NextStep.act(
             new Action.Remove(outsider.id()),

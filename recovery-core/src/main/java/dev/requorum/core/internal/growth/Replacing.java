@@ -33,7 +33,6 @@ import java.util.stream.Stream;
  * @param finding what is wrong with its data, as a sentence
  */
 record Replacing(GrowthContext context, Member member, Reason waiting, String finding) {
-  private static final int HASH_DIGITS = 16;
 
   /** Deletes the pod of a member whose claim was set aside, if that is not done yet. */
   static Optional<NextStep> finish(GrowthContext context) {
@@ -121,8 +120,7 @@ record Replacing(GrowthContext context, Member member, Reason waiting, String fi
 
   private Optional<NextStep> notAllowed(VolumeView claim) {
     ClusterGoal goal = context.seen.goal();
-    String hash =
-        Sha256.shortened("replace %s on %s".formatted(member.id(), claim.uid()), HASH_DIGITS);
+    String hash = Sha256.toApprove("replace %s on %s".formatted(member.id(), claim.uid()));
     return switch (goal.recovery().mode()) {
       case AUTOMATIC -> Optional.empty();
       case NEVER ->

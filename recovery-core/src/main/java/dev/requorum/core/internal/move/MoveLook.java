@@ -73,7 +73,7 @@ public record MoveLook(
   }
 
   private String hash(String subject) {
-    return Sha256.shortened(sides.move().plan().hash() + " " + subject, MovePlan.HASH_DIGITS);
+    return Sha256.toApprove(sides.move().plan().hash() + " " + subject);
   }
 
   /** The commands for the Services of the plan that exist, and do not select the new members. */

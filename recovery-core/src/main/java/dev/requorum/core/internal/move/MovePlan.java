@@ -28,7 +28,6 @@ public record MovePlan(
     String message,
     List<String> lines,
     List<String> commands) {
-  static final int HASH_DIGITS = 16;
 
   public static MovePlan of(Survey seen) {
     MoveGoal goal = seen.goal();
@@ -43,9 +42,7 @@ public record MovePlan(
     }
     ClusterId source = seen.statuses().findFirst().orElseThrow().clusterId();
     List<String> lines = Stream.concat(steps(seen), warnings(seen)).toList();
-    String hash =
-        Sha256.shortened(
-            List.of(goal.ref(), source, seen.members(), lines).toString(), HASH_DIGITS);
+    String hash = Sha256.toApprove(List.of(goal.ref(), source, seen.members(), lines).toString());
     if (!goal.approved().equals(Optional.of(hash))) {
       return new MovePlan(
           Optional.empty(),

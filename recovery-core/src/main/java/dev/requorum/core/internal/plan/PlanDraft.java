@@ -27,8 +27,6 @@ import java.util.stream.Collectors;
  */
 public record PlanDraft(RecoveryPolicy policy, String incident) {
 
-  private static final int HASH_DIGITS = 16;
-
   RecoveryPlan of(
       Survivor survivor, StrategyChoice choice, List<PassedOver> passedOver, Situation now) {
     long bump =
@@ -154,6 +152,6 @@ public record PlanDraft(RecoveryPolicy policy, String incident) {
   }
 
   static String hash(String evidence) {
-    return Sha256.shortened(evidence, HASH_DIGITS);
+    return Sha256.toApprove(evidence);
   }
 }
