@@ -159,7 +159,9 @@ public final class RecoveryEngine {
     listener.recorded(seen, before, decision);
     Effects.Result result = effects.act(seen, recovery.assessment(), decision.action());
     listener.acted(seen, before, decision);
-    if (decision.action() instanceof Action.Restore restore && result.refusedByServer()) {
+    if (decision.action() instanceof Action.Restore restore
+        && result.refusedByServer()
+        && !basis.refused().has(restore.order())) {
       // The rehearsal was wrong, or the adapter has none.
       Basis corrected = basis.refusing(restore.order(), result.trouble().orElseThrow());
       Versioned now = ports.records().load(cluster);
