@@ -109,10 +109,13 @@ record Adoption(RebuildContext context) {
         .or(() -> adopt(new Action.WriteInitialCluster(told, wanted), message));
   }
 
-  /** Only the survivor, as a new cluster, while it is to be forced and has its data. */
+  /**
+   * Only the survivor, as a new cluster, until the flag is set. etcd does not need that to start on
+   * its data, and on an empty volume it would begin an empty cluster.
+   */
   private InitialCluster membership() {
     URI peerUrl = context.now.seen().goal().peerUrl(context.survivor.ordinal());
-    return context.toBeForced() && !context.volumeIsLost()
+    return context.toBeForced() && !context.statefulSet.armed() && !context.volumeIsLost()
         ? new InitialCluster(InitialCluster.State.NEW, Map.of(context.survivor.name(), peerUrl))
         : InitialCluster.sealed();
   }

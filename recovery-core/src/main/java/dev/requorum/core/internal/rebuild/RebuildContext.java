@@ -150,9 +150,22 @@ final class RebuildContext {
    * leader.
    */
   boolean isStarted() {
-    boolean serves = assessment.verdict() == Verdict.QUORATE && assessment.voters().size() == 1;
+    boolean serves =
+        assessment.verdict() == Verdict.QUORATE
+            ? assessment.voters().size() == 1
+            : leadsRestoredCluster();
     boolean lacksFlag = toBeForced() && !statefulSet.armed();
     return isPastNoReturn() && ((runsSurvivorAlone() && !lacksFlag) || serves);
+  }
+
+  /** The assessment is of the former cluster, and takes that member for a stranger. */
+  private boolean leadsRestoredCluster() {
+    return plan.strategy() == Strategy.RESTORE
+        && pointsToNewDirectory()
+        && status()
+            .filter(
+                own -> own.leadsItself() && !known.clusterId().equals(Optional.of(own.clusterId())))
+            .isPresent();
   }
 
   /** Whether {@link LostDirectory} has abandoned the rebuild. */
