@@ -150,11 +150,11 @@ public final class LastKnownUpdate {
         !workload.nodes().isKnown() || last.filter(node -> isSilent(node, workload)).isPresent();
     boolean moved = MemberVolume.isThere(pod, member, workload);
     boolean onNewVolume = MemberVolume.claimIsGone(pod, member, workload);
+    boolean keptVolume = workload.volumes().isKnown() && !onNewVolume;
     Optional<PodView> current =
         workload
             .pod(pod)
-            .filter(
-                found -> last.isEmpty() || (mayLiveOn ? found.running() && moved : !onNewVolume));
+            .filter(found -> last.isEmpty() || (mayLiveOn ? found.running() && moved : keptVolume));
     return attached
         .filter(any -> !(mayLiveOn && onNewVolume))
         .or(() -> current.flatMap(PodView::node))

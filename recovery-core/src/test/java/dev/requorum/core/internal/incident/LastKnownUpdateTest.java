@@ -142,6 +142,7 @@ class LastKnownUpdateTest {
       1 pod waits; 1 pod on node-2; 1 node silent              | node-1
       1 pod waits; 1 pod on node-2; 1 node off                 | node-2
       1 pod waits; 1 pod on node-2; NODES hidden               | node-1
+      1 pod waits; 1 pod on node-2; VOLUMES hidden             | node-1
       1 pod runs; 1 pod on node-2; 1 node silent               | node-2
       1 pod runs; 1 pod on node-2; 1 node silent; 1 new volume | node-1
       # so may one that has the volume, though its pod was never seen there
