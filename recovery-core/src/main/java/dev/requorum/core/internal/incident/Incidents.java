@@ -194,6 +194,24 @@ public final class Incidents {
     return new LossEvidence(observedLost, at, Math.max(highestBefore, highestIndex(loss)), missing);
   }
 
+  /**
+   * Adds this observation to the evidence so far. A voter stays missing while the member list in
+   * use lacks it, because only an answer may count as its return.
+   */
+  public static LossEvidence evidenceAfter(
+      LossEvidence before, Assessment loss, Duration observedLost, Instant at) {
+    LossEvidence now = evidence(loss, observedLost, at, before.raftIndex());
+    Stream<MissingVoter> unlisted =
+        before.missing().stream().filter(voter -> loss.voter(voter.id()).isEmpty());
+    return new LossEvidence(
+        observedLost,
+        at,
+        now.raftIndex(),
+        Stream.concat(now.missing().stream(), unlisted)
+            .sorted(Comparator.comparing(MissingVoter::id))
+            .toList());
+  }
+
   private static MissingVoter missing(Voter voter) {
     WhyMissing why = voter.whyMissing().orElseThrow();
     return new MissingVoter(voter.id(), voter.name(), why.kind(), why.detail());

@@ -61,9 +61,7 @@ record GraceWindow(Duration observed, Duration length) {
   static GraceWindow after(Situation now) {
     LossEvidence before = now.incident().evidence();
     Duration observed =
-        startsAnew(before, now) || fresherHasStopped(before, now)
-            ? Duration.ZERO
-            : before.observedLost().plus(credit(before, now));
+        startsAnew(before, now) ? Duration.ZERO : before.observedLost().plus(credit(before, now));
     return new GraceWindow(observed, length(now));
   }
 
@@ -187,7 +185,7 @@ record GraceWindow(Duration observed, Duration length) {
     boolean unseen =
         now.verdict() != Verdict.LOST
             && now.missing().stream().anyMatch(voter -> mayServe(voter, situation));
-    return committed || sawALeader || unseen;
+    return committed || sawALeader || unseen || fresherHasStopped(before, situation);
   }
 
   private static boolean fresherHasStopped(LossEvidence before, Situation now) {

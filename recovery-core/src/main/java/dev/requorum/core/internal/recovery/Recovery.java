@@ -220,8 +220,9 @@ public final class Recovery {
       return now.forget("The quorum is back, and nothing was changed");
     }
     GraceWindow window = GraceWindow.after(now);
-    long raftIndex = now.incident().evidence().raftIndex();
-    LossEvidence evidence = Incidents.evidence(assessment, window.observed(), seen.at(), raftIndex);
+    LossEvidence evidence =
+        Incidents.evidenceAfter(
+            now.incident().evidence(), assessment, window.observed(), seen.at());
     Situation next = now.noting(draft -> draft.withEvidence(evidence).planning(Optional.empty()));
     if (assessment.verdict() == Verdict.UNDETERMINED
         || (GraceWindow.isPaused(assessment) && !window.isOver())) {
