@@ -224,7 +224,12 @@ public final class LossAccount {
    */
   private static Optional<String> volume(
       KnownMember member, RecoveryPlan plan, WorkloadView workload) {
-    boolean isNew = member.volumeUid().filter(plan.unusableVolumes()::contains).isEmpty();
+    boolean isNew =
+        workload
+            .volume(member.name())
+            .map(VolumeView::uid)
+            .filter(plan.unusableVolumes()::contains)
+            .isEmpty();
     if (isNew && !Origin.of(plan).hasOriginal() && member.id().equals(plan.survivor().id())) {
       return Optional.empty();
     }

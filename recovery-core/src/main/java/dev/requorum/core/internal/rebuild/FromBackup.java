@@ -4,6 +4,7 @@ import static dev.requorum.core.internal.NextStep.first;
 
 import dev.requorum.core.Action;
 import dev.requorum.core.Decision;
+import dev.requorum.core.internal.MemberVolume;
 import dev.requorum.core.internal.NextStep;
 import dev.requorum.core.internal.incident.IncidentDraft;
 import dev.requorum.core.internal.plan.LastBackup;
@@ -65,7 +66,12 @@ record FromBackup(RebuildContext context) implements Source {
     return context.isPastNoReturn()
         ? new FromDisk(context).stop()
         : first(
-            () -> context.mustBeLost("stopping"), fence::mustNotBeRefused, fence::stopLastMember);
+            () -> context.mustBeLost("stopping"), fence::mustNotBeRefused, this::stopLastMember);
+  }
+
+  /** A try that has begun stays good, and the bucket may have less for the next one. */
+  private Optional<Decision> stopLastMember() {
+    return context.stopAll("Stopping %s, which gets the backup".formatted(context.survivor.name()));
   }
 
   @Override
@@ -177,7 +183,8 @@ record FromBackup(RebuildContext context) implements Source {
 
   @Override
   public KnownMember adopted(KnownMember survivor) {
-    return survivor.onVolume(context.volume().map(VolumeView::uid));
+    return survivor.onVolume(
+        context.volume().map(volume -> MemberVolume.claimToRecord(volume, Optional.of(survivor))));
   }
 
   private BackupFiles files() {
