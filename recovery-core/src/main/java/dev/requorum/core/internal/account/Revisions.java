@@ -3,6 +3,7 @@ package dev.requorum.core.internal.account;
 import dev.requorum.core.internal.Origin;
 import dev.requorum.core.internal.PlannedData;
 import dev.requorum.core.internal.SameLoss;
+import dev.requorum.core.internal.incident.Incidents;
 import dev.requorum.ports.record.Backup;
 import dev.requorum.ports.record.DataLoss;
 import dev.requorum.ports.record.Incident;
@@ -89,7 +90,7 @@ public final class Revisions {
   private static long raisedUnseen(long kept, long latest, RecoveryRecord record) {
     return record
         .incidents()
-        .filter(incident -> incident.abandoned() && incident.dataLoss().isPresent())
+        .filter(Incidents::hasLostDirectory)
         .flatMap(incident -> incident.plan().stream())
         .filter(
             plan ->
@@ -140,11 +141,12 @@ public final class Revisions {
 
   /**
    * No member was seen with the revisions of such a directory, and its replay may have passed
-   * another bump.
+   * another bump. The cluster may have gone on with former data since.
    */
-  private static long pastLostDirectories(long revision, RecoveryRecord record, long once) {
-    return SameLoss.earlierIncidents(record)
-        .filter(old -> old.dataLoss().isPresent())
+  public static long pastLostDirectories(long revision, RecoveryRecord record, long once) {
+    return record
+        .incidents()
+        .filter(Incidents::hasLostDirectory)
         .mapToLong(old -> firstRevision(old) + once - revision)
         .max()
         .orElse(0);

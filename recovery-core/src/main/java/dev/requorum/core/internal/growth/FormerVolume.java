@@ -5,14 +5,17 @@ import static dev.requorum.core.internal.NextStep.hold;
 
 import dev.requorum.core.Action;
 import dev.requorum.core.internal.NextStep;
+import dev.requorum.core.internal.incident.Incidents;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.ports.kubernetes.VolumeMark;
 import dev.requorum.ports.kubernetes.VolumeMarks;
 import dev.requorum.ports.kubernetes.VolumeMarks.KeptDirectory;
 import dev.requorum.ports.kubernetes.VolumeView;
+import dev.requorum.ports.record.Incident;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Clears the claim at an ordinal without a member. A new member that starts on old data takes over
@@ -104,11 +107,20 @@ record FormerVolume(GrowthContext context, String name) {
         "Deleting claim %s, which has the data of a former member".formatted(volume.claim()));
   }
 
-  /** Returns the last unacknowledged incident that keeps a directory on this claim. */
+  /**
+   * Returns the last unacknowledged incident that keeps a directory on this claim. A volume that
+   * was lost with a new directory comes back under a claim without marks.
+   */
   private Optional<String> notAcknowledged(VolumeView volume) {
     Optional<String> named = context.seen.goal().acknowledgedIncident();
-    return volume.marks().kept().stream()
-        .map(KeptDirectory::incident)
+    Stream<String> lostHere =
+        context
+            .record
+            .incidents()
+            .filter(Incidents::hasLostDirectory)
+            .filter(one -> one.survivor().orElseThrow().name().equals(name))
+            .map(Incident::id);
+    return Stream.concat(lostHere, volume.marks().kept().stream().map(KeptDirectory::incident))
         .filter(incident -> !context.record.isAcknowledged(incident, named))
         .reduce((earlier, later) -> later);
   }

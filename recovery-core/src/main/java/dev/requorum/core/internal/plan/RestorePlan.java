@@ -144,7 +144,11 @@ public record RestorePlan(Situation now, RestorePoint point) {
 
   /** For a plan without an {@link #obstacle}. */
   public RecoveryPlan plan() {
-    long bump = now.policy().revisionBump() + Revisions.lead(now.record(), point.backup());
+    long once = now.policy().revisionBump();
+    long bump =
+        Math.max(
+            once + Revisions.lead(now.record(), point.backup()),
+            Revisions.pastLostDirectories(point.backup().revision(), now.record(), once));
     return new RecoveryPlan(
         Strategy.RESTORE,
         "",

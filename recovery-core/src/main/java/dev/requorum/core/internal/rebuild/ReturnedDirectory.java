@@ -7,15 +7,23 @@ import dev.requorum.core.Decision;
 import dev.requorum.core.internal.MemberVolume;
 import dev.requorum.core.internal.NextStep;
 import dev.requorum.core.internal.Recipient;
+import dev.requorum.core.internal.Sha256;
 import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.internal.incident.Incidents;
 import dev.requorum.core.internal.incident.Situation;
+import dev.requorum.core.internal.quorum.QuorumRule;
 import dev.requorum.core.quorum.Verdict;
+import dev.requorum.ports.ClusterGoal;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.kubernetes.InitialCluster;
 import dev.requorum.ports.record.Incident;
+import dev.requorum.ports.record.KnownMember;
+import dev.requorum.ports.record.Missing;
 import dev.requorum.ports.record.Step;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Goes on with a rebuild that {@link LostDirectory} gave up for a lost volume, if that volume comes
@@ -23,9 +31,10 @@ import java.util.Optional;
  * Its report is withdrawn last, when no member can start on former data any more.
  */
 public record ReturnedDirectory(RebuildContext context) {
+
   /** Makes that rebuild the current incident again, in the place of a loss that is observed. */
   public static Optional<Decision> reopen(Situation now) {
-    return earlier(now)
+    return latestReturned(now)
         .filter(any -> now.assessment().verdict() == Verdict.LOST)
         .map(
             old ->
@@ -35,14 +44,15 @@ public record ReturnedDirectory(RebuildContext context) {
 
   /** Abandons a later rebuild of the same loss. */
   Optional<Decision> ifOfEarlierRebuild() {
-    return earlier(context.now)
+    return latestReturned(context.now)
         .flatMap(old -> new AbandonedSurvivor(context).abandon(Reason.FRESHER_VOLUME, isBack(old)));
   }
 
-  private static Optional<Incident> earlier(Situation now) {
-    return Incidents.withLostDirectory(now.record())
-        .reduce((before, last) -> last)
-        .filter(old -> hasReturned(old, now));
+  /** Of several directories of this loss that are back, the one that was given up last. */
+  private static Optional<Incident> latestReturned(Situation now) {
+    return Stream.concat(Incidents.withLostDirectory(now.record()), Stream.of(now.incident()))
+        .filter(one -> hasReturned(one, now))
+        .max(Comparator.comparing(one -> one.progress().since()));
   }
 
   private static boolean hasReturned(Incident incident, Situation now) {
@@ -63,7 +73,7 @@ public record ReturnedDirectory(RebuildContext context) {
 
   /** Empty if the rebuild stays abandoned. */
   Optional<Decision> resume() {
-    if (!hasReturned(context.incident, context.now)) {
+    if (!latestReturned(context.now).equals(Optional.of(context.incident))) {
       return Optional.empty();
     }
     return first(
@@ -87,7 +97,38 @@ public record ReturnedDirectory(RebuildContext context) {
     Action point =
         new Action.WriteInitialCluster(
             context.workload.told(), InitialCluster.sealed().in(context.newDirectory()));
-    return first(fence::mustHaveStopped, () -> context.act(point, Reason.ADOPTING, message));
+    return first(
+        fence::mustHaveStopped,
+        this::askIfFormerDataMayHaveServed,
+        () -> context.act(point, Reason.ADOPTING, message));
+  }
+
+  /** The cluster would then have two histories, and only a human can choose between them. */
+  private Optional<Decision> askIfFormerDataMayHaveServed() {
+    List<KnownMember> voters = context.known.voters();
+    String hash =
+        Sha256.toApprove(
+            "return to %s at %d"
+                .formatted(context.incident.id(), context.statefulSet.generation()));
+    ClusterGoal goal = context.now.seen().goal();
+    if (voters.stream().filter(this::mayHaveFormerData).count() < QuorumRule.majority(voters.size())
+        || goal.recovery().approvedPlan().equals(Optional.of(hash))) {
+      return Optional.empty();
+    }
+    return context.block(
+        Reason.AWAITING_APPROVAL,
+        "The volume of %s is back with its rebuilt data, but members may have served on former data since. To keep their writes, put it aside. To use it, %s"
+            .formatted(context.survivor.name(), goal.vocabulary().approval() + hash));
+  }
+
+  /** The volume on which a backup was restored has nothing of the former cluster. */
+  private boolean mayHaveFormerData(KnownMember voter) {
+    boolean wasGone =
+        context.incident.evidence().missing().stream()
+            .anyMatch(one -> one.id().equals(voter.id()) && one.missing() == Missing.GONE);
+    return !wasGone
+        || !(voter.id().equals(context.survivor.id())
+            || MemberVolume.isLost(voter.name(), Optional.of(voter), context.workload));
   }
 
   /**
