@@ -52,6 +52,7 @@
     <junit.version>5.14.1</junit.version>
     <jqwik.version>1.9.3</jqwik.version>
     <assertj.version>3.27.7</assertj.version>
+    <objenesis.version>3.4</objenesis.version>
     <archunit.version>1.4.1</archunit.version>
     <awaitility.version>4.3.0</awaitility.version>
     <vertx.version>5.1.2</vertx.version>
@@ -217,6 +218,11 @@
         <groupId>org.assertj</groupId>
         <artifactId>assertj-core</artifactId>
         <version>${assertj.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.objenesis</groupId>
+        <artifactId>objenesis</artifactId>
+        <version>${objenesis.version}</version>
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>

@@ -79,7 +79,7 @@
                     <include>**/sim/*</include>
                   </includes>
                   <excludes>
-                    <exclude>%regex[.*(Test|Properties|Catalogue|PlantedBug|Mutant[A-Za-z]+).java]</exclude>
+                    <exclude>%regex[.*(Test|Properties|Catalogue|PlantedBug|Mutant[A-Za-z]+|Search|DeepCopy|Disturbance|Ways).java]</exclude>
                   </excludes>
                 </resource>
               </resources>

@@ -56,6 +56,11 @@ final class Claim {
     return marks.equals(VolumeMarks.none()) && volume.name.equals("pvc-" + uid);
   }
 
+  /** Whether a member or a restore has written to its volume. */
+  boolean wasUsed() {
+    return volume.hadMember || !directories.isEmpty();
+  }
+
   boolean holds(Predicate<DataDir> wanted) {
     return directories.values().stream().anyMatch(wanted);
   }

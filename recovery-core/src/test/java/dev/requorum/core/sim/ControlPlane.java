@@ -193,7 +193,7 @@ final class ControlPlane {
   void detach(Machine machine) {
     for (Claim claim : everyClaim.values()) {
       boolean attached = claim.volume.isAttachable() && claim.volume.isOn(machine);
-      if (attached && podsOn(machine).stream().noneMatch(pod -> pod.claim == claim)) {
+      if (attached && podsOn(machine).stream().noneMatch(pod -> pod.claim.volume == claim.volume)) {
         claim.volume.node = Optional.empty();
       }
     }

@@ -58,8 +58,8 @@ final class DataDir {
   boolean crashes;
   boolean corrupt;
 
-  /** Somebody put it in the place of corrupt data, whose replacement may be decided already. */
-  boolean overwroteCorrupt;
+  /** Somebody put it in the place of bad data, whose replacement may be decided already. */
+  boolean overwroteBadData;
 
   boolean foreign;
 

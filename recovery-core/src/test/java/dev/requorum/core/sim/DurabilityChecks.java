@@ -1,7 +1,14 @@
 package dev.requorum.core.sim;
 
+import dev.requorum.core.Action;
+import dev.requorum.core.Decision;
+import dev.requorum.core.Observation;
+import dev.requorum.ports.kubernetes.InitialCluster;
 import dev.requorum.ports.kubernetes.PersistentVolumeView.Reach;
+import dev.requorum.ports.kubernetes.WorkloadView;
+import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.Kept;
+import dev.requorum.ports.record.RecoveryRecord;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -23,6 +30,9 @@ final class DurabilityChecks {
   /** The new directories in which the sessions were ended. */
   final Set<String> withoutSessions = new HashSet<>();
 
+  /** The incidents whose directory a human has preferred to former data that may have served. */
+  final Set<String> approvedReturns = new HashSet<>();
+
   private final List<Epoch> epochs = new ArrayList<>(List.of(newest));
   private final Map<String, DataDir> originals = new HashMap<>();
   private final World world;
@@ -42,7 +52,7 @@ final class DurabilityChecks {
    * life has died out, the new one follows that, and loses its writes.
    */
   Epoch rebuild(Epoch ofData, String incident, String survivor, long retained) {
-    Epoch parent = hasDiedOut(newest) && newest.isOrDescendsFrom(ofData) ? newest : ofData;
+    Epoch parent = isOver(newest) && newest.isOrDescendsFrom(ofData) ? newest : ofData;
     return begin(Optional.of(new Epoch.Origin(parent, incident, survivor, retained)));
   }
 
@@ -54,11 +64,60 @@ final class DurabilityChecks {
             .noneMatch(claim -> claim.holds(data -> data.epoch == life && !data.isDamaged()));
   }
 
-  /** A former life may go on if all later ones have died out, and a human was told of each. */
+  /**
+   * The volume of a life that was reported lost can come back at any moment after the members were
+   * pointed away from it. {@link #mustNotPassOver} checks what an operator does that can see it.
+   */
+  private boolean isOver(Epoch life) {
+    return hasDiedOut(life)
+        || (world.records.toldLossOf(life)
+            && world.running().noneMatch(one -> one.data.epoch == life)
+            && world.claimedData().noneMatch(data -> data.epoch == life));
+  }
+
+  /** No decision may turn to other data while the look shows the volume of the newest life. */
+  void mustNotPassOver(Observation seen, RecoveryRecord before, Decision decision) {
+    if (!world.records.toldLossOf(newest) || !isShown(newest, seen.workload())) {
+      return;
+    }
+    boolean pointsAway =
+        decision.action() instanceof Action.WriteInitialCluster write
+            && isIn(newest, seen.workload().told().flatMap(InitialCluster::directory))
+            && !isIn(newest, write.content().directory());
+    boolean adoptsOther =
+        before.ongoing().flatMap(Incident::noReturnAt).isEmpty()
+            && decision
+                .next()
+                .ongoing()
+                .filter(one -> one.noReturnAt().isPresent() && !newest.isOf(one.id()))
+                .isPresent();
+    world.forbid(pointsAway || adoptsOther, "turned to other data although %s is back", newest);
+  }
+
+  private boolean isShown(Epoch life, WorkloadView shown) {
+    return world.kube.claims.entrySet().stream()
+        .filter(one -> one.getValue().holds(data -> data.epoch == life && !data.isDamaged()))
+        .anyMatch(
+            one ->
+                shown
+                    .volume(one.getKey())
+                    .filter(view -> view.uid().equals(one.getValue().uid))
+                    .filter(view -> !view.terminating() && !view.is(Reach.GONE))
+                    .isPresent());
+  }
+
+  private boolean isIn(Epoch life, Optional<String> directory) {
+    return world.kube.claims.values().stream()
+        .flatMap(claim -> claim.data(directory).stream())
+        .anyMatch(data -> data.epoch == life);
+  }
+
+  /** A former life may go on if all later ones are over, and a human was told of each. */
   private void resume(Epoch former) {
     List<Epoch> later =
         rebuilt().stream().filter(one -> !former.isOrDescendsFrom(one) && !one.givenUp).toList();
-    if (later.stream().allMatch(one -> hasDiedOut(one) && world.records.toldLossOf(one))) {
+    if ((former != newest || !later.isEmpty())
+        && later.stream().allMatch(one -> isOver(one) && world.records.toldLossOf(one))) {
       world.report.count("former lives that went on");
       later.forEach(one -> one.givenUp = true);
       newest = former;
@@ -105,9 +164,8 @@ final class DurabilityChecks {
       epoch.established = true;
       newest = epoch.number > newest.number ? epoch : newest;
     }
-    if (epoch != newest) {
-      resume(epoch);
-    }
+    epoch.givenUp &= approvedReturns.stream().noneMatch(epoch::isOf);
+    resume(epoch);
     mustNotBeSuperseded(epoch, "elected " + winner.name);
     mustHaveAllWrites(winner);
   }

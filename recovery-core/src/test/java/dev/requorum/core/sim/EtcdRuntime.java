@@ -77,12 +77,14 @@ final class EtcdRuntime {
         pod.claim.torn.contains(directory.orElse("")),
         "%s started on a copy of a database that was in use",
         pod.name);
-    DataDir data = pod.claim.data(directory).or(() -> firstStart(pod, machine)).orElse(null);
+    // A pod that was deleted by force has the same disk as a claim that is bound to it since.
+    Claim claim = world.kube.everyClaim.getOrDefault(pod.claim.volume.claimUid, pod.claim);
+    DataDir data = claim.data(directory).or(() -> firstStart(pod, machine)).orElse(null);
     if (data == null) {
       return Optional.of("couldn't find local name");
     }
-    pod.claim.directories.put(directory.orElse(""), data);
-    pod.claim.volume.hadMember = true;
+    claim.directories.put(directory.orElse(""), data);
+    claim.volume.hadMember = true;
     data.walDamaged &= !data.repaired;
     data.databaseDamaged &= !data.repaired;
     if (data.wentBack) {

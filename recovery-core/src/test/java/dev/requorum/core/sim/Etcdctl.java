@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** A person who changes the member list by hand, while all members are well. */
+/**
+ * A person who changes the member list by hand, while all members are well, and not in a rebuild.
+ */
 record Etcdctl(World world) {
 
   /**
@@ -46,7 +48,9 @@ record Etcdctl(World world) {
   }
 
   private void change(Function<DataDir, List<Member>> next) {
-    if (world.isWhole() && !world.leaders().get(0).data.changesMembership()) {
+    if (world.isWhole()
+        && world.rebuilding().isEmpty()
+        && !world.leaders().get(0).data.changesMembership()) {
       Etcd leader = world.leaders().get(0);
       leader.data.propose(next.apply(leader.data));
       world.raft.commits(leader);

@@ -7,6 +7,8 @@ import dev.requorum.ports.kubernetes.WorkloadPart;
 import dev.requorum.ports.record.Step;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -263,6 +265,11 @@ record Event(Kind kind, int a, int b, int c) {
   static Event of(Kind kind, int... figures) {
     int[] all = Arrays.copyOf(figures, 3);
     return new Event(kind, all[0], all[1], all[2]);
+  }
+
+  /** So many turns of the first operator. */
+  static List<Event> turns(int count) {
+    return Collections.nCopies(count, of(Kind.TURN));
   }
 
   static <T> T pick(T[] choices, int figure) {

@@ -11,7 +11,7 @@ import java.util.Map;
  * What a search has played, and the first stories of each kind of failure. Safe for concurrent use.
  */
 final class Findings {
-  private static final int STORIES_PER_LINE = 5000;
+  private static final int STORIES_PER_LINE = 10_000;
   private static final int STORIES_PER_KIND = 4;
 
   private final Report total = new Report(false);

@@ -73,7 +73,7 @@ record GrowthChecks(World world) {
                 data ->
                     !data.isDamaged()
                         && !data.corrupt
-                        && !data.overwroteCorrupt
+                        && !data.overwroteBadData
                         && !data.wentBack
                         && !world.removedMembers().contains(data.id))
             .isPresent();
@@ -100,10 +100,17 @@ record GrowthChecks(World world) {
                                 world.unacknowledged(),
                                 world.rebuilding().map(Incident::id).stream())
                             .anyMatch(kept.incident()::equals));
+    boolean hasLostLife =
+        world
+            .unacknowledged()
+            .anyMatch(
+                incident ->
+                    claim.holds(
+                        data -> data.epoch.isOf(incident) && world.records.toldLossOf(data.epoch)));
     String act = "discarded the volume of " + member;
     world.forbid(inUse, "%s, which is a member", act);
     world.forbid(
         world.leaders().isEmpty() && !claim.directories.isEmpty(), "%s while nobody leads", act);
-    world.forbid(toKeep, "%s, which was to be kept", act);
+    world.forbid(toKeep || hasLostLife, "%s, which was to be kept", act);
   }
 }

@@ -1,29 +1,36 @@
 package dev.requorum.core.sim;
 
 import dev.requorum.core.sim.Event.Kind;
+import dev.requorum.core.sim.Ways.Place;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
- * Plays random stories, and goes on from those that reached a rare {@link State}: {@code make
- * sim-guided}. Each story lacks a random part of the kinds of fault, because one fault can hide
+ * Goes on from the states that stories have reached, each time with a few other faults: {@code make
+ * sim-guided}. Each round lacks a random part of the kinds of fault, because one fault can hide
  * another. Safe for concurrent use.
  */
 public final class GuidedSearch {
-  private static final int NEW_STORY_ONCE_IN = 4;
-  private static final int CANDIDATES = 3;
-  private static final int LONGEST_BEGINNING = 300;
+
+  private static final int RANDOM_STORY_ONCE_IN = 6;
+
+  private static final int STORIES_PER_WAY = 12;
+  private static final int MOST_TURNS_OF_A_WAY = 250;
+
+  /** The end takes more turns than all that comes before it. */
+  private static final int ENDED_ONCE_IN = 4;
+
+  private static final int[] TURNS_BETWEEN_FAULTS = {0, 0, 0, 1, 1, 2, 4, 10};
+  private static final int[] TURNS_AFTER_FAULTS = {3, 6, 16, 36};
 
   /** They are no faults. */
   private static final Set<Kind> ALWAYS = EnumSet.of(Kind.TURN, Kind.UNTIL, Kind.READ_DISKS);
@@ -32,13 +39,11 @@ public final class GuidedSearch {
   private static final Set<Kind> ONLY_AT_FIRST =
       EnumSet.of(Kind.SNAPSHOT, Kind.ROLL_BACK, Kind.RECREATE, Kind.NEGLECT_LOG);
 
-  /** The shortest story to a state, and how many stories came there. */
-  private record Way(Story story, int visits) {}
+  record Played(Story story, Report report) {}
 
-  private final Map<State, Way> ways = new HashMap<>();
+  private record Arrival(Story story, long turns) {}
 
-  /** By their decisions, so that a rare decision is drawn as often as one with many states. */
-  private final Map<List<?>, List<State>> states = new LinkedHashMap<>();
+  private final Ways ways = new Ways();
 
   /** Takes the seconds to search, and the first seed. */
   public static void main(String[] arguments) {
@@ -51,37 +56,71 @@ public final class GuidedSearch {
         .forEach(
             thread -> {
               while (Instant.now().isBefore(end)) {
-                Story story = search.next(seeds.getAndIncrement());
-                findings.add(story, search.play(story));
+                search
+                    .round(seeds.getAndIncrement())
+                    .forEach(one -> findings.add(one.story(), one.report()));
               }
             });
-    System.out.printf("sim: reached %,d states%n", search.reached());
+    System.out.printf("sim: reached %,d kinds of decision%n", search.reached());
     System.exit(findings.finish().failed() ? 1 : 0);
   }
 
-  synchronized int reached() {
-    return ways.size();
+  int reached() {
+    return ways.groups();
   }
 
-  Story next(long seed) {
+  /** Plays one random story, or several that begin alike. */
+  List<Played> round(long seed) {
     SplittableRandom chance = new SplittableRandom(seed);
     Set<Kind> kinds = EnumSet.allOf(Kind.class);
-    int percentLeftOut = chance.nextInt(60);
+    int percentLeftOut = chance.nextInt(40);
     kinds.removeIf(kind -> !ALWAYS.contains(kind) && chance.nextInt(100) < percentLeftOut);
-    if (reached() == 0 || chance.nextInt(NEW_STORY_ONCE_IN) == 0) {
-      return StoryGenerator.of(chance.nextInt(8) == 0 ? -seed : seed).withOnly(kinds);
+    if (chance.nextInt(RANDOM_STORY_ONCE_IN) == 0) {
+      Story story = StoryGenerator.of(chance.nextInt(8) == 0 ? -seed : seed).withOnly(kinds);
+      Playthrough played = new Playthrough(story, false, new Report(false));
+      return List.of(play(played, watcher -> played.happen(story.events(), watcher), true));
     }
     kinds.removeAll(ONLY_AT_FIRST);
-    Story story = wayToRareState(chance);
-    List<Event> other =
-        StoryGenerator.of(chance.nextLong(), story.setup()).withOnly(kinds).events();
-    for (int pieces = 1 + chance.nextInt(3); pieces > 0; pieces--) {
-      story = story.then(piece(other, chance));
+    if (chance.nextInt(4) > 0) {
+      kinds.remove(Kind.STALE_LOOKS);
     }
-    return story.thenTurns(chance.nextBoolean() ? 0 : chance.nextInt(40));
+    Story way = beginning(StoryGenerator.calm(seed), chance);
+    Playthrough start = Playthrough.of(way, kinds.contains(Kind.STALE_LOOKS), new Report(false));
+    List<Played> all = new ArrayList<>();
+    while (all.size() < (start.world.report.failed() ? 1 : STORIES_PER_WAY)) {
+      Playthrough played = DeepCopy.of(start);
+      boolean ends = chance.nextInt(ENDED_ONCE_IN) == 0;
+      all.add(play(played, watcher -> disturb(played, kinds, chance, watcher), ends));
+    }
+    return all;
   }
 
-  /** It begins with a rare kind of event as often as with a common one. */
+  /** Without the same way in other clusters, most ways would descend from the first few stories. */
+  private Story beginning(Story calm, SplittableRandom chance) {
+    Story way = ways.draw(chance).orElse(calm);
+    return switch (chance.nextInt(12)) {
+      case 0 -> calm;
+      case 1, 2, 3 -> new Story(calm.seed(), calm.setup(), way.events());
+      default -> way;
+    };
+  }
+
+  private static void disturb(
+      Playthrough played, Set<Kind> kinds, SplittableRandom chance, Consumer<Playthrough> watcher) {
+    for (int left = chance.nextInt(3); left >= 0; left--) {
+      List<Event> events =
+          chance.nextInt(12) == 0
+              ? piece(StoryGenerator.of(chance.nextLong(), played.world.setup).events(), chance)
+              : Disturbance.of(played.world, chance);
+      played.happen(events.stream().filter(one -> kinds.contains(one.kind())).toList(), watcher);
+      int[] turns = left > 0 ? TURNS_BETWEEN_FAULTS : TURNS_AFTER_FAULTS;
+      played.happen(Event.turns(turns[chance.nextInt(turns.length)]), watcher);
+    }
+  }
+
+  /**
+   * A part of a random story. It begins with a rare kind of event as often as with a common one.
+   */
   private static List<Event> piece(List<Event> events, SplittableRandom chance) {
     Kind kind = any(events.stream().map(Event::kind).distinct().toList(), chance);
     int from =
@@ -91,16 +130,7 @@ public final class GuidedSearch {
                 .boxed()
                 .toList(),
             chance);
-    return events.subList(from, Math.min(events.size(), from + (1 << chance.nextInt(7))));
-  }
-
-  private synchronized Story wayToRareState(SplittableRandom chance) {
-    List<State> alike = any(List.copyOf(states.values()), chance);
-    return Stream.generate(() -> ways.get(any(alike, chance)))
-        .limit(CANDIDATES)
-        .min(Comparator.comparingInt(Way::visits))
-        .orElseThrow()
-        .story();
+    return events.subList(from, Math.min(events.size(), from + (1 << chance.nextInt(6))));
   }
 
   private static <T> T any(List<T> choices, SplittableRandom chance) {
@@ -110,29 +140,22 @@ public final class GuidedSearch {
   /**
    * Nothing goes on from a story that failed, or the same defect would be found again and again.
    */
-  Report play(Story story) {
-    Map<State, Integer> reached = new LinkedHashMap<>();
-    Report report =
-        Simulator.play(
-            story,
-            false,
-            (world, events) -> {
-              if (events <= LONGEST_BEGINNING) {
-                reached.putIfAbsent(State.of(world), events);
-              }
-            });
+  private Played play(Playthrough played, Consumer<Consumer<Playthrough>> events, boolean ends) {
+    Map<Place, Arrival> reached = new HashMap<>();
+    events.accept(
+        now -> {
+          long turns = now.world.report.times("turns of operators");
+          if (turns <= MOST_TURNS_OF_A_WAY) {
+            Place place = Place.of(now.world);
+            if (!reached.containsKey(place) && ways.lacks(place, turns)) {
+              reached.put(place, new Arrival(now.story(), turns));
+            }
+          }
+        });
+    Report report = ends ? played.end() : played.world.report;
     if (!report.failed()) {
-      reached.forEach((state, events) -> note(state, story.first(events)));
+      reached.forEach((place, arrival) -> ways.add(place, arrival.story(), arrival.turns()));
     }
-    return report;
-  }
-
-  private synchronized void note(State state, Story story) {
-    if (!ways.containsKey(state)) {
-      states.computeIfAbsent(state.decision(), any -> new ArrayList<>()).add(state);
-    }
-    Way known = ways.getOrDefault(state, new Way(story, 0));
-    boolean shorter = story.events().size() < known.story.events().size();
-    ways.put(state, new Way(shorter ? story : known.story, known.visits + 1));
+    return new Played(played.story(), report);
   }
 }

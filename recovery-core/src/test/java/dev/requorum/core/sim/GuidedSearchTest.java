@@ -3,39 +3,51 @@ package dev.requorum.core.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.core.sim.Event.Kind;
+import dev.requorum.core.sim.GuidedSearch.Played;
+import dev.requorum.core.sim.Ways.Place;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 class GuidedSearchTest {
-  private static final List<Event> LOSS =
-      List.of(Event.of(Kind.LOSE_VOLUME, 1), Event.of(Kind.LOSE_VOLUME, 2));
-  private static final Story REBUILD =
-      new Story(1, Setup.quiet(3, Volume.Kind.LOCAL), LOSS).thenTurns(60);
 
-  private final GuidedSearch search = new GuidedSearch();
+  private static final Story REBUILD =
+      new Story(
+              1,
+              Setup.quiet(3, Volume.Kind.LOCAL),
+              List.of(Event.of(Kind.LOSE_VOLUME, 1), Event.of(Kind.LOSE_VOLUME, 2)))
+          .thenTurns(20);
 
   @Test
-  @DisplayName("Some stories go on from one that was played, and others begin anew")
+  @DisplayName("Later rounds go on from the middle of stories that earlier ones have played")
   void goesOn() {
-    search.play(REBUILD);
+    GuidedSearch search = new GuidedSearch();
+    List<Story> stories =
+        LongStream.rangeClosed(1, 10)
+            .mapToObj(search::round)
+            .flatMap(List::stream)
+            .map(Played::story)
+            .toList();
 
-    assertThat(LongStream.rangeClosed(2, 40).mapToObj(search::next))
-        .anyMatch(story -> story.events().size() > 20 && story.first(20).equals(REBUILD.first(20)))
-        .anyMatch(story -> !story.setup().equals(REBUILD.setup()));
+    assertThat(search.round(11))
+        .extracting(played -> played.story().seed())
+        .hasSizeGreaterThan(1)
+        .isSubsetOf(stories.stream().map(Story::seed).toList());
+    assertThat(search.reached()).isGreaterThan(20);
   }
 
   @Test
-  @DisplayName("Only a story in which something else happens reaches new states")
-  void states() {
-    search.play(REBUILD);
-    int reached = search.reached();
+  @DisplayName("Of the stories to one state, that with the fewest turns is kept")
+  void shortestWay() {
+    Place place = Place.of(Playthrough.of(REBUILD, false, new Report(false)).world);
+    Ways ways = new Ways();
 
-    search.play(REBUILD);
-    assertThat(search.reached()).isEqualTo(reached);
+    ways.add(place, REBUILD.thenTurns(1), 21);
+    ways.add(place, REBUILD, 20);
+    ways.add(place, REBUILD.thenTurns(2), 22);
 
-    search.play(REBUILD.first(20).then(List.of(Event.of(Kind.POWER_OFF, 0))).thenTurns(20));
-    assertThat(search.reached()).isGreaterThan(reached);
+    assertThat(ways.draw(new SplittableRandom(1))).contains(REBUILD);
   }
 }

@@ -4,7 +4,6 @@ import dev.requorum.core.Decision;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.etcd.Member;
 import dev.requorum.ports.etcd.MemberId;
-import dev.requorum.ports.record.Commitment;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.KnownMember;
 import dev.requorum.ports.record.RecoveryPlan;
@@ -19,7 +18,7 @@ record HoldChecks(World world) {
 
   /** For each reason, what must be true of a cluster that does not come back by itself. */
   boolean isRightlyHeld(Decision last) {
-    boolean foreign = world.claimedData().anyMatch(data -> data.foreign);
+    boolean foreign = world.reachableData().stream().anyMatch(data -> data.foreign);
     return switch (last.reason()) {
       case QUORUM_UNDETERMINED, MEMBER_LIST_UNUSABLE -> foreign || majorityLivesByTheRecord();
       case MEMBER_UNHEALTHY -> world.leaders().stream().anyMatch(this::hasUnusableMember);
@@ -40,10 +39,9 @@ record HoldChecks(World world) {
     ControlPlane kube = world.kube;
     return switch (reason) {
       case NO_SURVIVOR ->
-          !anyCouldBeChosen()
-              && !onlyAMuteVoterIsLeft()
-              && !onlyABackupIsLeft()
-              && !aDiskCouldBeChosen();
+          !onlyABackupIsLeft()
+              && ((gone && isPastNoReturn() && world.leaders().isEmpty())
+                  || !(anyCouldBeChosen() || onlyAMuteVoterIsLeft() || aDiskCouldBeChosen()));
       case SURVIVOR_NOT_HEALTHY -> gone || isMute(survivor.orElseThrow());
       case VERIFYING, VERIFYING_AGAIN -> gone && !couldGiveUp(survivor.orElseThrow());
       case RESTORE_FAILED ->
@@ -80,7 +78,7 @@ record HoldChecks(World world) {
                 claim ->
                     member.claim().equals(Optional.of(claim))
                         ? !claim.terminating
-                        : !claim.volume.hadMember);
+                        : !claim.wasUsed());
   }
 
   /** This includes the data of a learner that was removed, which nobody may delete. */
@@ -105,11 +103,7 @@ record HoldChecks(World world) {
   private boolean hasLostFiles() {
     return world.kube.claims.values().stream()
         .anyMatch(
-            claim ->
-                claim
-                    .data(world.directory())
-                    .map(DataDir::isDamaged)
-                    .orElse(claim.volume.hadMember));
+            claim -> claim.data(world.directory()).map(DataDir::isDamaged).orElse(claim.wasUsed()));
   }
 
   boolean aBackupIsUsable() {
@@ -167,12 +161,12 @@ record HoldChecks(World world) {
   private boolean canBeRead(Claim claim) {
     return world.readsDisks
         && !claim.terminating
-        && world
-            .record()
-            .ongoing()
-            .flatMap(Incident::commitment)
-            .flatMap(Commitment::noReturnAt)
-            .isEmpty();
+        && world.record().ongoing().flatMap(Incident::noReturnAt).isEmpty();
+  }
+
+  /** From then on, only a human chooses another survivor. */
+  private boolean isPastNoReturn() {
+    return world.rebuilding().flatMap(Incident::noReturnAt).isPresent();
   }
 
   private boolean onlyOneVoted() {

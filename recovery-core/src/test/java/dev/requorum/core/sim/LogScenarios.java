@@ -87,7 +87,7 @@ record LogScenarios(StoryBuilder story) {
     story.turns(story.below(40), story.onceIn(2) ? 0 : 5);
   }
 
-  private void trouble() {
+  void trouble() {
     switch (story.below(12)) {
       case 0 -> story.event(Kind.KILL_LOG);
       case 1 -> story.event(Kind.POWER_OFF_LOG);

@@ -217,7 +217,7 @@ final class LogShippers implements LogPods {
     if (data == null || !storeStart(pod, data)) {
       return false;
     }
-    NavigableMap<Long, StoredLogs.Revision> has = StoredLogs.revisionsOf(data);
+    NavigableMap<Long, StoredLogs.Revision> has = StoredLogs.revisionsOf(data, pod.received());
     boolean sameLast =
         pod.last.stream()
             .allMatch(last -> has.getOrDefault(last.number(), last).write() == last.write());

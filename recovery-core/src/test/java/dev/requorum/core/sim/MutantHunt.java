@@ -1,5 +1,6 @@
 package dev.requorum.core.sim;
 
+import dev.requorum.core.sim.GuidedSearch.Played;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -16,6 +17,9 @@ import java.util.stream.Stream;
  * goes well without it.
  */
 final class MutantHunt {
+
+  /** The name under which a story is found that fails without any planted bug. */
+  static final String NO_BUG = "";
 
   /** One bug can hide another, so each story lacks some. */
   private static final int LEFT_OUT_ONCE_IN = 4;
@@ -38,7 +42,8 @@ final class MutantHunt {
         .parallel()
         .forEach(
             thread -> {
-              while (hunt.elapsed().compareTo(limit) < 0 && hunt.found.size() < bugs.size()) {
+              while (hunt.elapsed().compareTo(limit) < 0
+                  && !hunt.found.keySet().containsAll(bugs)) {
                 hunt.play(bugs, seeds.incrementAndGet(), guided);
               }
             });
@@ -54,17 +59,28 @@ final class MutantHunt {
     if (active.isEmpty()) {
       return;
     }
-    Story story = guided ? search.next(seed) : StoryGenerator.of(seed % 8 == 0 ? -seed : seed);
     MutantLoader.activate(active);
-    Report report = guided ? search.play(story) : Simulator.play(story, false);
-    if (!report.failed()) {
+    for (Played played : guided ? search.round(seed) : List.of(playRandom(seed))) {
+      if (played.report().failed()) {
+        investigate(played.story(), active);
+      }
+    }
+  }
+
+  private static Played playRandom(long seed) {
+    Story story = StoryGenerator.of(seed % 8 == 0 ? -seed : seed);
+    return new Played(story, Simulator.play(story, false));
+  }
+
+  private void investigate(Story story, List<String> active) {
+    List<String> suspects = active.stream().filter(bug -> !found.containsKey(bug)).toList();
+    if (suspects.isEmpty() || !failsWith(suspects, story)) {
       return;
     }
     if (failsWith(List.of(), story)) {
-      System.out.println(
-          "sim: this story fails without any planted bug:\n" + Findings.write(story));
+      found.putIfAbsent(NO_BUG, Map.entry(elapsed(), story.lines()));
     } else {
-      blame(active, story);
+      blame(suspects, story);
     }
   }
 

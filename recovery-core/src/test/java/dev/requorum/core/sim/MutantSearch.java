@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Plants all bugs, and measures how long random stories and the {@link GuidedSearch} take to find
@@ -61,7 +62,15 @@ public final class MutantSearch {
       missed += byGuide.isPresent() ? 0 : 1;
     }
     System.out.printf("sim: %d planted bugs, %d not found%n", names.size(), missed);
-    System.exit(missed == 0 ? 0 : 1);
+    List<Found> defects =
+        Stream.of(random, guided)
+            .flatMap(all -> Stream.ofNullable(all.get(MutantHunt.NO_BUG)))
+            .toList();
+    for (Found defect : defects) {
+      System.out.println(
+          "sim: this story fails without any planted bug:\n" + Findings.write(defect.story()));
+    }
+    System.exit(missed == 0 && defects.isEmpty() ? 0 : 1);
   }
 
   private static String inWords(Optional<Found> found) {

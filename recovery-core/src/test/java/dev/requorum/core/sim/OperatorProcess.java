@@ -20,9 +20,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -59,9 +57,6 @@ final class OperatorProcess implements TurnListener, Interceptor {
   private final int number;
   private final String name;
 
-  /** By whether it reads disks. An engine keeps nothing between turns. */
-  private final Map<Boolean, RecoveryEngine> engines = new HashMap<>();
-
   private Upkeep upkeep;
   private int staleLooks;
   private int staleSeconds;
@@ -78,14 +73,10 @@ final class OperatorProcess implements TurnListener, Interceptor {
     this.number = number;
     name = name(number);
     place = world.setup.place(number);
-    upkeep = newUpkeep();
+    upkeep = new Upkeep(world, this);
   }
 
-  private Upkeep newUpkeep() {
-    return new Upkeep(world, this, this::now);
-  }
-
-  private Instant now() {
+  Instant now() {
     return world.now().plusSeconds(clockAheadSeconds);
   }
 
@@ -116,7 +107,7 @@ final class OperatorProcess implements TurnListener, Interceptor {
 
   /** Uses up one stale look, if any is due. */
   Optional<World.Look> staleLook() {
-    if (staleLooks <= 0 || staleSeconds > Math.min(world.looks.size(), World.STALEST)) {
+    if (staleLooks <= 0 || staleSeconds > world.looks.size()) {
       return Optional.empty();
     }
     staleLooks--;
@@ -187,10 +178,7 @@ final class OperatorProcess implements TurnListener, Interceptor {
     leads = true;
     other().leads = false;
     busy = true;
-    RecoveryEngine engine =
-        engines.computeIfAbsent(
-            world.readsDisks,
-            any -> new RecoveryEngine(Interceptor.around(ports(this::now), this), this));
+    RecoveryEngine engine = new RecoveryEngine(Interceptor.around(ports(this::now), this), this);
     try {
       if (before.isEmpty()) {
         upkeep.beforeTurn();
@@ -206,7 +194,7 @@ final class OperatorProcess implements TurnListener, Interceptor {
       boolean working = continued.isEmpty() && turn.filter(upkeep::afterTurn).isPresent();
       return working ? Collections.min(List.of(wait, WHILE_WORKING)) : wait;
     } catch (Death death) {
-      upkeep = newUpkeep();
+      upkeep = new Upkeep(world, this);
       world.report.count("deaths of an operator");
       world.report.detail("%s dies", name);
     } catch (PortFailure failure) {
@@ -226,6 +214,7 @@ final class OperatorProcess implements TurnListener, Interceptor {
     last = decision;
     world.lastDecision = decision;
     world.decisionChecks.decided(observation, before, decision);
+    world.durability.mustNotPassOver(observation, before, decision);
     world.quota.decided(observation.at(), decision);
     String message = decision.message();
     world.forbid(message.length() > Words.LONGEST, "this message is too long: %s", message);

@@ -143,14 +143,15 @@ record Owner(World world) {
   /** Their logs blame the data. */
   private boolean putAsideUnstartable() {
     Set<MemberId> removed = world.removedMembers();
-    return putAside(data -> data.isDamaged() || data.wentBack || removed.contains(data.id))
-        || forEach(
-            members().filter(one -> one.data().isEmpty() && wasUsed(one.claim().orElseThrow())),
-            Owner::putAside);
+    return putAside(
+            data ->
+                data.isDamaged() || data.wentBack || data.isRemoved() || removed.contains(data.id))
+        || forEach(members().filter(one -> one.data().isEmpty() && hadData(one)), Owner::putAside);
   }
 
-  private static boolean wasUsed(Claim claim) {
-    return claim.volume.hadMember || !claim.directories.isEmpty();
+  private boolean hadData(Replica member) {
+    Claim claim = member.claim().orElseThrow();
+    return claim.wasUsed() || (world.isSurvivor(member.name()) && claim.marks.member().isPresent());
   }
 
   private boolean putAsideNamed() {
@@ -244,7 +245,10 @@ record Owner(World world) {
   }
 
   private Stream<Replica> with(Predicate<DataDir> data) {
-    return members().filter(one -> one.data().filter(data).isPresent());
+    return members()
+        .filter(
+            one ->
+                one.data().or(() -> one.process().map(etcd -> etcd.data)).filter(data).isPresent());
   }
 
   private Stream<Replica> members() {

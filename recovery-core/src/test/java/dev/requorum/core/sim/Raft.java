@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.SplittableRandom;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -14,7 +13,7 @@ import java.util.stream.Stream;
  * Elections, replication and commits among the running members, a second at a time. Followers learn
  * of a commit with the next message. Chance decides who campaigns first.
  */
-record Raft(World world, SplittableRandom chance) {
+record Raft(World world, Chance chance) {
 
   void second() {
     List<Etcd> awake = awake().toList();

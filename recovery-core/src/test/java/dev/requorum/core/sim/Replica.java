@@ -53,9 +53,16 @@ record Replica(World world, String name) {
     killAllOn(data());
   }
 
+  /** Spares a member whose kubelet is cut off, and has not heard of the seal. */
   void empty() {
-    killAllOn(data());
-    claim().ifPresent(claim -> world.disks.empty(claim, world.directory()));
+    boolean unsealed =
+        world.kube.machines.stream()
+            .filter(one -> one.assigned.stream().anyMatch(pod -> pod.name.equals(name)))
+            .anyMatch(one -> startsAlone(one.told) && !world.net.talk(one.place, Network.API));
+    if (!unsealed) {
+      killAllOn(data());
+      claim().ifPresent(claim -> world.disks.empty(claim, world.directory()));
+    }
   }
 
   private void killAllOn(Optional<DataDir> files) {
@@ -93,7 +100,7 @@ record Replica(World world, String name) {
     DataDir data = new DataDir(id, new ClusterId(0xf0), base, new Epoch(-1, Optional.empty()));
     data.term = 1000;
     data.foreign = true;
-    data.overwroteCorrupt = data().filter(former -> former.corrupt).isPresent();
+    data.overwroteBadData = data().map(former -> former.corrupt || former.isDamaged()).orElse(true);
     claim().get().directories.put(world.directory().orElse(""), data);
   }
 
@@ -102,9 +109,12 @@ record Replica(World world, String name) {
    * nothing of it then, because no operator could be fast enough.
    */
   Optional<Replica> unlessStartingAlone() {
-    InitialCluster told = world.kube.initialCluster.orElseThrow();
-    boolean alone = told.state() == InitialCluster.State.NEW && told.members().containsKey(name);
-    return alone ? Optional.empty() : Optional.of(this);
+    return startsAlone(world.kube.initialCluster) ? Optional.empty() : Optional.of(this);
+  }
+
+  private boolean startsAlone(Optional<InitialCluster> told) {
+    return told.filter(one -> one.state() == InitialCluster.State.NEW && one.names(name))
+        .isPresent();
   }
 
   void deletePodByForce() {
@@ -134,13 +144,16 @@ record Replica(World world, String name) {
 
   /** Binds the volume that the member was last seen with to a new claim, if its disk is left. */
   void bringBack() {
-    world.record().lastKnown().members().stream()
+    formerVolume().ifPresent(this::bindAgain);
+  }
+
+  Optional<Volume> formerVolume() {
+    return world.record().lastKnown().members().stream()
         .filter(one -> one.name().equals(name))
         .flatMap(one -> one.volumeUid().stream())
         .map(claim -> world.kube.everyClaim.get(claim).volume)
         .filter(volume -> !volume.destroyed && !volume().equals(Optional.of(volume)))
-        .findFirst()
-        .ifPresent(this::bindAgain);
+        .findFirst();
   }
 
   private void bindAgain(Volume volume) {

@@ -1,15 +1,11 @@
 package dev.requorum.core.sim;
 
-import dev.requorum.core.sim.Event.Kind;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.function.BiConsumer;
-import java.util.stream.Collectors;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 
 /** Plays the stories of many seeds on all processors: {@code make sim}. */
 public final class Simulator {
@@ -61,46 +57,7 @@ public final class Simulator {
 
   /** Plays one story: a healthy cluster, all that happens to it, and what becomes of it then. */
   static Report play(Story story, boolean tells) {
-    return play(story, tells, (world, events) -> {});
-  }
-
-  /** The watcher gets the world after each event, and how many there were. */
-  static Report play(Story story, boolean tells, BiConsumer<World, Integer> watcher) {
-    Report report = new Report(tells);
-    report.count("stories");
-    try {
-      play(story, report, watcher);
-    } catch (RuntimeException bug) {
-      report.wrong("it throws %s", describe(bug));
-    }
-    report.wrongs.forEach(what -> report.tell("WRONG: %s", what));
-    return report;
-  }
-
-  private static String describe(RuntimeException bug) {
-    return Stream.of(bug.getStackTrace())
-        .filter(frame -> frame.getClassName().startsWith("dev.requorum"))
-        .limit(3)
-        .map(Object::toString)
-        .collect(Collectors.joining(", ", "at ", ": " + bug));
-  }
-
-  private static void play(Story story, Report report, BiConsumer<World, Integer> watcher) {
-    World world = new World(story.setup(), story.seed(), report);
-    world.keepsLooks = story.events().stream().anyMatch(one -> one.kind() == Kind.STALE_LOOKS);
-    report.tell("%s", story.setup());
-    new FirstDataStory(story.seed(), report).play();
-    begin(world, world.operator(0));
-    for (int i = 0; i < story.events().size() && !report.failed(); i++) {
-      report.tell("%4d %s", i + 1, story.events().get(i));
-      story.events().get(i).happenTo(world);
-      watcher.accept(world, i + 1);
-    }
-    if (!report.failed()) {
-      new LivenessChecks(world).play();
-    }
-    report.count("simulated seconds", world.kube.second);
-    report.count("members that went on on another machine", world.kube.moves);
+    return Playthrough.of(story, false, new Report(tells)).end();
   }
 
   static void begin(World world, OperatorProcess operator) {

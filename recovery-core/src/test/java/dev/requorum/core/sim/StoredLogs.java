@@ -67,16 +67,18 @@ final class StoredLogs {
     return record.flatMap(LogRecord::chain);
   }
 
-  /** The revisions that this data has applied since its base. */
-  static NavigableMap<Long, Revision> revisionsOf(DataDir data) {
+  /** The revisions that this data has applied since its base, from this one on. */
+  static NavigableMap<Long, Revision> revisionsOf(DataDir data, long from) {
     DataDir.Base base = data.base.orElseThrow();
     NavigableMap<Long, Revision> all = new TreeMap<>();
     long history = history(base.writes());
+    long number = base.revision();
     for (DataDir.Entry entry : data.log.subList(0, data.commit)) {
       if (entry.write() >= 0) {
         history += mixed(entry.write());
-        long number = base.revision() + all.size() + 1;
-        all.put(number, new Revision(number, entry.write(), history, data.epoch));
+        if (++number >= from) {
+          all.put(number, new Revision(number, entry.write(), history, data.epoch));
+        }
       }
     }
     return all;
@@ -278,7 +280,7 @@ final class StoredLogs {
   }
 
   private static OptionalLong firstDifference(DataDir data, Map<Long, Revision> log, long from) {
-    return revisionsOf(data).tailMap(from).values().stream()
+    return revisionsOf(data, from).values().stream()
         .filter(own -> log.getOrDefault(own.number(), own).write() != own.write())
         .mapToLong(Revision::number)
         .findFirst();

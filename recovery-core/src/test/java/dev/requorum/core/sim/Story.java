@@ -54,7 +54,7 @@ record Story(long seed, Setup setup, List<Event> events) {
   }
 
   Story thenTurns(int count) {
-    return then(Collections.nCopies(count, Event.of(Event.Kind.TURN)));
+    return then(Event.turns(count));
   }
 
   Story withOnly(Set<Event.Kind> kinds) {

@@ -167,7 +167,7 @@ record StoryBuilder(SplittableRandom chance, Setup setup, List<Event> events) {
   }
 
   /** Mostly where something is stored or done. */
-  private void interrupt() {
+  void interrupt() {
     int[] calls = {0, 1, 2, 3, 3, 3, 4, 4, 4, 4, 5};
     event(Kind.INTERRUPT, operator(), calls[below(calls.length)], below(16 * 6));
   }

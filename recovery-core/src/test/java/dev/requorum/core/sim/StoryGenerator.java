@@ -31,6 +31,23 @@ final class StoryGenerator {
     return of(seed, setup, new SplittableRandom(seed));
   }
 
+  /** A cluster with some of the features, to which nothing has happened yet. */
+  static Story calm(long seed) {
+    SplittableRandom chance = new SplittableRandom(seed);
+    StoryBuilder story = new StoryBuilder(chance, setup(chance), new ArrayList<>());
+    if (!story.onceIn(4)) {
+      story.event(Kind.READ_DISKS);
+    }
+    if (story.onceIn(4)) {
+      story.event(Kind.KEEP_LOG);
+      story.event(Kind.UNTIL_LOG);
+    } else if (!story.onceIn(4)) {
+      story.event(Kind.BACK_UP);
+    }
+    story.turns(1, 0);
+    return new Story(seed, story.setup(), story.events());
+  }
+
   private static Story of(long seed, Setup setup, SplittableRandom chance) {
     StoryBuilder story = new StoryBuilder(chance, setup, new ArrayList<>());
     // Backups have their own chance, so that they do not change the rest of a seed's story.

@@ -77,29 +77,26 @@ public final class SystematicSearch {
   }
 
   private void search(String name, Story course, int mostFaults) {
-    List<Story> points = playAndFindPoints(List.of(course), LONGEST_COURSE);
+    List<Story> points = unseen(Stream.of(playOn(begin(course), LONGEST_COURSE)));
     if (seen.stream().allMatch(state -> state.decision().contains(Action.None.class))) {
       throw new IllegalStateException("The operator never acts in the course " + name);
     }
     for (int count = 1; count <= mostFaults; count++) {
       System.out.printf(
           "sim: %s, fault %d: %,d schedules%n", name, count, points.size() * faults.size());
-      List<Story> next = new ArrayList<>();
-      for (Story point : points) {
-        next.addAll(
-            playAndFindPoints(
-                faults.stream().map(fault -> point.then(List.of(fault))).toList(),
-                TURNS_WITH_FAULT));
-      }
-      points = next;
+      boolean last = count == mostFaults;
+      points = unseen(points.parallelStream().map(point -> playEachFault(point, last)));
     }
   }
 
+  private static Playthrough begin(Story story) {
+    return Playthrough.of(story, false, new Report(false));
+  }
+
   /** The result does not depend on which thread is faster. */
-  private List<Story> playAndFindPoints(List<Story> beginnings, int turns) {
+  private List<Story> unseen(Stream<Map<State, Story>> results) {
     List<Story> points = new ArrayList<>();
-    for (Map<State, Story> reached :
-        beginnings.parallelStream().map(one -> playOn(one, turns)).toList()) {
+    for (Map<State, Story> reached : results.toList()) {
       reached.keySet().removeIf(seen::contains);
       seen.addAll(reached.keySet());
       points.addAll(reached.values());
@@ -107,20 +104,31 @@ public final class SystematicSearch {
     return points;
   }
 
-  /** Returns the states that the turns lead to, each with the story up to that turn. */
-  private Map<State, Story> playOn(Story beginning, int turns) {
-    Story story = beginning.thenTurns(turns);
+  private Map<State, Story> playEachFault(Story point, boolean last) {
+    Playthrough before = begin(point);
     Map<State, Story> reached = new LinkedHashMap<>();
-    findings.add(
-        story,
-        Simulator.play(
-            story,
-            false,
-            (world, events) -> {
-              if (events > beginning.events().size()) {
-                reached.putIfAbsent(State.of(world), story.first(events - 1));
-              }
-            }));
+    for (Event fault : faults) {
+      Playthrough played = DeepCopy.of(before);
+      played.happen(fault);
+      if (last) {
+        Event.turns(TURNS_WITH_FAULT).forEach(played::happen);
+        findings.add(played.story(), played.end());
+      } else {
+        playOn(played, TURNS_WITH_FAULT).forEach(reached::putIfAbsent);
+      }
+    }
+    return reached;
+  }
+
+  /** Returns the states that the turns lead to, each with the story up to that turn. */
+  private Map<State, Story> playOn(Playthrough played, int turns) {
+    Map<State, Story> reached = new LinkedHashMap<>();
+    for (Event turn : Event.turns(turns)) {
+      Story before = played.story();
+      played.happen(turn);
+      reached.putIfAbsent(State.of(played.world), before);
+    }
+    findings.add(played.story(), played.end());
     return reached;
   }
 

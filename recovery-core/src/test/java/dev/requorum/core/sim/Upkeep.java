@@ -24,7 +24,6 @@ import dev.requorum.ports.etcd.Membership;
 import dev.requorum.ports.kubernetes.Workload;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -42,15 +41,21 @@ final class Upkeep {
 
   private final World world;
   private final OperatorProcess operator;
-  private final InstantSource clock;
-  private final DatabaseUpkeep databases;
+  private Optional<DatabaseUpkeep> databases = Optional.empty();
 
-  Upkeep(World world, OperatorProcess operator, InstantSource clock) {
+  Upkeep(World world, OperatorProcess operator) {
     this.world = world;
     this.operator = operator;
-    this.clock = clock;
-    EtcdPorts etcd = new EtcdPorts(world, operator);
-    databases = new DatabaseUpkeep(etcd, operator.wrap(Membership.class, etcd), etcd);
+  }
+
+  /** It is made only for a story with defragmentation, because it cannot be copied. */
+  private DatabaseUpkeep databases() {
+    if (databases.isEmpty()) {
+      EtcdPorts etcd = new EtcdPorts(world, operator);
+      databases =
+          Optional.of(new DatabaseUpkeep(etcd, operator.wrap(Membership.class, etcd), etcd));
+    }
+    return databases.orElseThrow();
   }
 
   /** Old backups are deleted within a story. */
@@ -69,12 +74,12 @@ final class Upkeep {
         .versions
         .wanted
         .filter(any -> operator.reachesApiServer())
-        .ifPresent(minor -> world.versions.followManifest(minor, clock.instant()));
+        .ifPresent(minor -> world.versions.followManifest(minor, operator.now()));
     Certificates cas = world.certificates;
     if (cas.askedSince.isEmpty() || !operator.reachesApiServer()) {
       return;
     }
-    Instant now = clock.instant();
+    Instant now = operator.now();
     Interceptor current = call -> call.isAct() ? call.proceed() : world.kube.view();
     Workload workload = current.wrap(Workload.class, new KubePorts(world, world.kube, operator));
     cas.repair(workload, operator, now);
@@ -115,7 +120,7 @@ final class Upkeep {
     boolean logChanges = world.keepsLog && keepLog(turn);
     Optional<UpkeepStep> step =
         world.defragments
-            ? databases.advance(UpkeepGoal.DEFAULT, turn, BackupPrecedence.allowsUpkeep(backups))
+            ? databases().advance(UpkeepGoal.DEFAULT, turn, BackupPrecedence.allowsUpkeep(backups))
             : Optional.empty();
     step.ifPresent(one -> world.report.detail("%s", one.words()));
     boolean backingUp = backups.filter(one -> one.decision().isUnderWay()).isPresent();
@@ -123,7 +128,7 @@ final class Upkeep {
   }
 
   private boolean downgrade(Turn turn) {
-    Ports ports = Interceptor.around(operator.ports(clock), operator);
+    Ports ports = Interceptor.around(operator.ports(operator::now), operator);
     ClusterVersions versions = world.versions;
     versions.said =
         new DowngradeEngine(ports.workload(), ports.membership())
@@ -141,7 +146,8 @@ final class Upkeep {
       return Optional.empty();
     }
     BackupRecord stored = world.buckets.record;
-    BackupEngine engine = new BackupEngine(operator.wrap(BackupPods.class, world.tries), clock);
+    BackupEngine engine =
+        new BackupEngine(operator.wrap(BackupPods.class, world.tries), operator::now);
     BackupTurn turn =
         engine.turn(goal(), stored, Optional.of(cluster), world.backupRequests.open());
     turn.decision().answers().forEach(world.backupRequests::answer);
@@ -162,7 +168,7 @@ final class Upkeep {
     BackupRecord backups = world.buckets.record;
     Optional<LogRecord> stored = world.logs.record;
     LogDecision decision =
-        new LogEngine(operator.wrap(LogPods.class, world.shippers), clock)
+        new LogEngine(operator.wrap(LogPods.class, world.shippers), operator::now)
             .turn(goal(), Optional.of(LOG_EVERY), backups, stored, Optional.of(cluster));
     if (!decision.next().equals(stored) || decision.start().isPresent()) {
       world.report.detail(

@@ -96,7 +96,7 @@ final class World {
   Optional<Duration> longestSession = Optional.of(Duration.ofMinutes(10));
   Optional<Instant> compareAfter = Optional.empty();
 
-  private final SplittableRandom chance;
+  private final Chance chance;
   private Instant now = Instant.parse("2026-01-31T12:00:00Z");
   private int writes;
 
@@ -107,15 +107,22 @@ final class World {
     mode = setup.mode();
     strategy = setup.strategy();
     openEarly = setup.openEarly();
-    chance = new SplittableRandom(seed);
+    chance = new Chance(() -> afterSplit(seed));
     backupChecks = new BackupChecks(this);
     operators = List.of(new OperatorProcess(this, 0), new OperatorProcess(this, 1));
     kube = new ControlPlane(setup);
-    raft = new Raft(this, chance.split());
+    raft = new Raft(this, new Chance(() -> new SplittableRandom(seed).split()));
     kubelets = new Kubelets(this, kube, etcd);
     Map<String, URI> all = new TreeMap<>();
     kube.window.ordinals().forEach(one -> all.put(CLUSTER.memberName(one), goal().peerUrl(one)));
     kube.initialCluster = Optional.of(new InitialCluster(InitialCluster.State.NEW, all));
+  }
+
+  /** The numbers that are left when elections have got their own. */
+  private static SplittableRandom afterSplit(long seed) {
+    SplittableRandom numbers = new SplittableRandom(seed);
+    numbers.split();
+    return numbers;
   }
 
   /** Returns -1 for a name that is no member's. */
@@ -151,12 +158,13 @@ final class World {
         record().ongoing().flatMap(Incident::plan).map(RecoveryPlan::hash).or(() -> approved);
   }
 
-  /** A replacement and a removal have no plan on record: only the message names their hash. */
+  /** These have no plan on record: only the message names their hash. */
   void approveAsked() {
     String message = operator(0).last.message();
     if (operator(0).last.reason() == Reason.AWAITING_APPROVAL
-        && message.matches(".*To (replace|remove) it.*")) {
+        && message.matches(".*To (replace|remove|use) it.*")) {
       approved = Optional.of(message.substring(message.lastIndexOf('=') + 1));
+      rebuilding().ifPresent(one -> durability.approvedReturns.add(one.id()));
     }
   }
 
@@ -214,6 +222,7 @@ final class World {
           operators.stream()
               .collect(Collectors.toMap(one -> one, one -> GroundTruth.of(this, one)));
       looks.add(new Look(kube.view(), kube.goneVolumes(), truths));
+      looks.subList(0, Math.max(0, looks.size() - STALEST)).clear();
     }
   }
 

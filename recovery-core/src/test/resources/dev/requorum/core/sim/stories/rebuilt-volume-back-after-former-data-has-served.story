@@ -1,0 +1,20 @@
+# life 1 (rebuilt from demo-1) elected demo-1 although a former life had gone on
+seed 9000000
+setup size=3 strategy=FORCE_NEW_CLUSTER mode=AUTOMATIC openEarly=true busy=5 mended=true nodes=3 operator=0 storage=LOCAL
+BACK_UP              # a backup is taken, if there is a quorum
+DRAIN                # machine 0 is drained: its pods are to run elsewhere
+ASK_RESTORE          # a human asks for the backup that has 0 later ones, and 0 revisions of its log
+APPROVE_RESTORE      # a human approves the last request to go back
+TURN x 17            # operator A takes a turn
+WAIT 13              # 13 seconds pass, and no operator looks
+TURN x 4             # operator A takes a turn
+TURN 1               # operator B takes a turn
+TURN x 2             # operator A takes a turn
+KEEP_VOLUME 1        # the volume of member 1 outlives its claim from now on
+LOSE_VOLUME 1        # pod and claim of member 1 are deleted by force
+CHOOSE 2             # a human chooses member 2 as the survivor
+TURN x 3             # operator A takes a turn
+POWER_ON             # machine 0 is on and known to Kubernetes
+WAIT 11              # 11 seconds pass, and no operator looks
+DAMAGE_DATABASE      # the database of member 0 is damaged
+DAMAGE_DATABASE 2    # the database of member 2 is damaged
