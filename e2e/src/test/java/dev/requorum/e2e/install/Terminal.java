@@ -3,15 +3,14 @@ package dev.requorum.e2e.install;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.requorum.e2e.stage.PinnedVersions;
 import dev.requorum.fabric8.controlplane.Binaries;
 import java.io.IOException;
-import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 
 /** Runs shell commands in a home directory of their own, which has a link to {@code deploy}. */
@@ -49,12 +48,8 @@ public record Terminal(Path home) {
    * Puts this major version of Helm on the PATH, as {@code helm}. Skips the test if it is missing.
    */
   void useHelm(int major) throws IOException {
-    Properties versions = new Properties();
-    versions.load(
-        new StringReader(Files.readString(REPOSITORY.resolve("e2e/binaries/versions.env"))));
     Optional<Path> helm =
-        Binaries.find(
-            "helm-" + versions.getProperty(major == 3 ? "HELM_3_VERSION" : "HELM_VERSION"));
+        Binaries.find("helm-" + PinnedVersions.of(major == 3 ? "HELM_3_VERSION" : "HELM_VERSION"));
     assumeTrue(helm.isPresent(), "$REQUORUM_BIN lacks it: e2e/binaries/ensure.sh helm");
     Files.deleteIfExists(home.resolve("helm"));
     Files.createSymbolicLink(home.resolve("helm"), helm.get());

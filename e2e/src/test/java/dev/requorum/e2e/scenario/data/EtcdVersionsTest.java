@@ -10,18 +10,14 @@ import dev.requorum.e2e.fixture.Baseline;
 import dev.requorum.e2e.fixture.Damage;
 import dev.requorum.e2e.fixture.LogInBucket;
 import dev.requorum.e2e.stage.Partition;
+import dev.requorum.e2e.stage.PinnedVersions;
 import dev.requorum.e2e.stage.Scenario;
 import dev.requorum.e2e.world.BackupBucket;
 import dev.requorum.fabric8.controlplane.Binaries;
 import dev.requorum.fabric8.status.BackupStatus.Stored;
-import java.io.IOException;
-import java.io.Reader;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -46,12 +42,8 @@ class EtcdVersionsTest extends Scenario {
     this.version = version;
   }
 
-  static List<String> versions() throws IOException {
-    Properties pinned = new Properties();
-    try (Reader file = Files.newBufferedReader(Path.of("binaries", "versions.env"))) {
-      pinned.load(file);
-    }
-    return List.of(pinned.getProperty("ETCD_OLDEST"), pinned.getProperty("ETCD_NEWEST"));
+  static List<String> versions() {
+    return List.of(PinnedVersions.of("ETCD_OLDEST"), PinnedVersions.of("ETCD_NEWEST"));
   }
 
   /** A grown cluster: before 3.5.20, the first member's database lists the others as learners. */

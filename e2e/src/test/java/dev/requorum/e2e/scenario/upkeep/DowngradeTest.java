@@ -8,6 +8,7 @@ import dev.requorum.e2e.fixture.BackupOnDemand;
 import dev.requorum.e2e.fixture.LogInBucket;
 import dev.requorum.e2e.fixture.TestCluster;
 import dev.requorum.e2e.fixture.TestMember;
+import dev.requorum.e2e.stage.PinnedVersions;
 import dev.requorum.e2e.stage.RetryingClient;
 import dev.requorum.e2e.stage.Scenario;
 import dev.requorum.e2e.world.BackupBucket;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.Test;
 class DowngradeTest extends Scenario {
 
   private static final String OLDER = "3.5.36";
-  private static final String NEWEST = "3.7.5";
+  private static final String NEWEST = PinnedVersions.of("ETCD_NEWEST");
 
   @Test
   @DisplayName(

@@ -8,6 +8,7 @@ import dev.requorum.e2e.fixture.TestCluster;
 import dev.requorum.e2e.fixture.TestMember;
 import dev.requorum.e2e.fixture.Yaml;
 import dev.requorum.e2e.stage.EtcdHttpClient;
+import dev.requorum.e2e.stage.PinnedVersions;
 import dev.requorum.e2e.stage.RetryingClient;
 import dev.requorum.e2e.stage.Scenario;
 import java.util.Collections;
@@ -29,7 +30,7 @@ class RollingRestartTest extends Scenario {
   @DisplayName(
       "sees no failed write during a patch upgrade, a minor one, and a move to new volumes")
   void noFailedWrite() {
-    start("version: 3.5.35"); // ETCD_BEFORE in e2e/binaries/versions.env
+    start("version: " + PinnedVersions.of("ETCD_BEFORE"));
     EtcdHttpClient.of(cluster).putMebibytes(member(0), DATA_MIB);
     List<String> claims = cluster.each(TestMember::claimUid);
 
