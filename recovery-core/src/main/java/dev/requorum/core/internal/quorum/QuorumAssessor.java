@@ -20,6 +20,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Decides whether a cluster has a quorum, from one observation and the last known state.
@@ -66,6 +67,13 @@ public final class QuorumAssessor {
       String why = "a majority of the voters follows leader " + leader.get();
       return new Assessment(Verdict.QUORATE, voters, confirmed, leader, why);
     }
+    Optional<Voter> perhapsPromoted = perhapsPromoted(voters);
+    if (lost(voters) && perhapsPromoted.isPresent()) {
+      String why =
+          "%s may have been promoted: %s"
+              .formatted(perhapsPromoted.get().name(), perhapsPromoted.get().detail());
+      return new Assessment(Verdict.UNDETERMINED, voters, confirmed, leader, why);
+    }
     if (lost(voters) && accounts.stream().allMatch(account -> agrees(account, voters))) {
       String why =
           known.diverged()
@@ -75,6 +83,20 @@ public final class QuorumAssessor {
       return new Assessment(Verdict.LOST, voters, confirmed, leader, why);
     }
     return new Assessment(Verdict.UNDETERMINED, voters, confirmed, leader, whyUndetermined(voters));
+  }
+
+  /**
+   * The record lacks the last promotion. If no voter answers that could tell, finds a learner that
+   * may be alive, and would make a majority possible.
+   */
+  private Optional<Voter> perhapsPromoted(List<Voter> voters) {
+    return known.members().stream()
+        .filter(one -> one.learner() && one.volumeUid().isPresent())
+        .filter(any -> voters.stream().noneMatch(Voter::isUp))
+        .map(one -> voter(one.asMember()))
+        .filter(learner -> learner.isMissing(Missing.UNREACHABLE))
+        .filter(learner -> !lost(Stream.concat(voters.stream(), Stream.of(learner)).toList()))
+        .findFirst();
   }
 
   private static boolean lost(List<Voter> voters) {

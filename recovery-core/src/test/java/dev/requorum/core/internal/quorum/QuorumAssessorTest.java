@@ -88,6 +88,11 @@ class QuorumAssessorTest {
       1 voter; 1 a member; 1 runs; no leader; 1 down                               | UNDETERMINED
       # one that answers and knows of no members does not hide the loss of the others
       lost; 0 1 2 not a member; 2 at 3/50/40 | LOST
+      # a learner may have been promoted, unless a voter can tell
+      2 a learner; on record; no leader; 0 restarted; 1 gone; 2 unreachable  | UNDETERMINED | demo-2 may have been promoted: its node...
+      2 a learner; on record; no leader; 0 restarted; 1 gone; 2 down         | LOST
+      2 a learner; on record; no leader; 0 1 gone; 2 unreachable             | LOST
+      2 a learner; on record; no leader; 1 gone; 2 unreachable               | LOST
       # learners are no voters, by either account
       2 voters; 2 3 a learner; on record; no leader; 0 gone | LOST | 1 of 2 voters...
       """)
