@@ -43,11 +43,24 @@ public final class MemberVolume {
   }
 
   /**
-   * The claim to record for a member on this volume. A volume that was bound again stays known by
-   * its first claim, because only that one shows in its name.
+   * The claim to record for a member on this volume. A volume that was bound again is known by its
+   * first claim, because only that one shows in its name.
    */
-  public static String claimToRecord(VolumeView volume, Optional<KnownMember> known) {
-    return known.flatMap(KnownMember::volumeUid).filter(volume::isOf).orElse(volume.uid());
+  public static String claimToRecord(VolumeView volume) {
+    return volume
+        .persistentVolume()
+        .flatMap(found -> PersistentVolumeView.firstClaim(found.name()))
+        .orElse(volume.uid());
+  }
+
+  /** Whether the claim has a volume that is not known to be provisioned for it. */
+  public static boolean mayBeOfAnotherClaim(VolumeView claim) {
+    return claim
+        .persistentVolume()
+        .filter(
+            volume ->
+                !PersistentVolumeView.firstClaim(volume.name()).equals(Optional.of(claim.uid())))
+        .isPresent();
   }
 
   /** The PersistentVolume of the pod's claim; empty if there is none, or it is unknown. */

@@ -93,6 +93,12 @@ record GroundTruth(boolean majorityLives, boolean witnessesAllowIt, boolean sile
     Optional<DataDir> runsOn = runs.flatMap(pod -> pod.claim.data(world.directory()));
     return ofPod.filter(silent).isPresent()
         || (ofDisk.filter(silent).isPresent() && slot.claim().get().holds(its))
-        || (ofPod.isPresent() && runsOn.filter(its).isPresent());
+        || (ofPod.isPresent()
+            && runsOn.filter(its).filter(data -> !isShownDamaged(world, data)).isPresent());
+  }
+
+  /** Its container runs for a moment at each start, and a reading shows why it never serves. */
+  private static boolean isShownDamaged(World world, DataDir data) {
+    return world.readsDisks && data.databaseDamaged;
   }
 }

@@ -6,6 +6,8 @@ import dev.requorum.ports.Reason;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.Strategy;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import net.jqwik.api.Example;
@@ -63,6 +65,34 @@ class ReturnedDirectoryProperties {
     until(() -> world.record().ongoing().isEmpty());
 
     assertThat(world.directory()).isEqualTo(restore.newDirectory());
+    assertThat(world.report.wrongs).isEmpty();
+  }
+
+  @Example
+  @Tag("S06")
+  @Label(
+      "If former data may have served since, the operator waits. Once the volume is put aside, the cluster goes on with the former data")
+  void putAside() {
+    world = new World(Setup.quiet(3, Volume.Kind.LOCAL), 1, new Report(false));
+    Simulator.begin(world, world.operator(0));
+    Stream.of(Event.Kind.BACK_UP, Event.Kind.ASK_RESTORE, Event.Kind.APPROVE_RESTORE)
+        .forEach(kind -> Event.of(kind).happenTo(world));
+    serveUnseen();
+    world.member(0).loseVolume();
+    world.chosen = Optional.of(1);
+    until(() -> world.kube.window.replicas() == 3);
+    world.pass(Duration.ofSeconds(10));
+    assertThat(world.write()).as("the former data serves").isTrue();
+    List<Replica> others = List.of(world.member(1), world.member(2));
+    others.forEach(Replica::breakProcess);
+
+    world.member(0).bringBack();
+    until(() -> world.operator(0).last.reason() == Reason.AWAITING_APPROVAL);
+    world.member(0).loseVolume();
+    others.forEach(Replica::mend);
+    until(() -> world.isWhole() && world.record().ongoing().isEmpty());
+
+    assertThat(world.directory()).isEmpty();
     assertThat(world.report.wrongs).isEmpty();
   }
 

@@ -177,6 +177,15 @@ final class StoredLogs {
         .ifPresent(log -> log.remove(log.isEmpty() ? 0 : log.lastKey() - later));
   }
 
+  /** Puts back what was deleted of the segments that retention has left. */
+  void repair() {
+    segments.forEach(
+        segment ->
+            segment
+                .revisions()
+                .forEach(one -> filesIn(segment.directory()).putIfAbsent(one.number(), one)));
+  }
+
   /** An operator stores the record. */
   void store(Optional<LogRecord> next) {
     Optional<LogRecord.Chain> before = chain();

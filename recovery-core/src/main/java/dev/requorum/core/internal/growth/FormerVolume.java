@@ -4,6 +4,7 @@ import static dev.requorum.core.internal.NextStep.act;
 import static dev.requorum.core.internal.NextStep.hold;
 
 import dev.requorum.core.Action;
+import dev.requorum.core.internal.MemberVolume;
 import dev.requorum.core.internal.NextStep;
 import dev.requorum.core.internal.incident.Incidents;
 import dev.requorum.ports.Reason;
@@ -119,6 +120,7 @@ record FormerVolume(GrowthContext context, String name) {
             .incidents()
             .filter(Incidents::hasLostDirectory)
             .filter(one -> one.survivor().orElseThrow().name().equals(name))
+            .filter(any -> MemberVolume.mayBeOfAnotherClaim(volume))
             .map(Incident::id);
     return Stream.concat(lostHere, volume.marks().kept().stream().map(KeptDirectory::incident))
         .filter(incident -> !context.record.isAcknowledged(incident, named))

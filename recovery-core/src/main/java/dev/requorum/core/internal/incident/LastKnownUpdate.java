@@ -109,7 +109,7 @@ public final class LastKnownUpdate {
     Optional<String> volumeUid =
         status
             .flatMap(answer -> seen.workload().volume(name))
-            .map(volume -> MemberVolume.claimToRecord(volume, last))
+            .map(MemberVolume::claimToRecord)
             .or(() -> last.flatMap(KnownMember::volumeUid))
             .or(() -> firstRunOn(member, seen));
     return new KnownMember(
@@ -192,7 +192,7 @@ public final class LastKnownUpdate {
                     || seen.etcd().peersOnly(pod.name()).isPresent())
         .flatMap(pod -> seen.workload().volume(pod.name()))
         .filter(volume -> !volume.terminating())
-        .map(VolumeView::uid);
+        .map(MemberVolume::claimToRecord);
   }
 
   private static LastKnown withoutProgress(LastKnown known) {

@@ -183,8 +183,7 @@ record FromBackup(RebuildContext context) implements Source {
 
   @Override
   public KnownMember adopted(KnownMember survivor) {
-    return survivor.onVolume(
-        context.volume().map(volume -> MemberVolume.claimToRecord(volume, Optional.of(survivor))));
+    return survivor.onVolume(context.volume().map(MemberVolume::claimToRecord));
   }
 
   private BackupFiles files() {

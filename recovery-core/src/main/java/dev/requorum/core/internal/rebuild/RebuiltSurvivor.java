@@ -86,13 +86,13 @@ record RebuiltSurvivor(RebuildContext context) {
   }
 
   private LastKnown known(MemberStatus now) {
-    Optional<KnownMember> before = context.known.member(context.survivor.id());
+
     KnownMember alone =
         new KnownMember(
             now.id(),
             context.survivor.name(),
             false,
-            context.volume().map(volume -> MemberVolume.claimToRecord(volume, before)),
+            context.volume().map(MemberVolume::claimToRecord),
             context.pod().flatMap(PodView::node),
             now.revision(),
             Optional.of(context.now.seen().at()));

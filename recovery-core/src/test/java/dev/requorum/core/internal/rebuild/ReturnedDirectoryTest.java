@@ -79,11 +79,13 @@ class ReturnedDirectoryTest {
   @DisplayName("its claim stays until that loss is acknowledged, although it has no marks")
   void kept() {
     Incident lost = lostDirectory("0 1 gone").incident().orElseThrow();
-    Look look = Look.of("2 voters; size 3; 2 claim: bound-again");
+    Look back = Look.of("2 voters; size 3; 2 own volume; 2 volume bound again");
+    Look fresh = Look.of("2 voters; size 3; 2 new volume");
+    RecoveryRecord reported = back.record().withHistory(List.of(lost));
 
-    assertStep(
-        look.decide(look.record().withHistory(List.of(lost))), "wait", Reason.VOLUME_KEPT, null);
-    assertStep(look.decide(look.record()), "DiscardVolume", Reason.DISCARDING_VOLUME, null);
+    assertStep(back.decide(reported), "wait", Reason.VOLUME_KEPT, null);
+    assertStep(back.decide(back.record()), "DiscardVolume", Reason.DISCARDING_VOLUME, null);
+    assertStep(fresh.decide(reported), "DiscardVolume", Reason.DISCARDING_VOLUME, null);
   }
 
   private static RecoveryRecord lostDirectory(String others) {
