@@ -52,14 +52,16 @@ final class MoveSearch {
 
   static void search(Course course, List<MoveFault> faults, int mostFaults, Report total) {
     for (int turn : play(course, List.of(), total)) {
-      for (MoveFault fault : faults) {
-        Strike first = new Strike(turn, fault);
-        play(course, List.of(first), total);
-        if (mostFaults > 1) {
-          faults.forEach(
-              second -> play(course, List.of(first, new Strike(turn + 1, second)), total));
-        }
-      }
+      faults.parallelStream()
+          .forEach(
+              fault -> {
+                Strike first = new Strike(turn, fault);
+                play(course, List.of(first), total);
+                if (mostFaults > 1) {
+                  faults.forEach(
+                      second -> play(course, List.of(first, new Strike(turn + 1, second)), total));
+                }
+              });
     }
   }
 

@@ -24,7 +24,7 @@ final class Report {
     this.tells = tells;
   }
 
-  void wrong(String format, Object... arguments) {
+  synchronized void wrong(String format, Object... arguments) {
     wrongs.add(format.formatted(arguments));
   }
 
@@ -53,7 +53,7 @@ final class Report {
     count(what, 1);
   }
 
-  void count(String what, long times) {
+  synchronized void count(String what, long times) {
     counts.merge(what, times, Long::sum);
   }
 
