@@ -143,7 +143,7 @@ public record Plan(Optional<RecoveryPlan> plan, Optional<NextStep> hold) {
     return mayBeAlive(names, why);
   }
 
-  private static String mayBeAlive(String names, String why) {
+  public static String mayBeAlive(String names, String why) {
     return "A rebuild could split the cluster, since %s may be alive: %s".formatted(names, why);
   }
 

@@ -44,6 +44,7 @@ import java.util.Optional;
  *       seen;
  *   <li>a voter that was down answers now, and etcd serves no clients until it has seen a leader;
  *   <li>Kubernetes calls the pod of a missing voter Ready, which etcd says only with a quorum;
+ *   <li>a majority may be alive in pods that are being deleted, whose containers still run;
  *   <li>the loss is uncertain, and the node of a missing voter is silent. Kubernetes notices that
  *       late, and until then repeats that its pods do not run.
  * </ul>
@@ -183,8 +184,9 @@ record GraceWindow(Duration observed, Duration length) {
             .filter(voter -> voter.missing() == Missing.DOWN)
             .anyMatch(voter -> now.voter(voter.id()).filter(Voter::isUp).isPresent());
     boolean unseen =
-        now.verdict() != Verdict.LOST
-            && now.missing().stream().anyMatch(voter -> mayServe(voter, situation));
+        now.verdict() == Verdict.LOST
+            ? !new UnseenVoters(situation).terminatingInMajority().isEmpty()
+            : now.missing().stream().anyMatch(voter -> mayServe(voter, situation));
     return committed || sawALeader || unseen || fresherHasStopped(before, situation);
   }
 

@@ -4,6 +4,7 @@ import static dev.requorum.core.internal.NextStep.hold;
 
 import dev.requorum.core.Action;
 import dev.requorum.core.Decision;
+import dev.requorum.core.Messages;
 import dev.requorum.core.Observation;
 import dev.requorum.core.RecoveryPolicy;
 import dev.requorum.core.disk.DiskWords;
@@ -224,15 +225,29 @@ public final class Recovery {
         Incidents.evidenceAfter(
             now.incident().evidence(), assessment, window.observed(), seen.at());
     Situation next = now.noting(draft -> draft.withEvidence(evidence).planning(Optional.empty()));
-    if (assessment.verdict() == Verdict.UNDETERMINED
-        || (GraceWindow.isPaused(assessment) && !window.isOver())) {
+    Optional<NextStep> doubt = doubtAboutLoss(window);
+    if (doubt.isPresent()) {
       Duration age = Duration.between(now.incident().detectedAt(), seen.at());
-      return next.within(undetermined().blockedIf(age.compareTo(policy.gracePeriod()) > 0));
+      return next.within(doubt.get().blockedIf(age.compareTo(policy.gracePeriod()) > 0));
     }
     if (!window.isOver()) {
       return next.within(window.waiting(now), window.left());
     }
     return window.waitingForDisks(now).map(next::within).orElseGet(() -> plan(next));
+  }
+
+  private Optional<NextStep> doubtAboutLoss(GraceWindow window) {
+    if (assessment.verdict() == Verdict.UNDETERMINED
+        || (GraceWindow.isPaused(assessment) && !window.isOver())) {
+      return Optional.of(undetermined());
+    }
+    List<String> terminating = new UnseenVoters(now).terminatingInMajority();
+    String why =
+        "a container still runs although its pod is being deleted. Find out why it does not end";
+    return terminating.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            hold(Reason.MEMBER_UNREACHABLE, Plan.mayBeAlive(Messages.names(terminating), why)));
   }
 
   /** Waits while the quorum is uncertain: a voter may be alive, or there is no leader. */

@@ -3,10 +3,12 @@ package dev.requorum.core.internal.recovery;
 import dev.requorum.core.internal.incident.Incidents;
 import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.internal.quorum.QuorumRule;
+import dev.requorum.core.quorum.CanVote;
 import dev.requorum.core.quorum.Voter;
 import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.ports.kubernetes.NodeView;
 import dev.requorum.ports.record.KnownMember;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -24,6 +26,29 @@ record UnseenVoters(Situation now) {
     return mayServeAlone()
         || (!now.known().diverged()
             && unseen >= QuorumRule.majority(now.assessment().voters().size()));
+  }
+
+  /**
+   * The voters whose pods are being deleted while their containers run, if a majority may be alive
+   * with them. They are not asked, so they may serve until their pods are deleted by force.
+   */
+  List<String> terminatingInMajority() {
+    List<Voter> voters = now.assessment().voters();
+    List<Voter> terminating = voters.stream().filter(this::runsWhileTerminating).toList();
+    List<CanVote> votes =
+        voters.stream()
+            .map(voter -> terminating.contains(voter) ? CanVote.PERHAPS : voter.canVote())
+            .toList();
+    return QuorumRule.majorityImpossible(votes)
+        ? List.of()
+        : terminating.stream().map(Voter::name).sorted().toList();
+  }
+
+  private boolean runsWhileTerminating(Voter voter) {
+    return now.workload()
+        .pod(voter.name())
+        .filter(pod -> pod.terminating() && pod.running() && now.workload().nodeReports(pod))
+        .isPresent();
   }
 
   /** A survivor that was started in its new directory needs no other vote. */

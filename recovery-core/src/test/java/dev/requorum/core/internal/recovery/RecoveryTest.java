@@ -55,6 +55,10 @@ class RecoveryTest {
       no leader; 0 1 stranded   | DETECTING 59     | REBUILDING | wait | RECOVERY_STARTED
       no leader; 0 gone; 1 down | DETECTING 598    | DETECTING  | wait | WAITING_GRACE_PERIOD
       lost; 2 restarted         | DETECTING 598    | DETECTING  | wait | WAITING_GRACE_PERIOD
+      # a container that runs in a pod which is being deleted counts if a majority may be alive with it
+      no leader; 0 gone; 1 silent; 1 pod runs; 1 pod ends   | DETECTING 599 | DETECTING  | wait | MEMBER_UNREACHABLE | ...demo-1 may be alive: a container still runs...
+      no leader; 0 gone; 1 down; 1 pod ends                 | DETECTING 599 | REBUILDING | wait | RECOVERY_STARTED
+      5 voters; lost; 2 gone; 3 silent; 3 pod runs; 3 pod ends | DETECTING 599 | REBUILDING | wait | RECOVERY_STARTED
       # the pods of nodes that were deleted are replaced first
       no leader; 0 1 in an empty zone; 0 1 no pod | DETECTING 598 | DETECTING  | wait | WAITING_GRACE_PERIOD
       no leader; 0 1 in an empty zone; 0 1 no pod | DETECTING 599 | REBUILDING | wait | RECOVERY_STARTED
@@ -132,6 +136,8 @@ class RecoveryTest {
       no leader; 0 gone; 1 silent; 1 pod runs | DETECTING 59 49 | 0
       no leader; 0 gone; 1 silent             | DETECTING 59    | 0
       no leader; 0 gone; 1 unreachable        | DETECTING 59    | 0
+      # or it serves in a pod that is being deleted, and is not asked
+      no leader; 0 gone; 1 silent; 1 pod runs; 1 pod ends | DETECTING 59 | 0
       """)
   @Tag("S02")
   @DisplayName("S02: a loss that is not certain any more keeps so many of its seconds")
