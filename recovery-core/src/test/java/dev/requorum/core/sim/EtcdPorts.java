@@ -44,6 +44,7 @@ record EtcdPorts(World world, OperatorProcess operator)
       return EtcdView.nothingAsked();
     }
     operator.learnersBehind = world.growthChecks.learnersBehind();
+    operator.sawOtherCluster = answering(endpoints).anyMatch(one -> one.data.foreign);
     Map<String, MemberAnswer> answers = new TreeMap<>();
     endpoints.forEach(endpoint -> answers.put(endpoint.name(), answer(endpoint)));
     Fact<List<Member>> list =
@@ -281,7 +282,7 @@ record EtcdPorts(World world, OperatorProcess operator)
 
   private Etcd leader(List<MemberEndpoint> endpoints, String what) {
     boolean foreign = answering(endpoints).anyMatch(one -> one.data.foreign);
-    world.forbid(foreign, "asked another cluster to %s", what);
+    world.forbid(foreign && operator.sawOtherCluster, "asked another cluster to %s", what);
     return leaderOf(answering(endpoints)).orElseThrow(() -> new PortFailure(what, TIMEOUT));
   }
 

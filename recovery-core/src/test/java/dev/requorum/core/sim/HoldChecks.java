@@ -188,6 +188,8 @@ record HoldChecks(World world) {
         world.record().lastKnown().member(last.id).filter(KnownMember::learner).isEmpty();
     return last.voters() > 1
         && votesByTheRecord
+        && last.members.stream()
+            .allMatch(one -> world.record().lastKnown().member(one.id()).isPresent())
         && !last.isRemoved()
         && world.running().anyMatch(one -> one.data == last && !one.serves && world.hasClaim(one))
         && world.record().lastKnown().members().stream()

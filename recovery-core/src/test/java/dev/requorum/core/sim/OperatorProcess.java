@@ -50,6 +50,9 @@ final class OperatorProcess implements TurnListener, Interceptor {
   /** The learners that were far behind when it last asked the members. */
   List<MemberId> learnersBehind = List.of();
 
+  /** Whether a member of another cluster answered then. */
+  boolean sawOtherCluster;
+
   /** What it decided at its last turn. */
   Decision last;
 

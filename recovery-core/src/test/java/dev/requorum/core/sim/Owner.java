@@ -202,10 +202,12 @@ record Owner(World world) {
         .isPresent();
   }
 
+  /** Without a reading, the operator would start its damaged new directory again. */
   private boolean hasUsableData(Volume volume) {
     return world
         .kube
         .claimsOf(volume)
+        .filter(claim -> world.readsDisks || !claim.holds(DataDir::isDamaged))
         .anyMatch(claim -> claim.data(world.directory()).filter(world::isUsable).isPresent());
   }
 

@@ -113,7 +113,7 @@ final class RestoreRequests {
         || orders.entrySet().stream()
             .anyMatch(
                 one ->
-                    one.getKey().established
+                    (one.getKey().established || world.records.toldLossOf(one.getKey()))
                         && one.getKey().number > data.epoch.number
                         && one.getValue().upToRevision().orElse(Long.MAX_VALUE) < data.revision);
   }

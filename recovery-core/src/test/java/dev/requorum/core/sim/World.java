@@ -319,6 +319,7 @@ final class World {
         && !data.isDamaged()
         && !data.corrupt
         && !data.wentBack
+        && !data.isRemoved()
         && !removedMembers().contains(data.id);
   }
 
