@@ -73,7 +73,9 @@ record MemberPhrases(Look look, int member, Phrases.Phrase phrase) {
       case "copied" -> listed(Look.name(member), Look.name(member) + ".demo.prod.svc", false);
       case "admitted" -> told(InitialCluster.State.EXISTING, ticket());
       case "may start alone" ->
-          told(InitialCluster.State.NEW, Map.of(Look.name(member), look.goal.peerUrl(member)));
+          told(
+              InitialCluster.State.NEW,
+              Map.of(Look.name(member), URI.create("http://127.0.0.1:1")));
       default -> ofItsAnswer();
     }
   }

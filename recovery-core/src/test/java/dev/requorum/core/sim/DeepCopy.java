@@ -85,7 +85,7 @@ final class DeepCopy {
     }
   }
 
-  private final Map<Object, Object> copies = new IdentityHashMap<>(512);
+  private final IdentityHashMap<Object, Object> copies = new IdentityHashMap<>(512);
 
   private DeepCopy() {}
 

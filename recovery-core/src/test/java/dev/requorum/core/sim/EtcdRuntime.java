@@ -130,7 +130,10 @@ final class EtcdRuntime {
     }
     Optional<DataDir> fresh =
         switch (machine.told.orElseThrow().state()) {
-          case NEW -> Optional.of(bootstrap(pod.name, told));
+          case NEW ->
+              own.getHost().startsWith(pod.name)
+                  ? Optional.of(bootstrap(pod.name, told))
+                  : Optional.empty();
           case EXISTING -> join(pod, machine, own, Set.copyOf(told.values()));
         };
     fresh.ifPresent(data -> mustBeANewMember(data, pod.name));

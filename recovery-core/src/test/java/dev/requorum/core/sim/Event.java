@@ -67,18 +67,17 @@ record Event(Kind kind, int a, int b, int c) {
     WAKE("the etcd of member %d goes on", member(one -> one.hang(false))),
     CORRUPT("member %d reports that its data is corrupt", member(Replica::corrupt)),
     FOREIGN("member %d is started on another cluster's data", member(Replica::makeForeign)),
-    LOSE_VOLUME("pod and claim of member %d are deleted by force", deletable(Replica::loseVolume)),
+    LOSE_VOLUME("pod and claim of member %d are deleted by force", member(Replica::loseVolume)),
     DOOM_VOLUME(
-        "somebody deletes the claim of member %d, which is in use", deletable(Replica::doomVolume)),
+        "somebody deletes the claim of member %d, which is in use", member(Replica::doomVolume)),
     KEEP_VOLUME(
-        "the volume of member %d outlives its claim from now on", deletable(Replica::keepVolume)),
+        "the volume of member %d outlives its claim from now on", member(Replica::keepVolume)),
     BRING_BACK(
         "the disk that member %d had is found, and has a volume and a claim again",
-        deletable(Replica::bringBack)),
+        member(Replica::bringBack)),
     REPLACE_VOLUME("the owner wants another volume for member %d", member(Replica::rejectVolume)),
-    DELETE_POD("the pod of member %d is deleted", deletable(m -> m.pod().ifPresent(Pod::delete))),
-    FORCE_DELETE_POD(
-        "the pod of member %d is deleted by force", deletable(Replica::deletePodByForce)),
+    DELETE_POD("the pod of member %d is deleted", member(m -> m.pod().ifPresent(Pod::delete))),
+    FORCE_DELETE_POD("the pod of member %d is deleted by force", member(Replica::deletePodByForce)),
     SLOW("machine %d is slow", machine(m -> m.pace = 1)),
     FAST("machine %d is as fast as ever", machine(m -> m.pace = Integer.MAX_VALUE)),
     STUCK(
@@ -192,7 +191,7 @@ record Event(Kind kind, int a, int b, int c) {
     DAMAGE_WAL(
         "the WAL of member %d is damaged",
         member(one -> one.damage(data -> data.walDamaged = true))),
-    EMPTY_VOLUME("the files of member %d are deleted", deletable(Replica::empty)),
+    EMPTY_VOLUME("the files of member %d are deleted", member(Replica::empty)),
     REPAIR(
         "member %d gets its whole files back before its next start",
         member(one -> one.data().ifPresent(data -> data.repaired = true))),
@@ -283,10 +282,6 @@ record Event(Kind kind, int a, int b, int c) {
 
   private static BiConsumer<World, Event> member(Consumer<Replica> effect) {
     return (world, event) -> effect.accept(world.member(event.a));
-  }
-
-  private static BiConsumer<World, Event> deletable(Consumer<Replica> effect) {
-    return member(one -> one.unlessStartingAlone().ifPresent(effect));
   }
 
   private static BiConsumer<World, Event> machine(Consumer<Machine> effect) {

@@ -36,7 +36,7 @@ record Owner(World world) {
     // Volumes whose disk was replaced are deleted.
     world.kube.everyClaim.values().forEach(claim -> claim.volume.kept &= !claim.volume.destroyed);
     List.copyOf(world.kube.claims.keySet()).stream()
-        .flatMap(name -> world.member(name).unlessStartingAlone().stream())
+        .map(world::member)
         .filter(member -> member.volume().orElseThrow().destroyed)
         .forEach(Replica::loseVolume);
     if (world.operator(0).last.reason() == Reason.FRESHER_VOLUME) {
@@ -96,13 +96,13 @@ record Owner(World world) {
    * Brings back the volume of a voter, and gives up that of a learner or one without usable data.
    */
   private void clearWayForBackup(KnownMember known) {
-    Optional<Replica> member = world.member(known.name()).unlessStartingAlone();
+    Replica member = world.member(known.name());
     Optional<Volume> volume = known.volumeUid().map(uid -> world.kube.everyClaim.get(uid).volume);
     if (known.learner()) {
       volume.ifPresent(one -> one.kept = false);
-      member.ifPresent(Replica::loseVolume);
+      member.loseVolume();
     } else if (volume.filter(one -> one.kept && hasUsableData(one)).isPresent()) {
-      member.ifPresent(Replica::bringBack);
+      member.bringBack();
     } else {
       volume.ifPresent(one -> one.kept = false);
     }

@@ -53,12 +53,12 @@ record Replica(World world, String name) {
     killAllOn(data());
   }
 
-  /** Spares a member whose kubelet is cut off, and has not heard of the seal. */
+  /** Spares a member whose kubelet is cut off, and has not heard of the first seal. */
   void empty() {
     boolean unsealed =
         world.kube.machines.stream()
             .filter(one -> one.assigned.stream().anyMatch(pod -> pod.name.equals(name)))
-            .anyMatch(one -> startsAlone(one.told) && !world.net.talk(one.place, Network.API));
+            .anyMatch(one -> isOfFirstStart(one.told) && !world.net.talk(one.place, Network.API));
     if (!unsealed) {
       killAllOn(data());
       claim().ifPresent(claim -> world.disks.empty(claim, world.directory()));
@@ -87,9 +87,14 @@ record Replica(World world, String name) {
     world.etcd.alarms.add(new Alarm(id, Alarm.Kind.CORRUPT));
   }
 
-  /** Replaces its data by that of another cluster, which is far ahead. Spares a survivor. */
+  /**
+   * Replaces its data by that of another cluster, which is far ahead. Spares a survivor, also one
+   * that a human has only chosen.
+   */
   void makeForeign() {
-    if (claim().isEmpty() || world.isSurvivor(name)) {
+    if (claim().isEmpty()
+        || world.isSurvivor(name)
+        || world.chosen.equals(Optional.of(World.ordinal(name)))) {
       return;
     }
     kill();
@@ -104,16 +109,8 @@ record Replica(World world, String name) {
     claim().get().directories.put(world.directory().orElse(""), data);
   }
 
-  /**
-   * Is empty while the member is told to start alone, even with an empty disk. Stories delete
-   * nothing of it then, because no operator could be fast enough.
-   */
-  Optional<Replica> unlessStartingAlone() {
-    return startsAlone(world.kube.initialCluster) ? Optional.empty() : Optional.of(this);
-  }
-
-  private boolean startsAlone(Optional<InitialCluster> told) {
-    return told.filter(one -> one.state() == InitialCluster.State.NEW && one.names(name))
+  private static boolean isOfFirstStart(Optional<InitialCluster> told) {
+    return told.filter(one -> one.state() == InitialCluster.State.NEW && one.directory().isEmpty())
         .isPresent();
   }
 

@@ -144,7 +144,7 @@ public final class Sandbox {
 
   /** Somebody has the volume that the member had bound to a new claim. */
   public void bringBack(int ordinal) {
-    world.member(ordinal).unlessStartingAlone().ifPresent(Replica::bringBack);
+    world.member(ordinal).bringBack();
   }
 
   /** A backup is taken, if there is a quorum. */

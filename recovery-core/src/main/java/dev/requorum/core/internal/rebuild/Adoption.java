@@ -31,6 +31,12 @@ import java.util.function.Predicate;
  */
 record Adoption(RebuildContext context) {
 
+  /**
+   * etcd ignores the initial cluster if it has data. Without data it exits on a URL that it does
+   * not advertise, instead of beginning an empty cluster.
+   */
+  private static final URI NOT_ITS_URL = URI.create("http://127.0.0.1:1");
+
   /** Takes the first unfinished step up to the survivor's start, which is this action. */
   Optional<Decision> next(Action start) {
     return first(
@@ -109,14 +115,11 @@ record Adoption(RebuildContext context) {
         .or(() -> adopt(new Action.WriteInitialCluster(told, wanted), message));
   }
 
-  /**
-   * Only the survivor, as a new cluster, until the flag is set. etcd does not need that to start on
-   * its data, and on an empty volume it would begin an empty cluster.
-   */
+  /** Only the survivor, as a new cluster, while it is to be forced and has its data. */
   private InitialCluster membership() {
-    URI peerUrl = context.now.seen().goal().peerUrl(context.survivor.ordinal());
-    return context.toBeForced() && !context.statefulSet.armed() && !context.volumeIsLost()
-        ? new InitialCluster(InitialCluster.State.NEW, Map.of(context.survivor.name(), peerUrl))
+
+    return context.toBeForced() && !context.volumeIsLost()
+        ? new InitialCluster(InitialCluster.State.NEW, Map.of(context.survivor.name(), NOT_ITS_URL))
         : InitialCluster.sealed();
   }
 

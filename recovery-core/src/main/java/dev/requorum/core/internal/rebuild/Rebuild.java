@@ -68,8 +68,7 @@ public record Rebuild(RebuildContext context) {
 
   /**
    * {@code --force-new-cluster} is in the template only until the survivor was forced. Each restart
-   * in that time forces it again, which would drop members that were added. On any volume but the
-   * survivor's, it would begin an empty cluster.
+   * in that time forces it again, which would drop members that were added.
    */
   private Optional<Decision> removeFlag() {
     boolean needed = context.isStarted() && context.toBeForced() && !context.volumeIsLost();
@@ -113,14 +112,17 @@ public record Rebuild(RebuildContext context) {
         () -> context.mustHaveNoRestorePod(why));
   }
 
-  /** Started alone without its data, the survivor would begin an empty cluster. */
+  /** Nothing more is done for a survivor whose volume is lost. */
   private Optional<Decision> mustHaveItsData() {
     return context
         .mustBeKnown("The volumes", context.workload.volumes())
         .or(() -> context.volumeIsLost() ? first(this::seal, this::whyNoData) : Optional.empty());
   }
 
-  /** On another volume, a survivor configured to start alone would begin an empty cluster. */
+  /**
+   * An earlier release may have configured the survivor to start alone, so that it would begin an
+   * empty cluster on another volume.
+   */
   private Optional<Decision> seal() {
     boolean open = context.workload.told().filter(told -> !told.isSealed()).isPresent();
     return context.isPastNoReturn() && open

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("A rebuild that an older release began, by forcing demo-2 on its original data")
 class ForcedInPlaceTest {
 
-  private static final String FORCED = "flag set now; 2 pod forced";
+  private static final String FORCED = "2 may start alone; flag set now; 2 pod forced";
   private static final PreservedCopy COPY =
       new PreservedCopy("/copies/demo.db", 20480, "d839", Look.AT.minusSeconds(4));
 

@@ -105,9 +105,7 @@ class RebuildTest {
       started; 2 down; 2 pod outdated            | VERIFY | both    | RestartPod          | VERIFY | VERIFYING
       started; 2 new volume                      | VERIFY | RESTORE | block               | VERIFY | NO_SURVIVOR
       started; 2 new volume                      | VERIFY | FORCE   | Disarm              | VERIFY | DISARMING
-      started; 2 new volume; told; no flag       | VERIFY | FORCE   | WriteInitialCluster | ADOPT  | ADOPTING
-      started; told                              | VERIFY | FORCE   | WriteInitialCluster seal in i-1-1 | ADOPT | ADOPTING
-      serves; pods 0 to 2                        | VERIFY | RESTORE | Resize [2, 3)       | FENCE  | FENCING
+      started; 2 new volume; no flag             | VERIFY | FORCE   | WriteInitialCluster | ADOPT  | ADOPTING
       serves; member list fails                  | VERIFY | both    | wait                | VERIFY | VERIFYING
       serves; 2 knows no leader                  | VERIFY | both    | wait                | VERIFY | VERIFYING
       serves; 1 node silent                      | VERIFY | RESTORE | wait                |        | RECOVERY_SCALING_OUT
@@ -118,11 +116,11 @@ class RebuildTest {
       started; 2 a member; no leader; 2 pod ends | VERIFY | RESTORE | wait                | VERIFY | VERIFYING
       serves                                     | VERIFY | RESTORE | wait                |        | RECOVERY_SCALING_OUT
       serves; 2 answers as member 9              | VERIFY | FORCE   | wait                | VERIFY | VERIFYING
-      serves; pods 0 to 2                        | VERIFY | FORCE   | Resize              | FENCE  | FENCING
+      serves; pods 0 to 2                        | VERIFY | both    | Resize [2, 3)       | FENCE  | FENCING
       serves                                     | VERIFY | FORCE   | Disarm              | DISARM | DISARMING
       # S16, Disarm: it runs without the flag
       serves                                 | DISARM | FORCE | Disarm              | DISARM       | DISARMING
-      serves; told; no flag                  | DISARM | FORCE | WriteInitialCluster | DISARM       | ADOPTING
+      serves; no flag                        | DISARM | FORCE | WriteInitialCluster | DISARM       | ADOPTING
       disarmed; 2 pod forced                 | DISARM | FORCE | RestartPod          | DISARM       | DISARMING
       disarmed; 2 no pod                     | DISARM | FORCE | wait                | DISARM       | DISARMING
       disarmed; 2 pod forced; 2 claim doomed | DISARM | FORCE | block               | DISARM       | SURVIVOR_VOLUME_DOOMED

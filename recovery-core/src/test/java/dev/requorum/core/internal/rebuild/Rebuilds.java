@@ -55,7 +55,7 @@ public final class Rebuilds {
         case "ready" -> but(look, "stopped; marked; told", strategy);
         case "started" ->
             but(look, "fenced; 2 silent; marked; told", strategy)
-                .but(restores ? "" : "flag set now; 2 pod forced; sealed; members use: i-1-1");
+                .but(restores ? "" : "flag set now; 2 pod forced");
         case "leads itself" ->
             look.but("2 a member; 0 1 not a member; 2 leads; member list confirmed");
         case "serves" ->

@@ -23,5 +23,5 @@ TURN x 2             # operator A takes a turn
 LIMIT_RESTORES 2     # a quota refuses restore pods with the parts 2 (1 top-up, 2 draining, 4 sessions)
 TURN x 18            # operator A takes a turn
 HEAL_ALL             # everybody reaches everybody again
-TURN x 17            # operator A takes a turn
+TURN x 16            # operator A takes a turn
 LOSE_SEGMENT 2       # the revision of the log that has 2 later ones is deleted
