@@ -168,6 +168,11 @@ public record Incident(
     return dataLoss.isPresent() && !abandoned();
   }
 
+  /** Whether its rebuild was abandoned after the point of no return. */
+  public boolean hasLostDirectory() {
+    return abandoned() && dataLoss.isPresent();
+  }
+
   /** Whether the survivor was abandoned. The message says why. */
   public boolean abandoned() {
     return commitment.flatMap(Commitment::abandonedAt).isPresent();

@@ -3,7 +3,6 @@ package dev.requorum.core.internal.account;
 import dev.requorum.core.internal.Origin;
 import dev.requorum.core.internal.PlannedData;
 import dev.requorum.core.internal.SameLoss;
-import dev.requorum.core.internal.incident.Incidents;
 import dev.requorum.ports.record.Backup;
 import dev.requorum.ports.record.DataLoss;
 import dev.requorum.ports.record.Incident;
@@ -90,7 +89,7 @@ public final class Revisions {
   private static long raisedUnseen(long kept, long latest, RecoveryRecord record) {
     return record
         .incidents()
-        .filter(Incidents::hasLostDirectory)
+        .filter(Incident::hasLostDirectory)
         .flatMap(incident -> incident.plan().stream())
         .filter(
             plan ->
@@ -146,7 +145,7 @@ public final class Revisions {
   public static long pastLostDirectories(long revision, RecoveryRecord record, long once) {
     return record
         .incidents()
-        .filter(Incidents::hasLostDirectory)
+        .filter(Incident::hasLostDirectory)
         .mapToLong(old -> firstRevision(old) + once - revision)
         .max()
         .orElse(0);

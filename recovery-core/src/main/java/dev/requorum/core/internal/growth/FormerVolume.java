@@ -6,7 +6,6 @@ import static dev.requorum.core.internal.NextStep.hold;
 import dev.requorum.core.Action;
 import dev.requorum.core.internal.MemberVolume;
 import dev.requorum.core.internal.NextStep;
-import dev.requorum.core.internal.incident.Incidents;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.ports.kubernetes.VolumeMark;
@@ -118,7 +117,7 @@ record FormerVolume(GrowthContext context, String name) {
         context
             .record
             .incidents()
-            .filter(Incidents::hasLostDirectory)
+            .filter(Incident::hasLostDirectory)
             .filter(one -> one.survivor().orElseThrow().name().equals(name))
             .filter(any -> MemberVolume.mayBeOfAnotherClaim(volume))
             .map(Incident::id);

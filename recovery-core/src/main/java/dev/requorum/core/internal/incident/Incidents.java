@@ -129,14 +129,9 @@ public final class Incidents {
     return record.withHistory(history).withIncident(Optional.of(before));
   }
 
-  /** Whether its rebuild was abandoned after the point of no return. */
-  public static boolean hasLostDirectory(Incident incident) {
-    return incident.abandoned() && incident.dataLoss().isPresent();
-  }
-
   /** The earlier rebuilds of the current loss that lost their new directory, the oldest first. */
   public static Stream<Incident> withLostDirectory(RecoveryRecord record) {
-    return SameLoss.earlierIncidents(record).filter(Incidents::hasLostDirectory);
+    return SameLoss.earlierIncidents(record).filter(Incident::hasLostDirectory);
   }
 
   /**

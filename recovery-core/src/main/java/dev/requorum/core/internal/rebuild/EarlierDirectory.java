@@ -27,7 +27,7 @@ record EarlierDirectory(RebuildContext context) {
         .filter(
             old ->
                 Incidents.mayHaveMadeDirectory(old, context.survivor.name())
-                    && !Incidents.hasLostDirectory(old))
+                    && !old.hasLostDirectory())
         .filter(
             old ->
                 old.plan()

@@ -8,7 +8,6 @@ import dev.requorum.core.internal.Origin;
 import dev.requorum.core.internal.PlannedData;
 import dev.requorum.core.internal.Recipient;
 import dev.requorum.core.internal.incident.IncidentDraft;
-import dev.requorum.core.internal.incident.Incidents;
 import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.internal.plan.Plan;
 import dev.requorum.core.quorum.Assessment;
@@ -170,7 +169,7 @@ final class RebuildContext {
 
   /** Whether {@link LostDirectory} has abandoned the rebuild. */
   boolean hasLostItsDirectory() {
-    return Incidents.hasLostDirectory(incident);
+    return incident.hasLostDirectory();
   }
 
   /** Whether the former cluster has a quorum. Once the survivor was started, it may be its own. */

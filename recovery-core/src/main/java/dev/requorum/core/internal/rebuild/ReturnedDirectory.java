@@ -56,7 +56,7 @@ public record ReturnedDirectory(RebuildContext context) {
   }
 
   private static boolean hasReturned(Incident incident, Situation now) {
-    if (!Incidents.hasLostDirectory(incident)
+    if (!incident.hasLostDirectory()
         || incident.restore().filter(made -> !made.unusable()).isEmpty()) {
       return false;
     }
