@@ -152,7 +152,7 @@ record EtcdPorts(World world, OperatorProcess operator)
 
   @Override
   public Outcome remove(List<MemberEndpoint> endpoints, MemberId id) {
-    world.growthChecks.removes(id);
+    world.growthChecks.removes(id, operator);
     Etcd leader = leader(endpoints, "remove member " + id);
     DataDir led = leader.data;
     if (led.listed(id).isEmpty()) {

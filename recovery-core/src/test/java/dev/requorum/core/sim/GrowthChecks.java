@@ -49,13 +49,32 @@ record GrowthChecks(World world) {
     return learner.data.revision + 2 < 0.9 * latest;
   }
 
-  void removes(MemberId id) {
+  void removes(MemberId id, OperatorProcess operator) {
     world.report.count("removals");
     for (Etcd leader : world.leaders()) {
-      Optional<Member> needed = leader.data.listed(id).filter(one -> isNeeded(one, leader.data));
+      Optional<Member> needed =
+          leader
+              .data
+              .listed(id)
+              .filter(one -> isNeeded(one, leader.data) && !cameBackUnseen(one, operator));
       needed.ifPresent(
           one -> world.report.wrong("removed %s, which has its volume", one.podName()));
     }
+  }
+
+  /** A human has bound its volume to a new claim after the instant that the look shows. */
+  private boolean cameBackUnseen(Member member, OperatorProcess operator) {
+    Claim claim = world.member(member.podName()).claim().orElseThrow();
+    return world.kube.claimsOf(claim.volume).count() > 1
+        && operator
+            .staleView
+            .filter(
+                shown ->
+                    shown
+                        .volume(member.podName())
+                        .filter(one -> one.uid().equals(claim.uid))
+                        .isEmpty())
+            .isPresent();
   }
 
   private boolean isNeeded(Member member, DataDir led) {

@@ -46,6 +46,7 @@ record KubePorts(World world, ControlPlane kube, OperatorProcess operator)
   @Override
   public WorkloadView observe(ClusterRef cluster) {
     Optional<World.Look> former = operator.staleLook();
+    operator.staleView = former.map(World.Look::view);
     world.decisionChecks.looks(operator, former.map(World.Look::gone).orElseGet(kube::goneVolumes));
     WorkloadView shown = former.map(World.Look::view).orElseGet(kube::view);
     world.rebuildChecks.looks(operator, shown, former.map(look -> look.truths().get(operator)));

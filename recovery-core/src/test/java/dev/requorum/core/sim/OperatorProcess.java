@@ -53,6 +53,9 @@ final class OperatorProcess implements TurnListener, Interceptor {
   /** Whether a member of another cluster answered then. */
   boolean sawOtherCluster;
 
+  /** Its last look at Kubernetes, if that was stale. */
+  Optional<WorkloadView> staleView = Optional.empty();
+
   /** What it decided at its last turn. */
   Decision last;
 
