@@ -4,7 +4,6 @@ import dev.requorum.ports.Announcement;
 import dev.requorum.ports.Announcer;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Reason;
-import dev.requorum.ports.kubernetes.PersistentVolumeView.Reach;
 import dev.requorum.ports.record.DataLoss;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.Phase;
@@ -151,7 +150,7 @@ final class AuditedRecords implements RecoveryRecords, Announcer {
     world.report.count("new directories lost, and told");
     boolean left =
         world.kube.claims.values().stream()
-            .filter(claim -> world.kube.reachOf(claim.volume) != Reach.GONE)
+            .filter(claim -> !world.decisionChecks.seemsGone(claim.volume))
             .flatMap(claim -> claim.data(incident.newDirectory()).stream())
             .anyMatch(data -> !data.isDamaged() && !data.foreign);
     world.forbid(left, "told that the new directory of %s is lost, but it is whole", incident.id());

@@ -70,6 +70,11 @@ final class DecisionChecks {
     }
   }
 
+  /** Whether it is gone, or was at the instant which the last look shows. */
+  boolean seemsGone(Volume volume) {
+    return goneAtLook.contains(volume) || world.kube.reachOf(volume) == Reach.GONE;
+  }
+
   /** Each rebuild uses up an attempt, so none may begin that the same look would end. */
   void decided(Observation seen, RecoveryRecord before, Decision decision) {
     modeOfTurn = Optional.of(seen.goal().recovery().mode());
@@ -196,11 +201,7 @@ final class DecisionChecks {
   private boolean canComeBack(Member member) {
     return !member.learner()
         && world.dataOf(member).filter(data -> !data.isDamaged()).isPresent()
-        && world
-            .member(member.podName())
-            .volume()
-            .filter(one -> !goneAtLook.contains(one) && world.kube.reachOf(one) != Reach.GONE)
-            .isPresent();
+        && world.member(member.podName()).volume().filter(one -> !seemsGone(one)).isPresent();
   }
 
   /**

@@ -56,7 +56,8 @@ record GrowthChecks(World world) {
           leader
               .data
               .listed(id)
-              .filter(one -> isNeeded(one, leader.data) && !cameBackUnseen(one, operator));
+              .filter(
+                  one -> isNeeded(one, leader.data, operator) && !cameBackUnseen(one, operator));
       needed.ifPresent(
           one -> world.report.wrong("removed %s, which has its volume", one.podName()));
     }
@@ -77,9 +78,9 @@ record GrowthChecks(World world) {
             .isPresent();
   }
 
-  private boolean isNeeded(Member member, DataDir led) {
+  private boolean isNeeded(Member member, DataDir led, OperatorProcess operator) {
     return !member.learner()
-        && World.ordinal(member.podName()) < world.size
+        && World.ordinal(member.podName()) < Math.min(world.size, operator.sizeOfTurn)
         && world.dataOf(member).filter(data -> data.cluster.equals(led.cluster)).isPresent();
   }
 

@@ -56,6 +56,9 @@ final class OperatorProcess implements TurnListener, Interceptor {
   /** Its last look at Kubernetes, if that was stale. */
   Optional<WorkloadView> staleView = Optional.empty();
 
+  /** A round of turns keeps the size that it began with. */
+  int sizeOfTurn = Integer.MAX_VALUE;
+
   /** What it decided at its last turn. */
   Decision last;
 
@@ -218,6 +221,7 @@ final class OperatorProcess implements TurnListener, Interceptor {
   @Override
   public void decided(Observation observation, RecoveryRecord before, Decision decision) {
     last = decision;
+    sizeOfTurn = observation.goal().size();
     world.lastDecision = decision;
     world.decisionChecks.decided(observation, before, decision);
     world.durability.mustNotPassOver(observation, before, decision);

@@ -53,12 +53,18 @@ record Replica(World world, String name) {
     killAllOn(data());
   }
 
-  /** Spares a member whose kubelet is cut off, and has not heard of the first seal. */
+  /**
+   * Spares a member whose kubelet was cut off before it heard of the seal, which no operator can
+   * know. Other kubelets have heard of it by now.
+   */
   void empty() {
+    world.kube.machines.stream()
+        .filter(one -> one.on && one.exists && world.net.talk(one.place, Network.API))
+        .forEach(one -> one.told = world.kube.initialCluster);
     boolean unsealed =
         world.kube.machines.stream()
             .filter(one -> one.assigned.stream().anyMatch(pod -> pod.name.equals(name)))
-            .anyMatch(one -> isOfFirstStart(one.told) && !world.net.talk(one.place, Network.API));
+            .anyMatch(one -> !one.told.equals(world.kube.initialCluster) && admits(one.told));
     if (!unsealed) {
       killAllOn(data());
       claim().ifPresent(claim -> world.disks.empty(claim, world.directory()));
@@ -109,8 +115,10 @@ record Replica(World world, String name) {
     claim().get().directories.put(world.directory().orElse(""), data);
   }
 
-  private static boolean isOfFirstStart(Optional<InitialCluster> told) {
-    return told.filter(one -> one.state() == InitialCluster.State.NEW && one.directory().isEmpty())
+  private boolean admits(Optional<InitialCluster> told) {
+    return told.filter(
+            one -> one.state() == InitialCluster.State.EXISTING || one.directory().isEmpty())
+        .filter(one -> one.names(name))
         .isPresent();
   }
 
