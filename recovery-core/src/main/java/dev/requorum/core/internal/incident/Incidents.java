@@ -13,6 +13,8 @@ import dev.requorum.ports.record.MissingVoter;
 import dev.requorum.ports.record.Phase;
 import dev.requorum.ports.record.Progress;
 import dev.requorum.ports.record.RecoveryRecord;
+import dev.requorum.ports.record.RestoreTry;
+import dev.requorum.ports.record.Survivor;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -132,6 +134,13 @@ public final class Incidents {
   /** The earlier rebuilds of the current loss that lost their new directory, the oldest first. */
   public static Stream<Incident> withLostDirectory(RecoveryRecord record) {
     return SameLoss.earlierIncidents(record).filter(Incident::hasLostDirectory);
+  }
+
+  /** Their survivors, except those that were stopped because the directory was damaged. */
+  public static Stream<Survivor> survivorsLostWithVolume(RecoveryRecord record) {
+    return withLostDirectory(record)
+        .filter(old -> old.restore().filter(RestoreTry::unusable).isEmpty())
+        .flatMap(old -> old.survivor().stream());
   }
 
   /**

@@ -6,6 +6,7 @@ import dev.requorum.core.Messages;
 import dev.requorum.core.internal.NextStep;
 import dev.requorum.core.internal.RemovedMembers;
 import dev.requorum.core.internal.account.Words;
+import dev.requorum.core.internal.incident.Incidents;
 import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.internal.plan.StrategyChoice.Learners;
 import dev.requorum.core.quorum.Voter;
@@ -15,6 +16,7 @@ import dev.requorum.ports.Fact;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.etcd.Member;
 import dev.requorum.ports.etcd.MemberStatus;
+import dev.requorum.ports.kubernetes.NodeView;
 import dev.requorum.ports.kubernetes.PodView;
 import dev.requorum.ports.kubernetes.StatefulSetView;
 import dev.requorum.ports.kubernetes.Storage;
@@ -47,6 +49,7 @@ public record Plan(Optional<RecoveryPlan> plan, Optional<NextStep> hold) {
             () -> unrecoverable(now.workload()),
             () -> unreachable(now, voter -> true),
             () -> onSilentNode(now, survivor.map(Survivor::name)),
+            () -> rebuiltOnSilentNode(now),
             () -> survivor.isPresent() ? unfit(survivor.get().name(), now) : noBackup(now));
     if (obstacle.isPresent()) {
       return new Plan(Optional.empty(), obstacle);
@@ -121,6 +124,26 @@ public record Plan(Optional<RecoveryPlan> plan, Optional<NextStep> hold) {
                     .stream())
         .findFirst()
         .or(() -> removedOnSilentNode(now))
+        .flatMap(message -> blocked(Reason.MEMBER_UNREACHABLE, message));
+  }
+
+  /**
+   * A rebuilt member needs no other vote, and its pod may have come and gone between two looks. So
+   * it may serve on any silent node.
+   */
+  private static Optional<NextStep> rebuiltOnSilentNode(Situation now) {
+    Optional<String> silent =
+        now.workload().nodes().value().orElse(List.of()).stream()
+            .filter(NodeView::isSilent)
+            .map(NodeView::name)
+            .findFirst();
+    return Incidents.survivorsLostWithVolume(now.record())
+        .findFirst()
+        .flatMap(
+            lost ->
+                silent.map(
+                    node ->
+                        mayBeAlive("the rebuilt " + lost.name(), Words.silentNodes(List.of(node)))))
         .flatMap(message -> blocked(Reason.MEMBER_UNREACHABLE, message));
   }
 

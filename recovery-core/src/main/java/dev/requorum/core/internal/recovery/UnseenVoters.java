@@ -51,12 +51,12 @@ record UnseenVoters(Situation now) {
         .isPresent();
   }
 
-  /** A survivor that was started in its new directory needs no other vote. */
+  /**
+   * A survivor that was started in its new directory needs no other vote, and may run on any node.
+   */
   private boolean mayServeAlone() {
-    return Incidents.withLostDirectory(now.record())
-        .map(old -> old.survivor().orElseThrow().id())
-        .filter(id -> now.assessment().voter(id).filter(Voter::isUp).isEmpty())
-        .anyMatch(this::mayRun);
+    return Incidents.survivorsLostWithVolume(now.record())
+        .anyMatch(one -> now.assessment().voter(one.id()).filter(Voter::isUp).isEmpty());
   }
 
   private boolean mayRun(MemberId member) {

@@ -88,6 +88,21 @@ class ReturnedDirectoryTest {
     assertStep(fresh.decide(reported), "DiscardVolume", Reason.DISCARDING_VOLUME, null);
   }
 
+  @Test
+  @DisplayName("while it is lost, any silent node holds up the next rebuild")
+  void anySilentNode() {
+    Incident lost = lostDirectory("0 1 down").incident().orElseThrow();
+    Look look = Look.of("3 voters; no leader; 1 2 gone; 4 node silent");
+    RecoveryRecord overdue = Recorded.overdue(look);
+
+    assertStep(look.decide(overdue), "wait", Reason.RECOVERY_STARTED, null);
+    assertStep(
+        look.decide(overdue.withHistory(List.of(lost))),
+        "block",
+        Reason.MEMBER_UNREACHABLE,
+        "...the rebuilt demo-2 may be alive...node-4...");
+  }
+
   private static RecoveryRecord lostDirectory(String others) {
     RecoveryRecord abandoned =
         Recorded.rebuilding(

@@ -9,4 +9,4 @@ LOSE_VOLUME          # pod and claim of member 0 are deleted by force
 CHOOSE 1             # a human chooses member 1 as the survivor
 TURN x 4             # operator A takes a turn
 MEND 1               # member 1 can start again
-TURN x 5             # operator A takes a turn
+TURN x 16            # operator A takes a turn
