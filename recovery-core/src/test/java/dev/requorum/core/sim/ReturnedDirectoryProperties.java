@@ -52,11 +52,7 @@ class ReturnedDirectoryProperties {
   @Label(
       "If the volume of a requested restore is lost and comes back, the cluster goes on with what was written on it")
   void requested() {
-    world = new World(Setup.quiet(1, Volume.Kind.LOCAL), 1, new Report(false));
-    Simulator.begin(world, world.operator(0));
-    Stream.of(Event.Kind.BACK_UP, Event.Kind.ASK_RESTORE, Event.Kind.APPROVE_RESTORE)
-        .forEach(kind -> Event.of(kind).happenTo(world));
-    serveUnseen();
+    givenRequestedRestoreThatServesUnseen(1);
     Incident restore = incident();
     world.member(0).loseVolume();
     until(() -> incident().abandoned());
@@ -73,11 +69,7 @@ class ReturnedDirectoryProperties {
   @Label(
       "If former data may have served since, the operator waits. Once the volume is put aside, the cluster goes on with the former data")
   void putAside() {
-    world = new World(Setup.quiet(3, Volume.Kind.LOCAL), 1, new Report(false));
-    Simulator.begin(world, world.operator(0));
-    Stream.of(Event.Kind.BACK_UP, Event.Kind.ASK_RESTORE, Event.Kind.APPROVE_RESTORE)
-        .forEach(kind -> Event.of(kind).happenTo(world));
-    serveUnseen();
+    givenRequestedRestoreThatServesUnseen(3);
     world.member(0).loseVolume();
     world.chosen = Optional.of(1);
     until(() -> world.kube.window.replicas() == 3);
@@ -94,6 +86,14 @@ class ReturnedDirectoryProperties {
 
     assertThat(world.directory()).isEmpty();
     assertThat(world.report.wrongs).isEmpty();
+  }
+
+  private void givenRequestedRestoreThatServesUnseen(int size) {
+    world = new World(Setup.quiet(size, Volume.Kind.LOCAL), 1, new Report(false));
+    Simulator.begin(world, world.operator(0));
+    Stream.of(Event.Kind.BACK_UP, Event.Kind.ASK_RESTORE, Event.Kind.APPROVE_RESTORE)
+        .forEach(kind -> Event.of(kind).happenTo(world));
+    serveUnseen();
   }
 
   private void givenRebuiltMemberThatServesUnseen(Strategy strategy) {

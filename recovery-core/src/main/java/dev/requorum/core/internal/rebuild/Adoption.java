@@ -117,7 +117,6 @@ record Adoption(RebuildContext context) {
 
   /** Only the survivor, as a new cluster, while it is to be forced and has its data. */
   private InitialCluster membership() {
-
     return context.toBeForced() && !context.volumeIsLost()
         ? new InitialCluster(InitialCluster.State.NEW, Map.of(context.survivor.name(), NOT_ITS_URL))
         : InitialCluster.sealed();

@@ -86,7 +86,6 @@ record RebuiltSurvivor(RebuildContext context) {
   }
 
   private LastKnown known(MemberStatus now) {
-
     KnownMember alone =
         new KnownMember(
             now.id(),
