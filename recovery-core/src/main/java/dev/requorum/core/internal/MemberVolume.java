@@ -53,6 +53,11 @@ public final class MemberVolume {
         .orElse(volume.uid());
   }
 
+  /** Whether the name of the claim's volume shows that it was provisioned for another one. */
+  public static boolean wasMadeForAnotherClaim(VolumeView claim) {
+    return !claimToRecord(claim).equals(claim.uid());
+  }
+
   /** Whether the claim has a volume that is not known to be provisioned for it. */
   public static boolean mayBeOfAnotherClaim(VolumeView claim) {
     return claim

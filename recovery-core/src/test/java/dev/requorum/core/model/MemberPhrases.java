@@ -159,6 +159,11 @@ record MemberPhrases(Look look, int member, Phrases.Phrase phrase) {
       case "claim doomed" -> look.volume(member, "terminating", true);
       case "claim younger" -> look.volume(member, "youngerThanSet", true);
       case "unwanted" -> look.volume(member, "unwanted", true);
+      case "claim marked for:" ->
+          look.volume(
+              member,
+              "marks",
+              new VolumeMarks(Optional.of(phrase.text()), Optional.empty(), List.of()));
       case "keeps data" -> {
         List<KeptDirectory> kept = List.of(new KeptDirectory("i-0", Optional.empty()));
         look.volume(member, "marks", new VolumeMarks(Optional.empty(), Optional.empty(), kept));

@@ -32,7 +32,7 @@ final class AuditedRecords implements RecoveryRecords, Announcer {
 
   final Map<String, Announcement> announced = new LinkedHashMap<>();
   private final Set<String> incidents = new HashSet<>();
-  private final Map<String, DataLoss> firstAccounts = new HashMap<>();
+  private final Map<String, DataLoss> firstAccounts = new LinkedHashMap<>();
   private final Map<String, Integer> timesRebuilding = new HashMap<>();
   private final World world;
 
@@ -138,6 +138,14 @@ final class AuditedRecords implements RecoveryRecords, Announcer {
   /** Whether a human was told that all writes of this life are lost. */
   boolean toldLossOf(Epoch life) {
     return life.origin.filter(from -> toldLossOfDirectory(from.incident())).isPresent();
+  }
+
+  /** Whether the loss of this incident's directory was told later than that of this life. */
+  boolean toldLossAfter(String incident, Epoch life) {
+    return toldLossOfDirectory(incident)
+        && firstAccounts.keySet().stream()
+            .takeWhile(id -> !id.equals(incident))
+            .anyMatch(life::isOf);
   }
 
   private boolean toldLossOfDirectory(String incident) {

@@ -223,10 +223,6 @@ final class ControlPlane {
     return Optional.empty();
   }
 
-  private boolean isSilent(String node) {
-    return machine(node).filter(one -> !one.reports()).isPresent();
-  }
-
   /** Whether the node is gone or off, so that nothing runs there. */
   private boolean isDead(String node) {
     return machine(node).map(Machine::isOff).orElse(true);
@@ -283,9 +279,8 @@ final class ControlPlane {
     Claim claim = claims.get(member);
     Volume volume = claim.volume;
     Fact<Reach> reach = fact(WorkloadPart.NODES, reachOf(volume));
-    // Where a node reports, its volumes are those of its pods.
-    Optional<String> silentNode =
-        volume.isAttachable() ? volume.node.filter(this::isSilent) : Optional.empty();
+    Optional<String> attachedTo =
+        volume.node.filter(node -> volume.isAttachable() && machine(node).isPresent());
     return new VolumeView(
         "etcd-data-" + member,
         member,
@@ -295,7 +290,7 @@ final class ControlPlane {
         !olderThanSet.isEmpty() && !olderThanSet.contains(claim.uid),
         OptionalLong.empty(),
         claim.marks,
-        Optional.of(new PersistentVolumeView(volume.name, reach, silentNode)),
+        Optional.of(new PersistentVolumeView(volume.name, reach, attachedTo)),
         claim.unwanted);
   }
 

@@ -69,6 +69,9 @@ final class DataDir {
   boolean walDamaged;
   boolean databaseDamaged;
 
+  /** Its last reading found the damage. */
+  boolean readAsDamaged;
+
   /** Its files are whole again when etcd starts on them next. */
   boolean repaired;
 

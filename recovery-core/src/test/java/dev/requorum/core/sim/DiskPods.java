@@ -42,7 +42,9 @@ final class DiskPods implements DiskReader {
     for (Reader reader : byStamp.values()) {
       if (reader.result.isEmpty() && canRun(reader)) {
         reader.result = reader.read.map(Fact::known);
-        reader.read = Optional.of(content(reader.claim.data(reader.order.directory())));
+        Optional<DataDir> data = reader.claim.data(reader.order.directory());
+        reader.read = Optional.of(content(data));
+        data.ifPresent(files -> files.readAsDamaged = files.isDamaged());
       }
     }
   }

@@ -227,6 +227,6 @@ record Disturbance(World world, StoryBuilder story) {
   }
 
   private <T> T any(List<T> choices) {
-    return choices.get(story.below(choices.size()));
+    return StoryBuilder.any(choices, story.chance());
   }
 }

@@ -30,7 +30,7 @@ final class DurabilityChecks {
   /** The new directories in which the sessions were ended. */
   final Set<String> withoutSessions = new HashSet<>();
 
-  /** The incidents whose directory a human has preferred to former data that may have served. */
+  /** The incidents whose directory a human has preferred to other data, until that serves again. */
   final Set<String> approvedReturns = new HashSet<>();
 
   private final List<Epoch> epochs = new ArrayList<>(List.of(newest));
@@ -90,6 +90,8 @@ final class DurabilityChecks {
                 .next()
                 .ongoing()
                 .filter(one -> one.noReturnAt().isPresent() && !newest.isOf(one.id()))
+                // A later directory that comes back may have served as well.
+                .filter(one -> !world.records.toldLossAfter(one.id(), newest))
                 .isPresent();
     world.forbid(pointsAway || adoptsOther, "turned to other data although %s is back", newest);
   }
@@ -164,7 +166,8 @@ final class DurabilityChecks {
       epoch.established = true;
       newest = epoch.number > newest.number ? epoch : newest;
     }
-    epoch.givenUp &= approvedReturns.stream().noneMatch(epoch::isOf);
+    approvedReturns.removeIf(incident -> !epoch.isOf(incident));
+    epoch.givenUp &= approvedReturns.isEmpty();
     resume(epoch);
     mustNotBeSuperseded(epoch, "elected " + winner.name);
     mustHaveAllWrites(winner);

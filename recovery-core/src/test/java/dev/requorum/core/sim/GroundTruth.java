@@ -14,7 +14,8 @@ import java.util.function.Predicate;
  * @param majorityLives enough voters run, and are not told to end, to have or elect a leader
  * @param witnessesAllowIt enough voters may be alive, by what etcd and Kubernetes tell this
  *     operator
- * @param silenceNoticed the API server has noticed each member's node that is silent
+ * @param silenceNoticed the API server has noticed each member's node that is silent, and there is
+ *     a reason to suspect the member there
  */
 record GroundTruth(boolean majorityLives, boolean witnessesAllowIt, boolean silenceNoticed) {
 
@@ -25,7 +26,7 @@ record GroundTruth(boolean majorityLives, boolean witnessesAllowIt, boolean sile
     for (Etcd one : world.etcd.running) {
       boolean inTouch = world.net.talk(one.machine.place, Network.API);
       boolean reports = one.machine.reports();
-      silenceNoticed &= inTouch || !reports;
+      silenceNoticed &= reports ? inTouch : world.kube.has(one.pod) || isSuspected(world, one);
       // A kubelet that hears of a deletion ends the process, and the fence waits for that.
       boolean ending = inTouch && reports && (one.pod.terminating || !world.kube.has(one.pod));
       if (world.isCurrent(one.data) && !ending) {
@@ -41,6 +42,14 @@ record GroundTruth(boolean majorityLives, boolean witnessesAllowIt, boolean sile
         election.canBeWon(voter -> alive.contains(voter.id())),
         election.canBeWon(voter -> heard.contains(voter.id()) || mayRun(world, voter)),
         silenceNoticed);
+  }
+
+  /**
+   * Nobody can know of a pod that came and was deleted by force between two looks. Only a rebuilt
+   * member that was reported lost is suspected on every silent node.
+   */
+  private static boolean isSuspected(World world, Etcd one) {
+    return one.pod.shown || world.records.toldLossOf(one.data.epoch);
   }
 
   /** The same for an operator that is shown what Kubernetes said at a former instant. */
@@ -94,11 +103,11 @@ record GroundTruth(boolean majorityLives, boolean witnessesAllowIt, boolean sile
     return ofPod.filter(silent).isPresent()
         || (ofDisk.filter(silent).isPresent() && slot.claim().get().holds(its))
         || (ofPod.isPresent()
-            && runsOn.filter(its).filter(data -> !isShownDamaged(world, data)).isPresent());
+            && runsOn.filter(its).filter(data -> !isShownDamaged(data)).isPresent());
   }
 
   /** Its container runs for a moment at each start, and a reading shows why it never serves. */
-  private static boolean isShownDamaged(World world, DataDir data) {
-    return world.readsDisks && data.databaseDamaged;
+  private static boolean isShownDamaged(DataDir data) {
+    return data.isDamaged() && data.readAsDamaged;
   }
 }

@@ -23,6 +23,7 @@ public final class GuidedSearch {
 
   private static final int RANDOM_STORY_ONCE_IN = 6;
 
+  private static final int KEPT_STORY_ONCE_IN = 5;
   private static final int STORIES_PER_WAY = 12;
   private static final int MOST_TURNS_OF_A_WAY = 250;
 
@@ -50,6 +51,7 @@ public final class GuidedSearch {
     Instant end = Instant.now().plusSeconds(Long.parseLong(arguments[0]));
     AtomicLong seeds = new AtomicLong(Long.parseLong(arguments[1]));
     GuidedSearch search = new GuidedSearch();
+    List<Story> kept = List.copyOf(KeptStories.byName().values());
     Findings findings = new Findings();
     IntStream.range(0, Runtime.getRuntime().availableProcessors())
         .parallel()
@@ -57,7 +59,7 @@ public final class GuidedSearch {
             thread -> {
               while (Instant.now().isBefore(end)) {
                 search
-                    .round(seeds.getAndIncrement())
+                    .round(seeds.getAndIncrement(), kept)
                     .forEach(one -> findings.add(one.story(), one.report()));
               }
             });
@@ -69,8 +71,12 @@ public final class GuidedSearch {
     return ways.groups();
   }
 
-  /** Plays one random story, or several that begin alike. */
-  List<Played> round(long seed) {
+  /**
+   * Plays one random story, or several that begin alike.
+   *
+   * @param kept stories that once failed: a defect often has neighbors
+   */
+  List<Played> round(long seed, List<Story> kept) {
     SplittableRandom chance = new SplittableRandom(seed);
     Set<Kind> kinds = EnumSet.allOf(Kind.class);
     int percentLeftOut = chance.nextInt(40);
@@ -84,7 +90,7 @@ public final class GuidedSearch {
     if (chance.nextInt(4) > 0) {
       kinds.remove(Kind.STALE_LOOKS);
     }
-    Story way = beginning(StoryGenerator.calm(seed), chance);
+    Story way = beginning(StoryGenerator.calm(seed), kept, chance);
     Playthrough start = Playthrough.of(way, kinds.contains(Kind.STALE_LOOKS), new Report(false));
     List<Played> all = new ArrayList<>();
     while (all.size() < (start.world.report.failed() ? 1 : STORIES_PER_WAY)) {
@@ -96,13 +102,21 @@ public final class GuidedSearch {
   }
 
   /** Without the same way in other clusters, most ways would descend from the first few stories. */
-  private Story beginning(Story calm, SplittableRandom chance) {
-    Story way = ways.draw(chance).orElse(calm);
+  private Story beginning(Story calm, List<Story> kept, SplittableRandom chance) {
+    Story way =
+        !kept.isEmpty() && chance.nextInt(KEPT_STORY_ONCE_IN) == 0
+            ? withoutEnd(StoryBuilder.any(kept, chance), chance)
+            : ways.draw(chance).orElse(calm);
     return switch (chance.nextInt(12)) {
       case 0 -> calm;
       case 1, 2, 3 -> new Story(calm.seed(), calm.setup(), way.events());
       default -> way;
     };
+  }
+
+  private static Story withoutEnd(Story story, SplittableRandom chance) {
+    int length = Math.max(0, story.events().size() - chance.nextInt(1 << chance.nextInt(7)));
+    return new Story(story.seed(), story.setup(), story.events().subList(0, length));
   }
 
   private static void disturb(
@@ -122,19 +136,15 @@ public final class GuidedSearch {
    * A part of a random story. It begins with a rare kind of event as often as with a common one.
    */
   private static List<Event> piece(List<Event> events, SplittableRandom chance) {
-    Kind kind = any(events.stream().map(Event::kind).distinct().toList(), chance);
+    Kind kind = StoryBuilder.any(events.stream().map(Event::kind).distinct().toList(), chance);
     int from =
-        any(
+        StoryBuilder.any(
             IntStream.range(0, events.size())
                 .filter(at -> events.get(at).kind() == kind)
                 .boxed()
                 .toList(),
             chance);
     return events.subList(from, Math.min(events.size(), from + (1 << chance.nextInt(6))));
-  }
-
-  private static <T> T any(List<T> choices, SplittableRandom chance) {
-    return choices.get(chance.nextInt(choices.size()));
   }
 
   /**

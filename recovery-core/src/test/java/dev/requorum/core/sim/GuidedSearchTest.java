@@ -26,16 +26,28 @@ class GuidedSearchTest {
     GuidedSearch search = new GuidedSearch();
     List<Story> stories =
         LongStream.rangeClosed(1, 10)
-            .mapToObj(search::round)
+            .mapToObj(seed -> search.round(seed, List.of()))
             .flatMap(List::stream)
             .map(Played::story)
             .toList();
 
-    assertThat(search.round(11))
+    assertThat(search.round(11, List.of()))
         .extracting(played -> played.story().seed())
         .hasSizeGreaterThan(1)
         .isSubsetOf(stories.stream().map(Story::seed).toList());
     assertThat(search.reached()).isGreaterThan(20);
+  }
+
+  @Test
+  @DisplayName("Some rounds go on from a story that once failed")
+  void keptStory() {
+    Story kept = new Story(4711, REBUILD.setup(), REBUILD.events());
+
+    assertThat(
+            LongStream.rangeClosed(1, 40)
+                .mapToObj(seed -> new GuidedSearch().round(seed, List.of(kept)).get(0))
+                .anyMatch(played -> played.story().seed() == kept.seed()))
+        .isTrue();
   }
 
   @Test

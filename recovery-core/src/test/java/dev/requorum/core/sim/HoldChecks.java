@@ -208,7 +208,7 @@ record HoldChecks(World world) {
   /**
    * Only a lost leader may have known of a removal or promotion. The members that are left are then
    * a majority by the record, but elect nobody: one of them is mute, or counts other voters that
-   * have had data.
+   * have had data, or they differ in how many vote.
    */
   private boolean majorityLivesByTheRecord() {
     List<MemberId> voters =
@@ -221,6 +221,7 @@ record HoldChecks(World world) {
                     .noneMatch(
                         one -> !one.learner() && !voters.contains(one.id()) && hasHadData(one));
     return 2 * alive.size() > voters.size()
-        && alive.stream().anyMatch(one -> !one.serves || !agrees.test(one.data));
+        && (alive.stream().anyMatch(one -> !one.serves || !agrees.test(one.data))
+            || alive.stream().map(one -> one.data.voters()).distinct().count() > 1);
   }
 }

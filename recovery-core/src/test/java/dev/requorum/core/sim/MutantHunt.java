@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
@@ -18,14 +19,16 @@ import java.util.stream.Stream;
  */
 final class MutantHunt {
 
-  /** The name under which a story is found that fails without any planted bug. */
-  static final String NO_BUG = "";
+  /** Begins the name under which a story is found that fails without any planted bug. */
+  static final String NO_BUG = "no bug: ";
 
   /** One bug can hide another, so each story lacks some. */
   private static final int LEFT_OUT_ONCE_IN = 4;
 
   private final Map<String, Map.Entry<Duration, List<String>>> found = new ConcurrentHashMap<>();
   private final GuidedSearch search = new GuidedSearch();
+  private final Map<String, Story> kept = KeptStories.byName();
+  private final List<PlantedBug> catalogue = Catalogue.bugs();
   private final Instant start = Instant.now();
 
   private MutantHunt() {}
@@ -60,11 +63,21 @@ final class MutantHunt {
       return;
     }
     MutantLoader.activate(active);
-    for (Played played : guided ? search.round(seed) : List.of(playRandom(seed))) {
+    for (Played played :
+        guided ? search.round(seed, keptOfOtherBugs(bugs)) : List.of(playRandom(seed))) {
       if (played.report().failed()) {
         investigate(played.story(), active);
       }
     }
+  }
+
+  /** The story of a bug is held back until that bug is found. */
+  private List<Story> keptOfOtherBugs(List<String> hunted) {
+    Map<String, Story> others = new TreeMap<>(kept);
+    catalogue.stream()
+        .filter(bug -> hunted.contains(bug.name()) && !found.containsKey(bug.name()))
+        .forEach(bug -> bug.keptStory().ifPresent(others::remove));
+    return List.copyOf(others.values());
   }
 
   private static Played playRandom(long seed) {
@@ -78,7 +91,8 @@ final class MutantHunt {
       return;
     }
     if (failsWith(List.of(), story)) {
-      found.putIfAbsent(NO_BUG, Map.entry(elapsed(), story.lines()));
+      String kind = Story.kindOfFailure(Simulator.firstWrong(story));
+      found.putIfAbsent(NO_BUG + kind, Map.entry(elapsed(), story.lines()));
     } else {
       blame(suspects, story);
     }

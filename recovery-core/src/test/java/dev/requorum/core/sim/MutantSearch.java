@@ -40,6 +40,7 @@ public final class MutantSearch {
     Map<String, Found> random = mutants.find(names, LIMIT, false);
     Map<String, Found> guided = mutants.find(names, LIMIT, true);
     int missed = 0;
+    int withoutStory = 0;
     for (PlantedBug bug :
         Catalogue.bugs().stream().filter(one -> names.contains(one.name())).toList()) {
       Optional<Found> byChance = Optional.ofNullable(random.get(bug.name()));
@@ -60,17 +61,22 @@ public final class MutantSearch {
               inWords(byGuide),
               what.split(": ", 2)[0].replace("|", "/")));
       missed += byGuide.isPresent() ? 0 : 1;
+      withoutStory += hasStory(root, mutants, bug) ? 0 : 1;
     }
-    System.out.printf("sim: %d planted bugs, %d not found%n", names.size(), missed);
+    System.out.printf(
+        "sim: of %d planted bugs, the guided search did not find %d in time, and %d have no story%n",
+        names.size(), missed, withoutStory);
     List<Found> defects =
         Stream.of(random, guided)
-            .flatMap(all -> Stream.ofNullable(all.get(MutantHunt.NO_BUG)))
+            .flatMap(all -> all.entrySet().stream())
+            .filter(one -> one.getKey().startsWith(MutantHunt.NO_BUG))
+            .map(Map.Entry::getValue)
             .toList();
     for (Found defect : defects) {
       System.out.println(
           "sim: this story fails without any planted bug:\n" + Findings.write(defect.story()));
     }
-    System.exit(missed == 0 && defects.isEmpty() ? 0 : 1);
+    System.exit(withoutStory == 0 && defects.isEmpty() ? 0 : 1);
   }
 
   private static String inWords(Optional<Found> found) {

@@ -43,6 +43,9 @@ class Pod {
   /** Its kubelet knows of it. */
   boolean taken;
 
+  /** A look of an operator has shown it on its node. */
+  boolean shown;
+
   boolean terminating;
   boolean running;
   boolean ready;

@@ -46,7 +46,7 @@ final class RebuildChecks {
       world.report.count("cuts of the StatefulSet");
       String act = "cut the StatefulSet to " + to;
       mustBeRecorded(act, World.CLUSTER.memberName(to.start()), incident -> true);
-      if (to.replicas() > 0 || !mayStopLiveCluster()) {
+      if ((to.replicas() > 0 || !mayStopLiveCluster()) && podsAreOfNewestLife()) {
         mustBeLost(act, operator);
       }
     }
@@ -62,6 +62,13 @@ final class RebuildChecks {
         doomed && survivor.data().filter(world::isUsable).isPresent(),
         "stopped %s, whose data is on a claim that is being deleted",
         survivor.name());
+  }
+
+  /** Otherwise the cut stops only members that would run beside that life. */
+  private boolean podsAreOfNewestLife() {
+    return world.running().anyMatch(one -> world.isCurrent(one.data) && world.kube.has(one.pod))
+        || world.kube.everyClaim.values().stream()
+            .anyMatch(claim -> claim.data(world.directory()).filter(world::isCurrent).isPresent());
   }
 
   /** A human asked for a restore. */
@@ -167,10 +174,13 @@ final class RebuildChecks {
   }
 
   /**
-   * The API server has the pod, or its node has been silent for so long that every look shows it.
+   * The API server has the pod. Or a look has shown it, and its node has been silent for so long
+   * that every look shows that.
    */
   private boolean isKnown(Pod pod, Machine machine) {
     boolean silent = machine.silentFor >= Machine.SILENCE_NOTICED_AFTER + World.STALEST;
-    return machine.exists && !machine.outOfService && (world.kube.has(pod) || silent);
+    return machine.exists
+        && !machine.outOfService
+        && (world.kube.has(pod) || (silent && pod.shown));
   }
 }

@@ -29,6 +29,10 @@ record StoryBuilder(SplittableRandom chance, Setup setup, List<Event> events) {
     return chance.nextInt(bound);
   }
 
+  static <T> T any(List<T> choices, SplittableRandom chance) {
+    return choices.get(chance.nextInt(choices.size()));
+  }
+
   boolean onceIn(int times) {
     return below(times) == 0;
   }

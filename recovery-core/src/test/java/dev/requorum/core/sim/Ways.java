@@ -1,6 +1,6 @@
 package dev.requorum.core.sim;
 
-import dev.requorum.core.internal.SameLoss;
+import dev.requorum.core.internal.incident.Incidents;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.RecoveryRecord;
 import java.util.ArrayList;
@@ -33,7 +33,7 @@ final class Ways {
               state.decision(),
               record.ongoing().flatMap(Incident::noReturnAt).isPresent(),
               record.ongoing().isPresent()
-                  && SameLoss.earlierIncidents(record).anyMatch(one -> one.dataLoss().isPresent()));
+                  && Incidents.withLostDirectory(record).findAny().isPresent());
       List<?> cluster =
           List.of(
               world.strategy,

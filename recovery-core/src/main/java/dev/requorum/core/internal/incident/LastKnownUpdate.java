@@ -137,17 +137,17 @@ public final class LastKnownUpdate {
    * The node that a member's process is on or may be: its pod's, or a silent one. A silent node
    * counts for as long as the volume is attached to it, or until the pod runs elsewhere with that
    * volume: the pod may have moved there unseen, and its process may live on. A pod on a new volume
-   * proves nothing, even while the former node reports: Kubernetes notices a silence late.
+   * proves nothing, and neither does one that waits for its volume, even while the former node
+   * reports: Kubernetes notices a silence late.
    */
   private static Optional<String> node(
       String pod, Optional<KnownMember> member, WorkloadView workload) {
     Optional<String> last = member.flatMap(KnownMember::node);
     Optional<String> attached =
-        MemberVolume.persistent(pod, workload)
-            .flatMap(PersistentVolumeView::attachedTo)
-            .filter(node -> isSilent(node, workload));
+        MemberVolume.persistent(pod, workload).flatMap(PersistentVolumeView::attachedTo);
     boolean mayLiveOn =
-        !workload.nodes().isKnown() || last.filter(node -> isSilent(node, workload)).isPresent();
+        !workload.nodes().isKnown()
+            || last.filter(node -> isSilent(node, workload) || attached.equals(last)).isPresent();
     boolean moved = MemberVolume.isThere(pod, member, workload);
     boolean onNewVolume = MemberVolume.claimIsGone(pod, member, workload);
     boolean keptVolume = workload.volumes().isKnown() && !onNewVolume;
@@ -156,7 +156,7 @@ public final class LastKnownUpdate {
             .pod(pod)
             .filter(found -> last.isEmpty() || (mayLiveOn ? found.running() && moved : keptVolume));
     return attached
-        .filter(any -> !(mayLiveOn && onNewVolume))
+        .filter(node -> isSilent(node, workload) && !(mayLiveOn && onNewVolume))
         .or(() -> current.flatMap(PodView::node))
         .or(() -> last);
   }

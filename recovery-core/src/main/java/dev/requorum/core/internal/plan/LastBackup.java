@@ -3,6 +3,7 @@ package dev.requorum.core.internal.plan;
 import static dev.requorum.core.internal.NextStep.first;
 
 import dev.requorum.core.Observation;
+import dev.requorum.core.internal.MemberVolume;
 import dev.requorum.core.internal.NextStep;
 import dev.requorum.core.internal.Recipient;
 import dev.requorum.core.internal.account.Words;
@@ -14,7 +15,6 @@ import dev.requorum.core.quorum.WhyMissing;
 import dev.requorum.ports.Fact;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.backup.LogBase;
-import dev.requorum.ports.kubernetes.PersistentVolumeView;
 import dev.requorum.ports.kubernetes.Remains;
 import dev.requorum.ports.kubernetes.VolumeView;
 import dev.requorum.ports.kubernetes.WorkloadView;
@@ -191,7 +191,7 @@ public final class LastBackup {
     now.known().voters().stream()
         .filter(member -> member.volumeUid().isPresent())
         .flatMap(member -> now.workload().volume(member.name()).stream())
-        .filter(claim -> !wasMadeForAnotherClaim(claim))
+        .filter(claim -> !MemberVolume.wasMadeForAnotherClaim(claim))
         .forEach(empty -> doubtful.remove(empty.uid()));
     Map<String, String> volumes = usable(remains.volumes(), now);
     return doubtful.stream()
@@ -208,7 +208,7 @@ public final class LastBackup {
   private static Optional<String> withOtherDirectory(Remains remains, Situation now) {
     Instant backedUp = remains.backup().orElseThrow().takenAt();
     List<Incident> since =
-        now.record().incidents().filter(one -> !one.detectedAt().isBefore(backedUp)).toList();
+        now.record().incidents().filter(one -> !lastOnFormerData(one).isBefore(backedUp)).toList();
     return now.known().voters().stream()
         .flatMap(
             member ->
@@ -228,16 +228,13 @@ public final class LastBackup {
         .findFirst();
   }
 
-  private static boolean keeps(VolumeView claim, Incident incident) {
-    return claim.marks().kept().stream().anyMatch(kept -> kept.incident().equals(incident.id()));
+  /** A backup may be of the former data until then: a requested restore stops a live cluster. */
+  private static Instant lastOnFormerData(Incident incident) {
+    return incident.noReturnAt().orElse(incident.progress().since());
   }
 
-  private static boolean wasMadeForAnotherClaim(VolumeView claim) {
-    return claim
-        .persistentVolume()
-        .flatMap(volume -> PersistentVolumeView.firstClaim(volume.name()))
-        .filter(first -> !first.equals(claim.uid()))
-        .isPresent();
+  private static boolean keeps(VolumeView claim, Incident incident) {
+    return claim.marks().kept().stream().anyMatch(kept -> kept.incident().equals(incident.id()));
   }
 
   /** Blocks if another etcd answers in the pod that is to get the backup: its claim has data. */

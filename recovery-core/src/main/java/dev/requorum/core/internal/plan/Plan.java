@@ -4,9 +4,7 @@ import static dev.requorum.core.internal.NextStep.first;
 
 import dev.requorum.core.Messages;
 import dev.requorum.core.internal.NextStep;
-import dev.requorum.core.internal.RemovedMembers;
 import dev.requorum.core.internal.account.Words;
-import dev.requorum.core.internal.incident.Incidents;
 import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.internal.plan.StrategyChoice.Learners;
 import dev.requorum.core.quorum.Voter;
@@ -16,7 +14,6 @@ import dev.requorum.ports.Fact;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.etcd.Member;
 import dev.requorum.ports.etcd.MemberStatus;
-import dev.requorum.ports.kubernetes.NodeView;
 import dev.requorum.ports.kubernetes.PodView;
 import dev.requorum.ports.kubernetes.StatefulSetView;
 import dev.requorum.ports.kubernetes.Storage;
@@ -48,8 +45,8 @@ public record Plan(Optional<RecoveryPlan> plan, Optional<NextStep> hold) {
         first(
             () -> unrecoverable(now.workload()),
             () -> unreachable(now, voter -> true),
-            () -> onSilentNode(now, survivor.map(Survivor::name)),
-            () -> rebuiltOnSilentNode(now),
+            () -> new SilentNodes(now).ofAllBut(survivor.map(Survivor::name)),
+            new SilentNodes(now)::ofLostRebuiltMember,
             () -> survivor.isPresent() ? unfit(survivor.get().name(), now) : noBackup(now));
     if (obstacle.isPresent()) {
       return new Plan(Optional.empty(), obstacle);
@@ -111,47 +108,6 @@ public record Plan(Optional<RecoveryPlan> plan, Optional<NextStep> hold) {
     return voters.isEmpty()
         ? Optional.empty()
         : blocked(Reason.MEMBER_UNREACHABLE, mayBeAlive(voters, now.workload(), now.known()));
-  }
-
-  /** Blocks if the fence would wait for a silent node, such as that of a learner. */
-  static Optional<NextStep> onSilentNode(Situation now, Optional<String> survivor) {
-    return now.known().members().stream()
-        .filter(member -> !survivor.equals(Optional.of(member.name())))
-        .flatMap(
-            member ->
-                WhyMissing.silentNode(member.name(), Optional.of(member), now.workload())
-                    .map(node -> mayBeAlive(member.name(), Words.silentNodes(List.of(node))))
-                    .stream())
-        .findFirst()
-        .or(() -> removedOnSilentNode(now))
-        .flatMap(message -> blocked(Reason.MEMBER_UNREACHABLE, message));
-  }
-
-  /**
-   * A rebuilt member needs no other vote, and its pod may have come and gone between two looks. So
-   * it may serve on any silent node.
-   */
-  private static Optional<NextStep> rebuiltOnSilentNode(Situation now) {
-    Optional<String> silent =
-        now.workload().nodes().value().orElse(List.of()).stream()
-            .filter(NodeView::isSilent)
-            .map(NodeView::name)
-            .findFirst();
-    return Incidents.survivorsLostWithVolume(now.record())
-        .findFirst()
-        .flatMap(
-            lost ->
-                silent.map(
-                    node ->
-                        mayBeAlive("the rebuilt " + lost.name(), Words.silentNodes(List.of(node)))))
-        .flatMap(message -> blocked(Reason.MEMBER_UNREACHABLE, message));
-  }
-
-  private static Optional<String> removedOnSilentNode(Situation now) {
-    return new RemovedMembers(now.seen(), now.known())
-        .onSilentNode()
-        .findFirst()
-        .map(one -> mayBeAlive("a former " + one.name(), Words.silentNodes(List.of(one.node()))));
   }
 
   /** Says that these voters may be alive, with all silent nodes or the first voter's detail. */

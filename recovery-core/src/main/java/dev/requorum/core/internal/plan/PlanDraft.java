@@ -73,7 +73,7 @@ public record PlanDraft(RecoveryPolicy policy, String incident) {
         whole.passedOver(),
         whole.databaseBytes(),
         Optional.of(backup),
-        hash(whole.hash() + "\nwithout its log"),
+        Sha256.toApprove(whole.hash() + "\nwithout its log"),
         whole.drains(),
         whole.unusableVolumes());
   }
@@ -88,7 +88,7 @@ public record PlanDraft(RecoveryPolicy policy, String incident) {
         plan.passedOver(),
         plan.databaseBytes(),
         plan.backup(),
-        hash("incident %s\nup to %d".formatted(incident, revision)),
+        Sha256.toApprove("incident %s\nup to %d".formatted(incident, revision)),
         plan.drains(),
         plan.unusableVolumes());
   }
@@ -112,7 +112,14 @@ public record PlanDraft(RecoveryPolicy policy, String incident) {
             "missing " + missing(loss) + backup.map(one -> "\nbackup " + one.name()).orElse(""));
     OptionalLong bytes = databaseBytes(survivor, loss);
     return new RecoveryPlan(
-        strategy, choice.why(), survivor, bump, passedOver, bytes, backup, hash(evidence));
+        strategy,
+        choice.why(),
+        survivor,
+        bump,
+        passedOver,
+        bytes,
+        backup,
+        Sha256.toApprove(evidence));
   }
 
   private static OptionalLong databaseBytes(Survivor survivor, Assessment loss) {
@@ -149,9 +156,5 @@ public record PlanDraft(RecoveryPolicy policy, String incident) {
         .map(voter -> voter.id() + " " + voter.whyMissing().orElseThrow().kind())
         .sorted()
         .collect(Collectors.joining(","));
-  }
-
-  static String hash(String evidence) {
-    return Sha256.toApprove(evidence);
   }
 }

@@ -5,6 +5,7 @@ import static dev.requorum.core.internal.NextStep.first;
 import dev.requorum.core.internal.MemberVolume;
 import dev.requorum.core.internal.NextStep;
 import dev.requorum.core.internal.Recipient;
+import dev.requorum.core.internal.Sha256;
 import dev.requorum.core.internal.account.Revisions;
 import dev.requorum.core.internal.incident.LastKnownUpdate;
 import dev.requorum.core.internal.incident.Situation;
@@ -56,7 +57,7 @@ public record RestorePlan(Situation now, RestorePoint point) {
   }
 
   public static String hash(RestorePoint point, LastKnown known) {
-    return PlanDraft.hash(
+    return Sha256.toApprove(
         String.join(
             "\n",
             "request " + point.request().id(),
@@ -96,7 +97,7 @@ public record RestorePlan(Situation now, RestorePoint point) {
                 Plan.unreadable(
                     "Kubernetes' objects", workload.pods(), workload.volumes(), workload.nodes()),
             () -> Plan.unreachable(now, voter -> true),
-            () -> Plan.onSilentNode(now, Optional.empty()),
+            () -> new SilentNodes(now).ofAllBut(Optional.empty()),
             () ->
                 now.assessment().up().stream()
                     .flatMap(voter -> Plan.whyNotStopped(voter.name(), workload).stream())

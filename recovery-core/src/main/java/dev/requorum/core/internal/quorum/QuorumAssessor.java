@@ -67,8 +67,8 @@ public final class QuorumAssessor {
       String why = "a majority of the voters follows leader " + leader.get();
       return new Assessment(Verdict.QUORATE, voters, confirmed, leader, why);
     }
-    Optional<Voter> perhapsPromoted = perhapsPromoted(voters);
-    if (lost(voters) && perhapsPromoted.isPresent()) {
+    Optional<Voter> perhapsPromoted = lost(voters) ? perhapsPromoted(voters) : Optional.empty();
+    if (perhapsPromoted.isPresent()) {
       String why =
           "%s may have been promoted: %s"
               .formatted(perhapsPromoted.get().name(), perhapsPromoted.get().detail());

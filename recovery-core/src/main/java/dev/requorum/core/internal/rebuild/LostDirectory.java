@@ -9,6 +9,7 @@ import dev.requorum.core.internal.incident.IncidentDraft;
 import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.internal.plan.LastBackup;
 import dev.requorum.core.internal.plan.Plan;
+import dev.requorum.core.internal.plan.SilentNodes;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.kubernetes.PodView;
 import dev.requorum.ports.record.DataLoss;
@@ -127,6 +128,7 @@ record LostDirectory(RebuildContext context) {
 
       return first(
           () -> context.mustBeKnown("The volumes", context.workload.volumes()),
+          this::mustNotBeOnSilentNode,
           context::mustStartAgain,
           new Fence(context)::mustNotBeRefused,
           () -> context.stopAll(message));
@@ -136,6 +138,12 @@ record LostDirectory(RebuildContext context) {
         .pod(name)
         .filter(pod -> !context.workload.isOrphaned(pod))
         .flatMap(pod -> context.hold(Reason.STOPPING, message));
+  }
+
+  private Optional<Decision> mustNotBeOnSilentNode() {
+    return new SilentNodes(context.now)
+        .ofMembers(context.survivor.name()::equals)
+        .map(context.now::within);
   }
 
   /**

@@ -123,12 +123,20 @@ public record ReturnedDirectory(RebuildContext context) {
 
   /** The volume on which a backup was restored has nothing of the former cluster. */
   private boolean mayHaveFormerData(KnownMember voter) {
-    boolean wasGone =
-        context.incident.evidence().missing().stream()
-            .anyMatch(one -> one.id().equals(voter.id()) && one.missing() == Missing.GONE);
-    return !wasGone
-        || !(voter.id().equals(context.survivor.id())
-            || MemberVolume.isLost(voter.name(), Optional.of(voter), context.workload));
+    return voter.id().equals(context.survivor.id())
+        ? context.incident.evidence().missing().stream()
+            .noneMatch(one -> one.id().equals(voter.id()) && one.missing() == Missing.GONE)
+        : !hasHadAnotherClaimThroughout(voter);
+  }
+
+  /** A lost volume can come back and be lost again. It cannot while a claim has its place. */
+  private boolean hasHadAnotherClaimThroughout(KnownMember voter) {
+    return MemberVolume.claimIsGone(voter.name(), Optional.of(voter), context.workload)
+        && context
+            .workload
+            .volume(voter.name())
+            .filter(claim -> claim.marks().directory().equals(context.newDirectory()))
+            .isPresent();
   }
 
   /**

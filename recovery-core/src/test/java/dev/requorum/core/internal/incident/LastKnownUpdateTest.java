@@ -145,7 +145,10 @@ class LastKnownUpdateTest {
       1 pod waits; 1 pod on node-2; VOLUMES hidden             | node-1
       1 pod runs; 1 pod on node-2; 1 node silent               | node-2
       1 pod runs; 1 pod on node-2; 1 node silent; 1 new volume | node-1
-      # so may one that has the volume, though its pod was never seen there
+      # a pod cannot start while its volume is attached to that node
+      1 pod waits; 1 pod on node-2; 1 attached to node-1       | node-1
+      1 pod waits; 1 pod on node-2; 1 attached to node-2       | node-2
+      # a silent node may run it if it has the volume, though its pod was never seen there
       no leader; 1 down; 1 attached to node-0                  | node-1
       no leader; 1 down; 1 attached to node-0; 0 node silent   | node-0
       no leader; 1 down; 1 attached to node-0; 0 node off      | node-1

@@ -19,8 +19,10 @@ import dev.requorum.ports.Fact;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.kubernetes.Remains;
 import dev.requorum.ports.record.Backup;
+import dev.requorum.ports.record.Commitment;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.Phase;
+import dev.requorum.ports.record.Progress;
 import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.Step;
@@ -164,9 +166,31 @@ class LastBackupTest {
     RecoveryPlan plan = Recorded.plan(Strategy.RESTORE, survivor);
     Incident earlier =
         Recorded.rebuilding(look, Step.ABANDON, plan, tried).incident().orElseThrow();
-    earlier = with(with(earlier, "id", "i-0"), "detectedAt", Look.AT.minusSeconds(age));
-    earlier = with(earlier, "progress", with(earlier.progress(), "reason", ended));
+    Progress abandoned = with(earlier.progress(), "since", Look.AT.minusSeconds(age));
+    earlier = with(with(earlier, "id", "i-0"), "detectedAt", Look.AT.minusSeconds(700));
+    earlier = with(earlier, "progress", with(abandoned, "reason", ended));
     RecoveryRecord record = Recorded.overdue(look).withHistory(List.of(earlier));
+
+    assertThat(look.decide(record, Operator.POLICY).reason()).isEqualTo(reason);
+  }
+
+  @Table(
+      """
+      600 | AWAITING_APPROVAL
+      601 | RECOVERY_STARTED
+      """)
+  @DisplayName("is newer than a finished rebuild from its point of no return on")
+  void afterPointOfNoReturn(int age, Reason reason) {
+    Look look = Look.of(ALL_GONE + DAMAGED + "left: claim-1; 1 keeps data");
+    Incident earlier = Recorded.begun("i-0", Look.AT.minusSeconds(700));
+    Commitment passed =
+        with(
+            earlier.commitment().orElseThrow(),
+            "noReturnAt",
+            Optional.of(Look.AT.minusSeconds(age)));
+    RecoveryRecord record =
+        Recorded.overdue(look)
+            .withHistory(List.of(with(earlier, "commitment", Optional.of(passed))));
 
     assertThat(look.decide(record, Operator.POLICY).reason()).isEqualTo(reason);
   }

@@ -12,6 +12,7 @@ import dev.requorum.ports.Reason;
 import dev.requorum.ports.record.DataLoss;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.RecoveryRecord;
+import dev.requorum.ports.record.RestoreTry;
 import dev.requorum.ports.record.Step;
 import dev.requorum.ports.record.Strategy;
 import java.util.List;
@@ -33,14 +34,18 @@ class ReturnedDirectoryTest {
       # all members are stopped, and pointed to the directory. Then the report is withdrawn
       0 1 gone | 0 1 gone; 2 down                     | Resize [2, 2)       | STOPPING
       0 1 gone | 0 1 gone; 2 pod waits; 2 silent; pods 2 to 1 | wait        | STOPPING
-      0 1 gone | 0 1 gone; 2 no pod; pods 2 to 1      | WriteInitialCluster | ADOPTING
+      0 1 gone | 0 1 new volume; 0 1 claim marked for: i-1-1; 0 1 2 no pod; pods 2 to 1 | WriteInitialCluster | ADOPTING
       0 1 gone | 0 1 gone; 2 no pod; members use: i-1-1 | CallOff           | ADOPTING
       # a majority with former data may have served since
       0 1 down | 0 1 2 no pod; pods 2 to 1            | block | AWAITING_APPROVAL | ...put it aside. To use it, ...
       0 1 down | 0 1 gone; 2 no pod; pods 2 to 1      | block | AWAITING_APPROVAL
       0 1 gone | 0 gone; 1 2 no pod; pods 2 to 1      | block | AWAITING_APPROVAL
+      # that includes a volume that may have come back and gone again
+      0 1 gone | 0 1 gone; 2 no pod; pods 2 to 1      | block | AWAITING_APPROVAL
+      0 1 gone | 0 1 new volume; 0 1 2 no pod; pods 2 to 1 | block | AWAITING_APPROVAL
+      0 1 gone | 0 1 claim marked for: i-1-1; 0 1 2 no pod; pods 2 to 1 | block | AWAITING_APPROVAL
       # but a volume that had only a backup is none of these
-      0 1 2 gone | 0 gone; 1 2 no pod; pods 2 to 1    | WriteInitialCluster | ADOPTING
+      0 1 2 gone | 0 new volume; 0 claim marked for: i-1-1; 0 1 2 no pod; pods 2 to 1 | WriteInitialCluster | ADOPTING
       # it is put aside
       0 1 down | 0 1 no pod; 2 gone; pods 2 to 1; called off | Resize [0, 3) | RESIZING
       """)
@@ -101,6 +106,16 @@ class ReturnedDirectoryTest {
         "block",
         Reason.MEMBER_UNREACHABLE,
         "...the rebuilt demo-2 may be alive...node-4...");
+  }
+
+  @Test
+  @DisplayName("if the directory is damaged instead, demo-2 is stopped only while its node reports")
+  void damaged() {
+    RecoveryRecord record = Recorded.trying(lostDirectory("0 1 down"), RestoreTry::asUnusable);
+    Look look = Look.of("3 voters; lost; 2 down; pods 2 to 2; members use: i-1-1; called off");
+
+    assertStep(look.decide(record), "Resize [2, 2)", Reason.STOPPING, null);
+    assertStep(look.but("2 node silent").decide(record), "block", Reason.MEMBER_UNREACHABLE, null);
   }
 
   private static RecoveryRecord lostDirectory(String others) {

@@ -10,4 +10,4 @@ SHOW                 # Kubernetes tells of everything
 TURN x 32            # operator A takes a turn
 PARTITION 8          # cut off from all others: machine 3
 LOSE_VOLUME 2        # pod and claim of member 2 are deleted by force
-TURN x 17            # operator A takes a turn
+TURN x 34            # operator A takes a turn
