@@ -16,7 +16,9 @@ import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.Survivor;
 import java.time.Duration;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -30,6 +32,9 @@ final class DecisionChecks {
   long quorumLastThere;
   private long quorumLastSeen;
   private OperatorProcess lastToLook;
+
+  /** When each operator's last look showed a quorum, until that turn's record is stored. */
+  private final Map<OperatorProcess, Long> sightings = new HashMap<>();
 
   /** A round of turns keeps the mode that it began with. Empty in a {@link Sandbox}. */
   private Optional<RecoveryWish.Mode> modeOfTurn = Optional.empty();
@@ -65,7 +70,16 @@ final class DecisionChecks {
     boolean hasAddresses = !world.kube.unreadable.contains(WorkloadPart.PODS);
     if (hasAddresses
         && world.leaders().stream().anyMatch(one -> GroundTruth.isHeard(world, one, operator))) {
-      quorumLastSeen = world.kube.second;
+      sightings.put(operator, world.kube.second);
+    } else {
+      sightings.remove(operator);
+    }
+  }
+
+  /** No later turn can know of a quorum that was seen in a turn whose record was not stored. */
+  void recorded(OperatorProcess operator) {
+    if (sightings.containsKey(operator)) {
+      quorumLastSeen = Math.max(quorumLastSeen, sightings.remove(operator));
       handovers = 0;
     }
   }

@@ -53,7 +53,7 @@ final class DiskPods implements DiskReader {
     Volume volume = reader.claim.volume;
     return !volume.destroyed
         && world.kube.machines.stream()
-            .filter(one -> one.on && one.exists && world.net.talk(one.place, Network.API))
+            .filter(world::isInTouch)
             .anyMatch(
                 one ->
                     volume.canBeOn(one) && reader.order.node().map(one.node::equals).orElse(true));

@@ -34,7 +34,7 @@ record HoldChecks(World world) {
     boolean gone =
         survivor
             .flatMap(one -> world.member(one.name()).data())
-            .map(data -> data.crashes || data.wentBack || data.isDamaged())
+            .map(data -> data.crashes || data.wentBack || data.foreign || data.isDamaged())
             .orElse(true);
     ControlPlane kube = world.kube;
     return switch (reason) {

@@ -18,7 +18,7 @@ record Kubelets(World world, ControlPlane kube, EtcdRuntime etcd) {
   void second() {
     for (Machine machine : kube.machines) {
       if (machine.on) {
-        boolean inTouch = machine.exists && world.net.talk(machine.place, Network.API);
+        boolean inTouch = world.isInTouch(machine);
         if (inTouch) {
           hearAndObey(machine);
         }

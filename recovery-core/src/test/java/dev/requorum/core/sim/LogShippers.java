@@ -188,9 +188,7 @@ final class LogShippers implements LogPods {
   }
 
   private boolean isInTouch(Shipper pod) {
-    return pod.machine
-        .filter(one -> one.on && one.exists && world.net.talk(one.place, Network.API))
-        .isPresent();
+    return pod.machine.filter(world::isInTouch).isPresent();
   }
 
   /** Each pod on another machine. */

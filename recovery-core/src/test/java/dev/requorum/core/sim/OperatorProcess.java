@@ -235,6 +235,11 @@ final class OperatorProcess implements TurnListener, Interceptor {
   }
 
   @Override
+  public void recorded(Observation observation, RecoveryRecord before, Decision decision) {
+    world.decisionChecks.recorded(this);
+  }
+
+  @Override
   public Object intercept(Call call) throws Throwable {
     interrupt(call, false);
     boolean throughApi = !(call.target() instanceof EtcdPorts);

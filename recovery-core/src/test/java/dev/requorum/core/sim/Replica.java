@@ -59,7 +59,7 @@ record Replica(World world, String name) {
    */
   void empty() {
     world.kube.machines.stream()
-        .filter(one -> one.on && one.exists && world.net.talk(one.place, Network.API))
+        .filter(world::isInTouch)
         .forEach(one -> one.told = world.kube.initialCluster);
     boolean unsealed =
         world.kube.machines.stream()

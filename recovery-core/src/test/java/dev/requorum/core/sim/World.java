@@ -271,6 +271,11 @@ final class World {
     return kube.machines.get(place);
   }
 
+  /** Whether its kubelet and the API server hear each other now. */
+  boolean isInTouch(Machine machine) {
+    return machine.on && machine.exists && net.talk(machine.place, Network.API);
+  }
+
   Replica member(int ordinal) {
     return member(CLUSTER.memberName(ordinal));
   }

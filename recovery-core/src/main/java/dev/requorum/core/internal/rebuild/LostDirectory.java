@@ -128,6 +128,7 @@ record LostDirectory(RebuildContext context) {
 
       return first(
           () -> context.mustBeKnown("The volumes", context.workload.volumes()),
+          () -> context.mustBeKnown("The nodes", context.workload.nodes()),
           this::mustNotBeOnSilentNode,
           context::mustStartAgain,
           new Fence(context)::mustNotBeRefused,
