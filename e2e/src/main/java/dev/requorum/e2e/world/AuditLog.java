@@ -17,7 +17,7 @@ public final class AuditLog {
       """;
 
   /** A request for a resource such as {@code apps/statefulsets/status} or {@code /pods}. */
-  public record Request(String verb, String resource, boolean refused) {}
+  public record Request(String verb, String resource, String name, boolean refused) {}
 
   private AuditLog() {}
 
@@ -45,6 +45,7 @@ public final class AuditLog {
     return new Request(
         event.path("verb").asText(),
         object.has("subresource") ? resource + "/" + object.get("subresource").asText() : resource,
+        object.path("name").asText(),
         event.at("/responseStatus/code").asInt() == 403);
   }
 }

@@ -62,8 +62,10 @@ class ManyUsersTest extends Scenario {
         .count();
   }
 
+  /** The operator reads the CA at intervals, whether there are users or not. */
   private long requests(String resource) {
     return AuditLog.of(namespace, "requorum").stream()
+        .filter(request -> !request.name().equals("demo-ca-tls"))
         .filter(request -> request.resource().contains(resource) && !request.verb().equals("watch"))
         .count();
   }

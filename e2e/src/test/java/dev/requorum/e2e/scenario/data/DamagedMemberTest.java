@@ -47,7 +47,7 @@ class DamagedMemberTest extends Scenario {
 
   @Test
   @Tag(ASSURANCE)
-  @DisplayName("with a wrong option: its disk is shown to be whole, and it is not replaced")
+  @DisplayName("with a wrong option: its disk shows no damage, and it is not replaced")
   void onlyCrashes() {
     start(PLAIN_TEXT);
     List<String> claims = cluster.each(TestMember::claimUid);
@@ -55,10 +55,10 @@ class DamagedMemberTest extends Scenario {
     cluster.change("etcdOptions: [--no-such-option]");
 
     cluster.await(
-        "a disk is shown to be whole",
+        "a disk shows no damage",
         () ->
             cluster.status().members.stream()
-                .anyMatch(member -> String.valueOf(member.disk).startsWith("is whole")));
+                .anyMatch(member -> String.valueOf(member.disk).startsWith("shows no damage")));
     assertNoRebuildFor(LONG_ENOUGH);
     cluster.change("etcdOptions: null");
     cluster.await(
