@@ -7,6 +7,7 @@ import dev.requorum.core.internal.recovery.Recovery;
 import dev.requorum.core.rebuild.SurvivorHealth;
 import dev.requorum.ports.RecoveryWish;
 import dev.requorum.ports.etcd.Member;
+import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.ports.kubernetes.PersistentVolumeView.Reach;
 import dev.requorum.ports.kubernetes.WorkloadPart;
 import dev.requorum.ports.record.Backup;
@@ -31,6 +32,11 @@ final class DecisionChecks {
 
   long quorumLastThere;
   private long quorumLastSeen;
+
+  /** When a look could last tell from Kubernetes that there may be a quorum. */
+  private long quorumLastShown;
+
+  private final Map<MemberId, Long> leaderLastHeard = new HashMap<>();
   private OperatorProcess lastToLook;
 
   /** When each operator's last look showed a quorum, until that turn's record is stored. */
@@ -55,11 +61,19 @@ final class DecisionChecks {
     this.world = world;
   }
 
-  /** Nobody can know of a leader without a pod before the silence of its node is noticed. */
   void leads(Etcd leader) {
-    if (world.kube.has(leader.pod) || !leader.machine.reports()) {
-      quorumLastThere = world.kube.second;
+    quorumLastThere = world.kube.second;
+    for (Etcd one : world.etcd.running) {
+      if (one.leader.equals(leader.leader)) {
+        leaderLastHeard.put(one.data.id, world.kube.second);
+      }
     }
+  }
+
+  /** Nobody can know of a leader behind a cut before the silence of its node is noticed. */
+  private boolean showsInKubernetes(Etcd leader) {
+    return (world.kube.has(leader.pod) && world.isInTouch(leader.machine))
+        || !leader.machine.reports();
   }
 
   /** The volumes are those that were gone at the instant which the look shows. */
@@ -67,6 +81,9 @@ final class DecisionChecks {
     goneAtLook = gone;
     handovers += lastToLook != null && lastToLook != operator ? 1 : 0;
     lastToLook = operator;
+    if (world.leaders().stream().anyMatch(this::showsInKubernetes)) {
+      quorumLastShown = world.kube.second;
+    }
     boolean hasAddresses = !world.kube.unreadable.contains(WorkloadPart.PODS);
     if (hasAddresses
         && world.leaders().stream().anyMatch(one -> GroundTruth.isHeard(world, one, operator))) {
@@ -135,7 +152,8 @@ final class DecisionChecks {
     boolean answered = survivor.basis() == Survivor.Basis.ANSWERED && plan.backup().isEmpty();
     boolean chosen = world.chosen.equals(Optional.of(survivor.ordinal()));
     if (!chosen && !world.snapshots.hasNotServed()) {
-      mustHaveWaited(survivor, world.kube.second - (answered ? quorumLastThere : quorumLastSeen));
+      long knowable = Math.max(quorumLastShown, leaderLastHeard.getOrDefault(survivor.id(), 0L));
+      mustHaveWaited(survivor, world.kube.second - (answered ? knowable : quorumLastSeen));
     }
     approved = world.approved.equals(Optional.of(plan.hash()));
     committedPlan = plan.hash();
