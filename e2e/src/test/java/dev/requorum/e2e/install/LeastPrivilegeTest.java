@@ -77,7 +77,8 @@ class LeastPrivilegeTest extends Scenario {
   }
 
   private void recover() {
-    start();
+    // With another class, admission forbids larger claims, which looks like a missing right.
+    start("storageSpec: {storageClassName: growing, volumeSizeRequest: 1Gi}");
     operator().replace();
     cluster.loseDisks(List.of(1, 2));
     cluster.awaitCompleted();
@@ -109,9 +110,7 @@ class LeastPrivilegeTest extends Scenario {
     cluster.change("size: 2, networkPolicy: null");
     cluster.awaitHealthy();
     cluster.await("its Service is back", () -> client.services().withName("demo").get() != null);
-    // Otherwise admission forbids larger claims, which looks like a missing right.
-    var storageClass = client.storage().v1().storageClasses().withName("standard");
-    Yaml.patch(storageClass, "allowVolumeExpansion: true");
+
     // Larger volumes need a new StatefulSet. The pod of the backup waits for its claim.
     cluster.change("storageSpec: {volumeSizeRequest: 1025Mi}, " + BackupOnDemand.TO_CLAIM);
     new BackupOnDemand(cluster).request("Running");
