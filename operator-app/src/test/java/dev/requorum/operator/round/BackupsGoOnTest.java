@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.requorum.jetcd.TlsIdentities;
 import dev.requorum.jetcd.Tokens;
 import dev.requorum.operator.TestOperator;
+import dev.requorum.operator.api.EtcdBackup;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.backup.ClusterBackups;
 import dev.requorum.operator.fleet.PlayedBackup;
@@ -205,6 +206,26 @@ class BackupsGoOnTest {
 
     cluster.awaitWarning("BackupFailed", "the node %s of its pod does not report".formatted(node));
     assertBacksUp();
+  }
+
+  @Test
+  @DisplayName("begin no requested one with a manifest that has changed since")
+  void outdatedManifest() throws Exception {
+    backUpJustNow();
+    cluster.askForBackup("c-0-now");
+    var request = cluster.object(EtcdBackup.class, "-now");
+    try {
+      wiring.backups.reconciler().reconcile(request.require(), null);
+      manifest = it -> it.getMetadata().setGeneration(it.getMetadata().getGeneration() - 1);
+      round();
+      assertThat(backupPod()).isNull();
+
+      manifest = unchanged -> {};
+      round();
+      assertThat(backupPod()).isNotNull();
+    } finally {
+      request.delete();
+    }
   }
 
   @Test
