@@ -211,8 +211,14 @@ record Owner(World world) {
         .anyMatch(claim -> claim.data(world.directory()).filter(world::isUsable).isPresent());
   }
 
+  /** A member that runs is the last choice: nobody can see that its data is corrupt. */
   private boolean chooseSurvivor() {
-    return choose(one -> world.dataOf(one.asMember()).filter(world::isUsable).isPresent());
+    Predicate<KnownMember> usable =
+        one -> world.dataOf(one.asMember()).filter(world::isUsable).isPresent();
+    return choose(
+        world.record().lastKnown().voters().stream().anyMatch(usable)
+            ? usable
+            : one -> world.running(one.id()).anyMatch(etcd -> etcd.data.corrupt));
   }
 
   private boolean choose(Predicate<KnownMember> among) {
