@@ -72,7 +72,11 @@ public abstract class WorkloadContract extends WorkloadFixture {
     resize(2, 1);
     world.settle(cluster);
     assertThat(pods()).extracting(PodView::uid).containsExactly(uid);
-    assertThat(volumes()).isEqualTo(volumes);
+    // A volume is detached when its pod ends.
+    assertThat(volumes())
+        .usingRecursiveComparison()
+        .ignoringFieldsMatchingRegexes(".*attachedTo")
+        .isEqualTo(volumes);
     assertThat(set().window()).isEqualTo(OrdinalWindow.only(2));
 
     long generation = set().generation();

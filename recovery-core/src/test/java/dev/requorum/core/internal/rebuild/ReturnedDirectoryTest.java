@@ -115,8 +115,8 @@ class ReturnedDirectoryTest {
     Look look = Look.of("3 voters; lost; 2 down; pods 2 to 2; members use: i-1-1; called off");
 
     assertStep(look.decide(record), "Resize [2, 2)", Reason.STOPPING, null);
-    assertStep(look.but("NODES hidden").decide(record), "block", Reason.EVIDENCE_INCOMPLETE, null);
     assertStep(look.but("2 node silent").decide(record), "block", Reason.MEMBER_UNREACHABLE, null);
+    assertStep(look.but("NODES hidden").decide(record), "block", Reason.EVIDENCE_INCOMPLETE, null);
   }
 
   private static RecoveryRecord lostDirectory(String others) {
