@@ -119,7 +119,6 @@ class LeastPrivilegeTest extends Scenario {
 
   private void askForKeys() {
     cluster.change("auth: {}");
-    cluster.awaitCondition("AuthenticationOn", "True");
     var keys = new KeysOnDemand(cluster, "keys").ask("prefix: /a/, revision: 1");
     var user = client.resources(EtcdUser.class).withName(keys.podName());
     cluster.await("the request has a user", () -> user.get() != null);

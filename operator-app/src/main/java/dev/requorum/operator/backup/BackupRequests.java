@@ -6,7 +6,6 @@ import dev.requorum.core.backup.BackupRequest;
 import dev.requorum.fabric8.objects.ApiServer;
 import dev.requorum.fabric8.status.BackupStatusMapper;
 import dev.requorum.operator.api.EtcdBackup;
-import dev.requorum.operator.api.EtcdCluster;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
@@ -18,33 +17,16 @@ import java.util.Optional;
 /** Watches the EtcdBackups, and writes the answers to them. */
 final class BackupRequests implements Reconciler<EtcdBackup> {
   final OpenRequests<EtcdBackup> open;
-  private final ApiServer api;
 
   BackupRequests(ApiServer api, InstantSource clock) {
-    this.api = api;
-    this.open = new OpenRequests<>(EtcdBackup.class, api, clock);
+    this.open =
+        new OpenRequests<>(
+            EtcdBackup.class, api, clock, one -> isIn(EtcdBackup.Status.RUNNING, one));
   }
 
   @Override
   public UpdateControl<EtcdBackup> reconcile(EtcdBackup seen, Context<EtcdBackup> context) {
     return open.notice(seen, ManifestBackups::obstacle);
-  }
-
-  /**
-   * The requests that a round with this manifest answers. One may be newer than a change of the
-   * encryption or the destination that the round lacks. It begins in the round for that change.
-   */
-  List<EtcdBackup> toAnswer(EtcdCluster cluster) {
-    List<EtcdBackup> all = open.of(cluster.ref());
-    List<EtcdBackup> running =
-        all.stream().filter(one -> isIn(EtcdBackup.Status.RUNNING, one)).toList();
-    return running.size() == all.size() || isCurrent(cluster) ? all : running;
-  }
-
-  private boolean isCurrent(EtcdCluster seen) {
-    return api.find(EtcdCluster.class, seen.namespace(), seen.name())
-        .filter(now -> now.getMetadata().getGeneration().equals(seen.getMetadata().getGeneration()))
-        .isPresent();
   }
 
   static BackupRequest view(EtcdBackup request) {

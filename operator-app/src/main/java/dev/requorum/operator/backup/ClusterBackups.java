@@ -173,7 +173,7 @@ public final class ClusterBackups {
       Optional<Turn> members = look.get();
       logs.describe(asked, stored, cluster.logRecord(), members, report);
       new ListingTemplate(api, image).keep(cluster);
-      List<EtcdBackup> open = requests.toAnswer(cluster);
+      List<EtcdBackup> open = requests.open.of(cluster);
       turn = Optional.of(turn(asked, members, open, report));
       requests.answer(open, turn.get().decision().answers());
       afterTurn(asked, turn.get(), members, report);

@@ -48,7 +48,12 @@ public final class ClusterKeyRestores implements Reconciler<EtcdKeyRestore> {
     this.api = new ApiServer(client);
     this.image = image;
     this.identities = identities;
-    this.open = new OpenRequests<>(EtcdKeyRestore.class, api, clock);
+    this.open =
+        new OpenRequests<>(
+            EtcdKeyRestore.class,
+            api,
+            clock,
+            one -> new KeyRestoreStatus(one).record().begun().isPresent());
   }
 
   /** It also cleans up after a result, in case the operator that wrote that has died. */
@@ -84,7 +89,7 @@ public final class ClusterKeyRestores implements Reconciler<EtcdKeyRestore> {
    * @throws PortFailure if a request to Kubernetes failed
    */
   public void answer(EtcdCluster cluster, Turn turn, StatusReport report) {
-    for (EtcdKeyRestore request : open.of(cluster.ref())) {
+    for (EtcdKeyRestore request : open.of(cluster)) {
       KeyRestoreStatus status = new KeyRestoreStatus(request);
       if (status.moment().isEmpty()) {
         continue;

@@ -51,7 +51,9 @@ public final class ClusterRestores implements Reconciler<EtcdRestore> {
   public ClusterRestores(KubernetesClient client, String image, InstantSource clock) {
     this.api = new ApiServer(client);
     this.image = image;
-    this.open = new OpenRequests<>(EtcdRestore.class, api, clock);
+    this.open =
+        new OpenRequests<>(
+            EtcdRestore.class, api, clock, one -> new RestoreStatus(one).point().isPresent());
   }
 
   /** Once a restore has begun, its incident alone says what becomes of it. */
@@ -99,7 +101,7 @@ public final class ClusterRestores implements Reconciler<EtcdRestore> {
   }
 
   private List<RestoreStatus> requests(EtcdCluster cluster) {
-    return open.of(cluster.ref()).stream()
+    return open.of(cluster).stream()
         .map(RestoreStatus::new)
         .filter(status -> status.moment().isPresent())
         .sorted(Comparator.comparing(RestoreStatus::createdAt))

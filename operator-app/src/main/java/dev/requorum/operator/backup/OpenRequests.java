@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Knows the requests of one kind that have no result, and writes their status. Each is tried once:
@@ -37,10 +38,15 @@ final class OpenRequests<R extends OneTimeRequest> {
   private final Class<R> kind;
   private final ApiServer api;
   private final InstantSource clock;
+  private final Predicate<R> isUnderWay;
   private final SetMultimap<ClusterRef, String> withoutResult =
       Multimaps.synchronizedSetMultimap(HashMultimap.create());
 
-  OpenRequests(Class<R> kind, ApiServer api, InstantSource clock) {
+  /**
+   * @param isUnderWay whether a request must be followed whatever becomes of the manifest
+   */
+  OpenRequests(Class<R> kind, ApiServer api, InstantSource clock, Predicate<R> isUnderWay) {
+    this.isUnderWay = isUnderWay;
     this.kind = kind;
     this.api = api;
     this.clock = clock;
@@ -88,8 +94,23 @@ final class OpenRequests<R extends OneTimeRequest> {
     return withoutResult.containsKey(cluster);
   }
 
-  /** Reads those of this cluster that have no result from the API server. */
-  List<R> of(ClusterRef cluster) {
+  /**
+   * Reads the requests that a round with this manifest answers. One may be newer than a change that
+   * the round lacks, such as that of the encryption. It begins in the round for that change.
+   */
+  List<R> of(EtcdCluster cluster) {
+    List<R> all = read(cluster.ref());
+    List<R> underWay = all.stream().filter(isUnderWay).toList();
+    return underWay.size() == all.size() || isCurrent(cluster) ? all : underWay;
+  }
+
+  private boolean isCurrent(EtcdCluster seen) {
+    return api.find(EtcdCluster.class, seen.namespace(), seen.name())
+        .filter(now -> now.getMetadata().getGeneration().equals(seen.getMetadata().getGeneration()))
+        .isPresent();
+  }
+
+  private List<R> read(ClusterRef cluster) {
     List<R> open = new ArrayList<>();
     for (String name : List.copyOf(withoutResult.get(cluster))) {
       api.find(kind, cluster.namespace(), name)
