@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -30,7 +31,6 @@ import java.util.stream.Stream;
  */
 final class DecisionChecks {
 
-  long quorumLastThere;
   private long quorumLastSeen;
 
   /** When a look could last tell from Kubernetes that there may be a quorum. */
@@ -62,7 +62,6 @@ final class DecisionChecks {
   }
 
   void leads(Etcd leader) {
-    quorumLastThere = world.kube.second;
     for (Etcd one : world.etcd.running) {
       if (one.leader.equals(leader.leader)) {
         leaderLastHeard.put(one.data.id, world.kube.second);
@@ -81,12 +80,13 @@ final class DecisionChecks {
     goneAtLook = gone;
     handovers += lastToLook != null && lastToLook != operator ? 1 : 0;
     lastToLook = operator;
-    if (world.leaders().stream().anyMatch(this::showsInKubernetes)) {
+    List<Etcd> leaders = world.leaders();
+    if (leaders.stream().anyMatch(this::showsInKubernetes)) {
       quorumLastShown = world.kube.second;
     }
     boolean hasAddresses = !world.kube.unreadable.contains(WorkloadPart.PODS);
     if (hasAddresses
-        && world.leaders().stream().anyMatch(one -> GroundTruth.isHeard(world, one, operator))) {
+        && leaders.stream().anyMatch(one -> GroundTruth.isHeard(world, one, operator))) {
       sightings.put(operator, world.kube.second);
     } else {
       sightings.remove(operator);

@@ -2,31 +2,30 @@ package dev.requorum.core.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Stories that went wrong once, shortened and kept: what a seed means changes, these do not. */
 class KeptStoriesTest {
 
-  static List<Path> stories() throws IOException {
-    try (var files = Files.list(Path.of("src/test/resources/dev/requorum/core/sim/stories"))) {
-      return files.sorted().toList();
-    }
+  static Stream<Named<Story>> stories() {
+    return KeptStories.byName().entrySet().stream()
+        .map(one -> Named.of(one.getKey(), one.getValue()));
   }
 
   @ParameterizedTest
   @MethodSource("stories")
   @DisplayName("Each story that once went wrong goes well now")
-  void goesWell(Path file) throws IOException {
-    Story story = Story.read(Files.readAllLines(file));
+  void goesWell(Story story, TestInfo test) {
     assertThat(Simulator.play(story, false).wrongs)
-        .as(() -> file + "\n" + String.join("\n", Simulator.play(story, true).told))
+        .as(
+            () ->
+                test.getDisplayName() + "\n" + String.join("\n", Simulator.play(story, true).told))
         .isEmpty();
   }
 

@@ -49,11 +49,6 @@ record KubePorts(World world, ControlPlane kube, OperatorProcess operator)
     operator.staleView = former.map(World.Look::view);
     world.decisionChecks.looks(operator, former.map(World.Look::gone).orElseGet(kube::goneVolumes));
     WorkloadView shown = former.map(World.Look::view).orElseGet(kube::view);
-    for (PodView view : shown.pods().value().orElse(List.of())) {
-      kube.pod(view.name())
-          .filter(pod -> pod.uid.equals(view.uid()) && view.node().isPresent())
-          .ifPresent(pod -> pod.shown = true);
-    }
     world.rebuildChecks.looks(operator, shown, former.map(look -> look.truths().get(operator)));
     return shown;
   }

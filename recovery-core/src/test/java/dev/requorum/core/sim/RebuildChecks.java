@@ -2,10 +2,12 @@ package dev.requorum.core.sim;
 
 import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.ports.kubernetes.OrdinalWindow;
+import dev.requorum.ports.kubernetes.PodView;
 import dev.requorum.ports.kubernetes.WorkloadView;
 import dev.requorum.ports.record.Incident;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -28,6 +30,13 @@ final class RebuildChecks {
 
   /** An operator begins to look. If it is shown a stale look, {@code former} was true then. */
   void looks(OperatorProcess operator, WorkloadView shown, Optional<GroundTruth> former) {
+    for (PodView view : shown.pods().value().orElse(List.of())) {
+      world
+          .kube
+          .pod(view.name())
+          .filter(pod -> pod.uid.equals(view.uid()) && view.node().isPresent())
+          .ifPresent(pod -> pod.shown = true);
+    }
     shownAtLook.put(operator, shown);
     GroundTruth now = GroundTruth.of(world, operator);
     truthAtLook.put(operator, former.map(now::shownAs).orElse(now));

@@ -25,6 +25,7 @@ final class Snapshots {
   private final Map<String, DataDir> taken = new HashMap<>();
   private final World world;
   private long recreatedAt = -1;
+  private long lastLed;
 
   Snapshots(World world) {
     this.world = world;
@@ -61,9 +62,13 @@ final class Snapshots {
     }
   }
 
+  void memberLeads() {
+    lastLed = world.kube.second;
+  }
+
   /** Whether no member has led since the cluster was created again. */
   boolean hasNotServed() {
-    return recreatedAt >= world.decisionChecks.quorumLastThere;
+    return recreatedAt >= lastLed;
   }
 
   /**

@@ -216,6 +216,7 @@ final class World {
     for (Etcd leader : leaders) {
       durability.mustHaveAllWrites(leader);
       decisionChecks.leads(leader);
+      snapshots.memberLeads();
     }
     if (keepsLooks) {
       var truths =

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 @Tag("A04")
 @DisplayName("1,000 users of a calm cluster")
 class ManyUsersTest extends Scenario {
+  private static final String CA = "demo-ca-tls";
 
   private static final Duration WATCHED = Duration.ofSeconds(40);
 
@@ -47,9 +48,11 @@ class ManyUsersTest extends Scenario {
     assertThat(requests("/secrets") - secretsRead).isLessThan(100);
 
     long requests = requests("/secrets") + requests("etcdusers");
+    long readsOfTheCa = readsOfTheCa();
     String index = raftIndex();
     assertNoRebuildFor(WATCHED);
     assertThat(requests("/secrets") + requests("etcdusers")).isEqualTo(requests);
+    assertThat(readsOfTheCa() - readsOfTheCa).as("one in 45 s").isLessThanOrEqualTo(2);
     assertThat(raftIndex()).isEqualTo(index);
   }
 
@@ -65,8 +68,14 @@ class ManyUsersTest extends Scenario {
   /** The operator reads the CA at intervals, whether there are users or not. */
   private long requests(String resource) {
     return AuditLog.of(namespace, "requorum").stream()
-        .filter(request -> !request.name().equals("demo-ca-tls"))
+        .filter(request -> !request.name().equals(CA))
         .filter(request -> request.resource().contains(resource) && !request.verb().equals("watch"))
+        .count();
+  }
+
+  private long readsOfTheCa() {
+    return AuditLog.of(namespace, "requorum").stream()
+        .filter(request -> request.name().equals(CA))
         .count();
   }
 

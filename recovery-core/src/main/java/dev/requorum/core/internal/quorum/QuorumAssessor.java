@@ -67,14 +67,15 @@ public final class QuorumAssessor {
       String why = "a majority of the voters follows leader " + leader.get();
       return new Assessment(Verdict.QUORATE, voters, confirmed, leader, why);
     }
-    Optional<Voter> perhapsPromoted = lost(voters) ? perhapsPromoted(voters) : Optional.empty();
+    boolean lost = lost(voters);
+    Optional<Voter> perhapsPromoted = lost ? perhapsPromoted(voters) : Optional.empty();
     if (perhapsPromoted.isPresent()) {
       String why =
           "%s may have been promoted: %s"
               .formatted(perhapsPromoted.get().name(), perhapsPromoted.get().detail());
       return new Assessment(Verdict.UNDETERMINED, voters, confirmed, leader, why);
     }
-    if (lost(voters) && accounts.stream().allMatch(account -> agrees(account, voters))) {
+    if (lost && accounts.stream().allMatch(account -> agrees(account, voters))) {
       String why =
           known.diverged()
               ? Words.DIFFERENT_MOMENTS
