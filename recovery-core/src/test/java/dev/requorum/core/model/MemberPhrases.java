@@ -16,6 +16,7 @@ import dev.requorum.ports.kubernetes.Serving;
 import dev.requorum.ports.kubernetes.VolumeMarks;
 import dev.requorum.ports.kubernetes.VolumeMarks.KeptDirectory;
 import java.net.URI;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -69,6 +70,11 @@ record MemberPhrases(Look look, int member, Phrases.Phrase phrase) {
       case "added elsewhere" -> listed("", "elsewhere.example", false);
       case "votes elsewhere" -> listed("elsewhere", "elsewhere.example", false);
       case "learns elsewhere" -> listed("elsewhere", "elsewhere.example", true);
+      case "off for good" -> {
+        Set<MemberId> off = new HashSet<>(look.goal.recovery().stoppedOutsiders());
+        off.add(Look.id(member));
+        look.goal = look.goal.withRecovery(look.goal.recovery().withStoppedOutsiders(off));
+      }
       case "listed at:" -> listed(Look.name(member), phrase.text(), false);
       case "copied" -> listed(Look.name(member), Look.name(member) + ".demo.prod.svc", false);
       case "admitted" -> told(InitialCluster.State.EXISTING, ticket());

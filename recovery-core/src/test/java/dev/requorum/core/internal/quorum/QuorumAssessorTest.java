@@ -8,10 +8,12 @@ import dev.requorum.core.Observation;
 import dev.requorum.core.model.Look;
 import dev.requorum.core.model.Table;
 import dev.requorum.core.quorum.Verdict;
+import dev.requorum.core.quorum.Voter;
 import dev.requorum.ports.Fact;
 import dev.requorum.ports.etcd.Member;
 import dev.requorum.ports.etcd.MemberAnswer;
 import dev.requorum.ports.record.LastKnown;
+import dev.requorum.ports.record.Missing;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -71,6 +73,9 @@ class QuorumAssessorTest {
       no leader; 0 gone; 1 pod waits; 1 certificate expired               | UNDETERMINED
       # Kubernetes knows nothing of a voter in no pod of this cluster
       2 voters; 7 votes elsewhere; no leader; 1 unreachable | UNDETERMINED
+      # a majority of such voters may serve, unless a human says that they are off for good
+      1 voter; 7 8 votes elsewhere; on record; no leader                   | UNDETERMINED
+      1 voter; 7 8 votes elsewhere; on record; no leader; 7 8 off for good | LOST
       # a voter that awaits a leader votes, but an only one would lead itself
       no leader; 0 1 restarted         | UNDETERMINED
       no leader; 0 gone; 1 restarted   | UNDETERMINED | ...until it has seen a leader. It could elect one with others...
@@ -86,6 +91,10 @@ class QuorumAssessorTest {
       2 voters; 1 a learner; on record; 1 a member; no leader; 1 down              | LOST
       2 voters; 1 a learner; on record; 1 a member; no leader; 1 down; 0 follows 1 | UNDETERMINED
       1 voter; 1 a member; 1 runs; no leader; 1 down                               | UNDETERMINED
+      # a member list that lacks the last voter does not hide the loss, if it is older than the record
+      4 voters; 3 not a member; no leader; 0 3 gone; 1 restarted; 2 at 3/50/39              | LOST | 2 of 4 voters...
+      4 voters; 3 not a member; no leader; 0 3 gone; 1 restarted; 2 at 3/50/40              | UNDETERMINED
+      4 voters; 3 not a member; no leader; 0 3 gone; 1 restarted; 2 at 3/50/39; 2 follows 1 | UNDETERMINED
       # one that answers and knows of no members does not hide the loss of the others
       lost; 0 1 2 not a member; 2 at 3/50/40 | LOST
       # a learner may have been promoted, unless a voter can tell
@@ -93,6 +102,9 @@ class QuorumAssessorTest {
       2 a learner; on record; no leader; 0 restarted; 1 gone; 2 down         | LOST
       2 a learner; on record; no leader; 0 1 gone; 2 unreachable             | LOST
       2 a learner; on record; no leader; 1 gone; 2 unreachable               | LOST
+      # it was not promoted if it answers as a learner, or if its claim was never seen
+      2 a learner; on record; no leader; 0 restarted; 1 gone                                    | LOST
+      2 a learner; on record; no leader; 0 restarted; 1 gone; 2 unreachable; 2 claim never seen | LOST
       # learners are no voters, by either account
       2 voters; 2 3 a learner; on record; no leader; 0 gone | LOST | 1 of 2 voters...
       """)
@@ -108,6 +120,7 @@ class QuorumAssessorTest {
       lost; 2 gone; nothing on record                         | 0
       # what a member of another cluster knows of members is no account of ours
       lost; 0 1 not a member; 2 answers as of cluster 9       | 3
+      lost; 3 4 a member; 2 answers as of cluster 9           | 3
       # whoever answers but tells of no members is passed over for one that does
       2 a learner; no leader; 2 at 9/90/90; nothing on record | 2
       """)
@@ -115,6 +128,15 @@ class QuorumAssessorTest {
   void account(Look look, int voters, Integer leader) {
     assertThat(look.assess().voters()).hasSize(voters);
     assertThat(look.assess().leader()).isEqualTo(Optional.ofNullable(leader).map(Look::id));
+  }
+
+  @Test
+  @DisplayName("a voter outside of the pods is gone only if a human says that it is off for good")
+  void offForGood() {
+    Look look = Look.of("1 voter; 7 8 votes elsewhere; on record; no leader; 7 off for good");
+
+    assertThat(look.assess().missing(Missing.GONE)).map(Voter::id).containsExactly(Look.id(7));
+    assertThat(look.assess().missing(Missing.DOWN)).map(Voter::id).containsExactly(Look.id(8));
   }
 
   @Test

@@ -1,0 +1,95 @@
+package dev.requorum.core.internal.recovery;
+
+import static dev.requorum.core.model.Expected.assertSays;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.requorum.core.RecoveryPolicy;
+import dev.requorum.core.model.Look;
+import dev.requorum.core.model.Recorded;
+import dev.requorum.core.model.Table;
+import dev.requorum.ports.record.RecoveryRecord;
+import java.time.Duration;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("S01")
+@Tag("S02")
+@DisplayName("S01, S02: the grace period")
+class GraceWindowTest {
+
+  private static final Duration SHORT = RecoveryPolicy.defaults().gracePeriod();
+  private static final Duration LONG = RecoveryPolicy.defaults().downGracePeriod();
+
+  @Test
+  @DisplayName("is long if the voters that are left are just a majority")
+  void justAMajority() {
+    Look look = Look.of("no leader; 0 gone; 1 down; 1 disk whole; 1 log lists no voters");
+
+    assertThat(length(look)).isEqualTo(LONG);
+  }
+
+  @Test
+  @DisplayName("is long if they are a majority after a removal that only their WALs have")
+  void removalInTheWal() {
+    String twoOfFourAreLeft = "4 voters; no leader; 0 3 gone; 1 2 down";
+
+    assertThat(length(Look.of(twoOfFourAreLeft).but("1 2 disk whole"))).isEqualTo(SHORT);
+    assertThat(length(Look.of(twoOfFourAreLeft).but("3 not a member; 1 2 disk whole")))
+        .isEqualTo(LONG);
+  }
+
+  /** demo-0 is down with a whole disk, and demo-9 is a learner. */
+  @Table(
+      """
+      2 voters | 1 gone; 9 down                     | true
+      4 voters | 1 2 gone; 3 9 down; 3 disk whole   | true
+      # the learner cannot come back
+      2 voters | 1 9 gone                           | false
+      2 voters | 1 gone; 9 down; 9 database damaged | false
+      # two of four are no majority
+      3 voters | 1 2 gone; 9 down                   | false
+      # a voter answers, and lists it as a learner
+      4 voters | 1 2 gone; 9 down                   | false
+      """)
+  @DisplayName("is long if they are a majority with a learner that may have been promoted")
+  void promotedLearner(Look look, String loss, boolean isLong) {
+    look.but("9 a learner; on record; no leader; 0 down; 0 disk whole").but(loss);
+
+    assertThat(length(look)).isEqualTo(isLong ? LONG : SHORT);
+  }
+
+  @Table(
+      """
+      # before | now    | seconds
+      4 runs   | 4 down | 0
+      4 down   | 4 down | 31
+      # demo-3 has no later writes than the survivor
+      3 runs   | 3 down; 4 at 3/50/40 | 31
+      """)
+  @DisplayName("starts again when a voter with later writes than the survivor stops answering")
+  void fresherVoterStops(String before, String now, long seconds) {
+    String lost = "5 voters; lost; 2 gone; 3 at 3/50/39; ";
+    RecoveryRecord record = Recorded.detecting(Look.of(lost + before), Duration.ofSeconds(30), 50);
+
+    GraceWindow window = GraceWindow.after(Look.of(lost + now).situation().with(record));
+
+    assertThat(window.observed()).hasSeconds(seconds);
+  }
+
+  @Table(
+      """
+      lost             | The quorum has been lost for 11 of 60 s: 2 of 3 voters are gone or down...
+      lost; survivor 2 | The quorum has been lost for 11 of 55 s: pods that were deleted by force may run...
+      """)
+  @DisplayName("says how long the wait is, and why it is longer than was asked for")
+  void message(Look look, String message) {
+    RecoveryRecord record = Recorded.detecting(look, Duration.ofSeconds(10), 50);
+
+    assertSays(look.decide(record).message(), message);
+  }
+
+  private static Duration length(Look look) {
+    return GraceWindow.after(look.situation().with(Recorded.overdue(look))).length();
+  }
+}
