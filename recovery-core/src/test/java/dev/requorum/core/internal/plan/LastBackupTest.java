@@ -141,6 +141,18 @@ class LastBackupTest {
     assertThat(look.decide(Recorded.overdue(look)).reason()).isEqualTo(Reason.AWAITING_APPROVAL);
   }
 
+  @Test
+  @DisplayName("is offered beside an unrelated volume, though a voter outside of the pods has no claim")
+  void outsiderHasNoClaim() {
+    Look look = Look.of("7 votes elsewhere; on record; " + ALL_GONE + "left: claim-9");
+
+    assertStep(
+        look.decide(Recorded.overdue(look)),
+        "block",
+        Reason.AWAITING_APPROVAL,
+        "A voter that was added by hand may have later writes...");
+  }
+
   /**
    * The columns: the look, and of an earlier rebuild: its age in seconds, survivor, try, reason.
    */

@@ -7,22 +7,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.core.Decision;
 import dev.requorum.core.RecoveryPolicy;
+import dev.requorum.core.internal.account.LossAccount;
 import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.model.Look;
 import dev.requorum.core.model.Recorded;
 import dev.requorum.core.model.Table;
 import dev.requorum.ports.Reason;
+import dev.requorum.ports.record.Commitment;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.PassedOver;
 import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.RecoveryRecord;
+import dev.requorum.ports.record.RestoreTry;
 import dev.requorum.ports.record.Step;
 import dev.requorum.ports.record.Strategy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -54,6 +59,8 @@ class PlanTest {
       lost; 2 claim doomed         | SURVIVOR_VOLUME_DOOMED
       lost; 2 cordoned             | SURVIVOR_CORDONED
       lost; 2 pod outdated         | TEMPLATE_CHANGED
+      # a voter that was added by hand has no disk that a pod could read
+      7 votes elsewhere; on record; lost; 2 new volume | NO_SURVIVOR | No member is known to have data...
       # all that may be alive are named, and a silent node explains only the member that was on it
       5 voters; lost; 2 gone; 3 unreachable                | MEMBER_UNREACHABLE
       5 voters; lost; 2 gone; 3 4 unreachable              | MEMBER_UNREACHABLE | ...demo-3, demo-4 may be alive: nodes node-3, node-4 do not report...
@@ -181,6 +188,39 @@ class PlanTest {
         .isEqualTo(complete);
   }
 
+  @Test
+  @DisplayName("any silent node may run a rebuilt member whose volume was lost, so it blocks")
+  void rebuiltMemberOnASilentNode() {
+    Look look = Look.of("lost; 9 node silent");
+
+    assertStep(
+        plan(look, withLostDirectory(look, tried -> tried)).hold().orElseThrow(),
+        "block",
+        Reason.MEMBER_UNREACHABLE,
+        "...the rebuilt demo-1 may be alive: its node node-9 does not report...");
+  }
+
+  @Test
+  @DisplayName("a rebuilt member that was stopped for its damaged directory runs on no silent node")
+  void rebuiltMemberWasStopped() {
+    Look look = Look.of("lost; 9 node silent");
+
+    assertThat(plan(look, withLostDirectory(look, RestoreTry::asUnusable)).hold()).isEmpty();
+  }
+
+  /** An hour ago, a rebuild from demo-1 began. It was abandoned after the point of no return. */
+  private static Incident withLostDirectory(Look look, UnaryOperator<RestoreTry> change) {
+    RecoveryPlan plan = Recorded.plan(Strategy.RESTORE, 1);
+    RecoveryRecord record = Recorded.trying(Recorded.rebuilding(look, Step.ABANDON, plan, 1), change);
+    Incident abandoned = record.incident().orElseThrow();
+    Commitment begun =
+        with(abandoned.commitment().orElseThrow(), "startedAt", Look.AT.minusSeconds(3600));
+    return with(
+        with(abandoned, "commitment", Optional.of(begun)),
+        "dataLoss",
+        Optional.of(LossAccount.ofLostDirectory(look.seen(), record)));
+  }
+
   @ParameterizedTest
   @ValueSource(longs = {0, 25_165_824})
   @DisplayName("it keeps how large the survivor's database is, where it says so")
@@ -232,6 +272,15 @@ class PlanTest {
     Look look = Look.of("lost; 2 restarted; by force; 2 never answered as a voter");
 
     RecoveryPlan plan = plan(look).plan().orElseThrow();
+
+    assertThat(plan.strategy()).isEqualTo(Strategy.RESTORE);
+    assertSays(plan.why(), "the survivor may not know of its promotion...");
+  }
+
+  @Test
+  @DisplayName("a survivor that still answers as a learner is restored, not forced")
+  void answersAsALearner() {
+    RecoveryPlan plan = plan(Look.of("lost; by force; 2 answers as a learner")).plan().orElseThrow();
 
     assertThat(plan.strategy()).isEqualTo(Strategy.RESTORE);
     assertSays(plan.why(), "the survivor may not know of its promotion...");

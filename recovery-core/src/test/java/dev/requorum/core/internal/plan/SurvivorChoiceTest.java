@@ -83,6 +83,8 @@ class SurvivorChoiceTest {
       """
       lost; 2 restarted                                         | true
       lost; 2 restarted; 2 volume bound again                   | true
+      # a voter that was added by hand is not waited for
+      7 votes elsewhere; on record; lost; 2 restarted           | true
       # another one may have more
       no leader; 0 gone; 1 2 restarted                          | false
       no leader; 0 gone; 1 down; 2 restarted                    | false
