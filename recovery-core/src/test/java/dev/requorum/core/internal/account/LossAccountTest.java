@@ -164,6 +164,16 @@ class LossAccountTest {
   }
 
   @Test
+  @DisplayName("it does not name a continuous log that added nothing to the survivor's data")
+  void nothingToTopUp() {
+    var log = Optional.of(new Replayed(40, Optional.empty(), Optional.empty()));
+
+    DataLoss loss = account(Look.of("3 voters"), RESTORE, 1040, tried -> tried.replaying(log));
+
+    assertSays(loss.message(), "...from demo-0 and has everything up to revision 40. Later...");
+  }
+
+  @Test
   @DisplayName("it names both clusters, the bump, and every voter with how far it was and when")
   void restored() {
     DataLoss loss = account("2 at 3/50/45; 3 a new learner; on record", RESTORE);

@@ -5,10 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.core.model.Look;
 import dev.requorum.core.model.Recorded;
+import dev.requorum.core.model.Table;
+import dev.requorum.core.quorum.Assessment;
+import dev.requorum.ports.Reason;
 import dev.requorum.ports.record.DataLoss;
 import dev.requorum.ports.record.Incident;
+import dev.requorum.ports.record.LossEvidence;
 import dev.requorum.ports.record.MissingVoter;
 import dev.requorum.ports.record.Phase;
+import dev.requorum.ports.record.Progress;
 import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.Step;
 import java.time.Duration;
@@ -90,6 +95,47 @@ class IncidentsTest {
 
     all.remove(1);
     assertThat(after.history()).isEqualTo(all);
+  }
+
+  @Table(
+      """
+      RESTORE | RESTORE_FAILED | true
+      ABANDON | SURVIVOR_LOST  | true
+      ABANDON | RESTORE_FAILED | false
+      """)
+  @Tag("S22")
+  @DisplayName("S22: a rebuild counts as an attempt, unless it was abandoned to try the log again")
+  void counts(Step step, Reason reason, boolean counts) {
+    RecoveryRecord begun = Recorded.rebuilding(LOST, step, 2);
+    Progress progress = with(begun.incident().orElseThrow().progress(), "reason", reason);
+
+    assertThat(Incidents.begunWithin(HOUR, Recorded.but(begun, "progress", progress), Look.AT))
+        .hasSize(counts ? 1 : 0);
+  }
+
+  @Test
+  @DisplayName("a reopened incident replaces the current one, and the others stay in the history")
+  void reopen() {
+    Incident older = Recorded.begun("older", Look.AT.minus(HOUR));
+    Incident abandoned = Recorded.rebuilding(LOST, Step.ABANDON, 2).incident().orElseThrow();
+    RecoveryRecord before = detected(COMPLETED).withHistory(List.of(older, abandoned));
+
+    RecoveryRecord after = Incidents.reopen(before, abandoned);
+
+    assertThat(after.incident()).contains(abandoned);
+    assertThat(after.history()).containsExactly(older);
+  }
+
+  @Test
+  @DisplayName("a voter stays missing until it answers, even if the member list in use lacks it")
+  void missingUntilItAnswers() {
+    Assessment threeDown = Look.of("5 voters; no leader; 0 1 4 down").assess();
+    Assessment shorterList = Look.of("5 voters; no leader; 0 4 down; 4 not a member").assess();
+    LossEvidence before = Incidents.evidence(threeDown, Duration.ZERO, Look.AT, 0);
+
+    LossEvidence after = Incidents.evidenceAfter(before, shorterList, Duration.ZERO, Look.AT);
+
+    assertThat(after.missing()).map(MissingVoter::name).containsExactly("demo-0", "demo-4");
   }
 
   @Test

@@ -95,6 +95,24 @@ class LastKnownUpdateTest {
     assertThat(after("member list fails")).isEqualTo(LastKnown.nothing());
   }
 
+  @Table(
+      """
+      3 voters, 3 added by hand                            | false
+      # it can start: before the seal, with a ticket, or outside of the pods
+      2 down, 2 down; 3 added by hand                      | true
+      3 voters, 3 added by hand; unsealed                  | true
+      3 voters, 3 added by hand; 3 admitted                | true
+      3 voters, 3 a new learner                            | true
+      3 voters, 3 added elsewhere                          | true
+      # it has started, or may have started since it was recorded
+      3 voters, 3 a member                                 | true
+      3 voters, 3 added by hand; unsealed, 3 added by hand | true
+      """)
+  @DisplayName("a fourth member is recorded, unless it is a voter that the seal keeps from starting")
+  void fourthMember(String looks, boolean recorded) {
+    assertThat(after(looks).members()).hasSize(recorded ? 4 : 3);
+  }
+
   @Test
   @DisplayName("the directory is what members were told at first, and what was recorded afterwards")
   void directory() {
