@@ -6,11 +6,12 @@ import dev.requorum.core.Decision;
 import dev.requorum.core.engine.Turn;
 import dev.requorum.core.internal.rebuild.Rebuilds;
 import dev.requorum.core.model.Look;
+import dev.requorum.core.model.Recorded;
+import dev.requorum.core.model.Table;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Copy;
 import dev.requorum.ports.Fact;
 import dev.requorum.ports.Outcome;
-import dev.requorum.ports.backup.BackupRecord;
 import dev.requorum.ports.backup.LogOrder;
 import dev.requorum.ports.backup.LogPod;
 import dev.requorum.ports.backup.LogPod.State;
@@ -20,6 +21,7 @@ import dev.requorum.ports.backup.LogRecord;
 import dev.requorum.ports.backup.LogRecord.Chain;
 import dev.requorum.ports.backup.StoredBackup;
 import dev.requorum.ports.record.Backup;
+import dev.requorum.ports.record.Phase;
 import dev.requorum.ports.record.Step;
 import dev.requorum.ports.record.Strategy;
 import java.time.Duration;
@@ -37,27 +39,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("A continuous log")
-class ContinuousLogTest extends BackupFixture {
-  private static final String FIRST =
-      "%s/%s.log/uid/first/".formatted(Look.CLUSTER.namespace(), Look.CLUSTER.name());
-  private static final Optional<Duration> EVERY = Optional.of(Duration.ofSeconds(5));
-  private static final Instant BEGAN = NOW.minusSeconds(600);
-  private static final Chain CHAIN =
-      new Chain(FIRST, "bucket", BEGAN, 100, 150, NOW.minusSeconds(30), false);
-  private static final LogRecord RUNNING = record(CHAIN);
-  private static final LogPod POD =
-      new LogPod(
-          "pod",
-          BEGAN,
-          FIRST,
-          Set.of("demo-0", "demo-1", "demo-2"),
-          false,
-          State.UNDER_WAY,
-          says(170, 1, 7));
-
-  private BackupRecord backups = remembering(inTimeline(10, FIRST));
-  private Optional<LogPod> pod = Optional.empty();
-
+class ContinuousLogTest extends LogFixture {
   @Test
   @DisplayName(
       "asks for one backup after authentication was turned on, though its pod saw no change")
@@ -377,7 +359,7 @@ class ContinuousLogTest extends BackupFixture {
   }
 
   @Test
-  @DisplayName("keeps the trouble that its pod has reported, while that misses an answer")
+  @DisplayName("keeps the trouble that its pod has reported until the pod answers without it")
   void keepsTrouble() {
     LogProgress troubled =
         Copy.with(
@@ -387,37 +369,25 @@ class ContinuousLogTest extends BackupFixture {
     pod = Optional.of(Copy.with(POD, "progress", Fact.unknown("timed out")));
 
     assertThat(next(decide(reported)).trouble()).contains("the bucket is full");
+    pod = Optional.of(POD);
+    assertThat(next(decide(reported)).trouble()).isEmpty();
   }
 
-  private LogDecision decide(LogRecord stored) {
-    return ContinuousLog.decide(
-        new LogObservation(NOW, goal, EVERY, backups, cluster, pod, Optional.empty()),
-        Optional.of(stored));
-  }
+  @Table(
+      """
+      3 voters         | false | false | true
+      3 voters         | true  | false | false
+      3 voters         | false | true  | false
+      3 voters; 2 down | true  | true  | true
+      """)
+  @DisplayName(
+      "keeps a pod that knows only demo-2 while members join or a backup is awaited, if demo-2 is up")
+  void fewerMembers(Look look, boolean joining, boolean awaitsBackup, boolean replaced) {
+    cluster = turn(look, Recorded.in(look, joining ? Phase.SCALING_OUT : Phase.COMPLETED, 2));
+    pod = Optional.of(Copy.with(POD, "members", Set.of("demo-2")));
+    Optional<Instant> due = Optional.of(NOW).filter(any -> awaitsBackup);
 
-  private static LogRecord next(LogDecision decision) {
-    return decision.next().orElseThrow();
-  }
-
-  private static LogRecord record(Chain chain) {
-    return new LogRecord(
-        Optional.of(chain), Optional.empty(), OptionalLong.of(7), Optional.empty());
-  }
-
-  private static Fact<LogProgress> says(long revision, int secondsAgo, long revisionOfUsers) {
-    return Fact.known(
-        new LogProgress(
-            revision,
-            Optional.of(NOW.minusSeconds(secondsAgo)),
-            OptionalLong.of(revisionOfUsers),
-            Optional.empty()));
-  }
-
-  private static StoredBackup inTimeline(int minutesOld, String timeline) {
-    return Copy.with(backup(minutesOld), "timeline", Optional.of(timeline));
-  }
-
-  private static StoredBackup atRevision(StoredBackup one, long revision) {
-    return Copy.with(one, "backup", Copy.with(one.backup(), "revision", revision));
+    assertThat(decide(Copy.with(RUNNING, "snapshotDueAfter", due)).discard().isPresent())
+        .isEqualTo(replaced);
   }
 }
