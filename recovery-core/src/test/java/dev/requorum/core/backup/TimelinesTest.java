@@ -47,6 +47,45 @@ class TimelinesTest {
   }
 
   @Test
+  @DisplayName("do not lead through a timeline that is linked to another backup")
+  void otherBackup() {
+    var other =
+        new TimelineStart("other/", at(35), Optional.of(new TimelineStart.Link("own", 32, 1032)));
+
+    assertThat(new Timelines(List.of(WENT_BACK, other, LOST), List.of()).route("early", time(45)))
+        .isEqualTo(new Timelines.Route(List.of(WENT_BACK, LOST), Optional.empty()));
+  }
+
+  @Test
+  @DisplayName("lead through a timeline only once, even if its link has raised no revision")
+  void noLoop() {
+    TimelineStart notRaised = linked(30, 15, 15);
+
+    assertThat(new Timelines(List.of(notRaised), List.of()).route("early", time(45)).through())
+        .containsExactly(notRaised);
+  }
+
+  @Test
+  @DisplayName("prefer the link in the bucket to the operator's link for the same rebuild")
+  void storedLinkFirst() {
+    var known =
+        new TimelineStart("30/", at(30), Optional.of(new TimelineStart.Link("older", 15, 1030)));
+
+    assertThat(new Timelines(List.of(WENT_BACK), List.of(known)).backupFor(time(35), DISCARDED))
+        .isEqualTo("early");
+  }
+
+  @Test
+  @DisplayName("have no gap after a rebuild whose link is either stored or on record")
+  void noGap() {
+    List<TimelineStart> linked = List.of(LOST);
+    List<TimelineStart> unlinked = List.of(LOST.withoutLink());
+
+    assertThat(new Timelines(linked, unlinked).gapAt(at(45), EARLY)).isEmpty();
+    assertThat(new Timelines(unlinked, linked).gapAt(at(45), EARLY)).isEmpty();
+  }
+
+  @Test
   @DisplayName("end at a link that only the operator knows")
   void unchecked() {
     var timelines = new Timelines(List.of(WENT_BACK, LOST.withoutLink()), List.of(LOST));
