@@ -24,20 +24,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Tag;
 
 @Label("A human gets the keys of one prefix back")
-class KeyRestoreProperties {
-  private static final String HEALTHY = "3 voters; on record";
-  private static final String REBUILT = HEALTHY + "; directory on record: i-1-1";
-  private static final KeyPlan PLAN =
-      new KeyPlan(
-          "demo/1",
-          20,
-          Look.AT,
-          Optional.empty(),
-          "c1",
-          40,
-          new KeyPlan.Counts(31_207, 31_190, 0, 0, 0, 14, 3, 0),
-          1 << 20);
-
+class KeyRestoreProperties extends KeyRestoreFixture {
   @Example
   @Tag("B09")
   @Label("The plan has counts, and the result names the revision before it")
@@ -140,52 +127,5 @@ class KeyRestoreProperties {
         .forEach(
             (why, seen) ->
                 assertAnswer(seen, Phase.FAILED, Act.CLEAN_UP, "Nothing was written", why));
-  }
-
-  private static void assertAnswer(
-      KeyRestoreObservation seen, Phase phase, Act act, String... words) {
-    KeyRestoreAnswer answer = KeyRestores.decide(seen);
-    assertThat(answer.message()).contains(words);
-    assertThat(answer).extracting("phase", "act").containsExactly(phase, act);
-  }
-
-  private static KeyRestoreObservation planned() {
-    return with(
-        new KeyRestoreObservation(
-            "id",
-            new Moment(Optional.empty(), OptionalLong.of(20)),
-            Look.AT,
-            KeyRestoreRecord.NEW,
-            Optional.empty(),
-            Optional.empty(),
-            "uid",
-            Quota.DEFAULT,
-            Optional.empty(),
-            Look.of(HEALTHY).turn()),
-        report(PLAN, 0));
-  }
-
-  private static KeyRestoreObservation approved() {
-    return Copy.with(planned(), "approval", KeyRestores.decide(planned()).hash());
-  }
-
-  private static KeyRestoreObservation begun() {
-    return after(approved());
-  }
-
-  private static KeyRestoreObservation after(KeyRestoreObservation seen) {
-    return Copy.with(seen, "record", KeyRestores.decide(seen).record());
-  }
-
-  private static KeyRestoreObservation in(KeyRestoreObservation seen, String look) {
-    return Copy.with(seen, "turn", Look.of(look).turn());
-  }
-
-  private static KeyRestoreObservation with(KeyRestoreObservation seen, KeyPod.State pod) {
-    return Copy.with(seen, "pod", Optional.of(new KeyPod("pod", Look.AT, seen.timeline(), pod)));
-  }
-
-  private static KeyPod.State report(KeyPlan plan, long written) {
-    return new KeyPod.Planned(new KeyReport(plan, new KeyProgress(written, 0, 40)));
   }
 }
