@@ -39,12 +39,40 @@ class FromBackupTest {
 
   private static final RecoveryPlan PLAN =
       with(Recorded.plan(Strategy.RESTORE, 0), "backup", Optional.of(Recorded.backup(10)));
+  private static final RecoveryPlan DAMAGED_DISKS =
+      with(PLAN, "unusableVolumes", List.of("claim-0", "claim-1"));
+  private static final String ALL_LOST = "lost; 2 gone; pods 0 to -1; backup 10 min old; ";
 
   @Test
   @DisplayName("all pods are stopped, though demo-0 has no data that could be checked")
   void stops() {
     Rebuilds.assertNext(
         look("pods 0 to 0"), at(Step.STOP), "Resize [0, 0)", Step.STOP, Reason.STOPPING, null);
+  }
+
+  @Table(
+      """
+      1 new volume; 1 down                          | Resize [0, 0) | STOP  | STOPPING
+      1 own volume; 1 down                          | Resize [0, 1) | FENCE | FENCING
+      0 1 own volume; 0 1 pod runs; 0 1 node off    | block         | STOP  | QUORUM_UNDETERMINED
+      """)
+  @Tag("D04")
+  @DisplayName("all pods stop at once only if none has its former disk and the loss is certain")
+  void fence(String given, String act, Step then, Reason reason) {
+    Look look = look("pods 0 to 2; " + given);
+
+    Rebuilds.assertNext(
+        look, Recorded.rebuilding(look, Step.FENCE, DAMAGED_DISKS, 0), act, then, reason, null);
+  }
+
+  @Test
+  @Tag("D04")
+  @DisplayName("a member that is about to crash only delays it, also beside a voter outside")
+  void crashBesideOutsider() {
+    Look look = Look.of("3 votes elsewhere; on record; " + ALL_LOST + "1 own volume; 1 pod runs");
+    RecoveryRecord before = Recorded.rebuilding(look, Step.STOP, DAMAGED_DISKS, 0);
+
+    Rebuilds.assertNext(look, before, "block", Step.STOP, Reason.MEMBER_UNREACHABLE, null);
   }
 
   @ParameterizedTest
@@ -130,6 +158,11 @@ class FromBackupTest {
     Decision discard = Rebuilds.next(look("restored"), at(Step.RESTORE));
 
     assertStep(discard, "DiscardRestore", Reason.RESTORING, null);
+    assertStep(
+        Rebuilds.next(look("0 new volume; restored"), discard.next()),
+        "DiscardRestore",
+        Reason.RESTORING,
+        "...its try was given up");
     assertStep(Rebuilds.next(look(""), discard.next()), "Restore i-1-2", Reason.RESTORING, null);
   }
 
@@ -167,6 +200,8 @@ class FromBackupTest {
     assertThat(decision.announcements())
         .map(Announcement::reason)
         .containsExactly(Reason.SURVIVOR_LOST, Reason.QUORUM_LOST);
+    assertThat(after.history().get(0).message())
+        .isEqualTo("demo-0 lost its data after it had served again, and only a backup is left");
     assertThat(after.lastKnown().voters()).map(KnownMember::name).containsExactly("demo-0");
     assertThat(after.lastKnown().dataDirectory()).contains("i-1-1");
     assertThat(after.lastKnown().bootstrapped()).isTrue();
@@ -258,8 +293,7 @@ class FromBackupTest {
 
   private static Decision besideDamagedDisks(String given) {
     Look look = look("0 1 own volume; restored; " + given);
-    RecoveryPlan plan = with(PLAN, "unusableVolumes", List.of("claim-0", "claim-1"));
-    return Rebuilds.next(look, Recorded.rebuilding(look, Step.RESTORE, plan, 1));
+    return Rebuilds.next(look, Recorded.rebuilding(look, Step.RESTORE, DAMAGED_DISKS, 1));
   }
 
   @Test
@@ -275,7 +309,7 @@ class FromBackupTest {
   }
 
   private static Look look(String given) {
-    return Look.of("lost; 2 gone; pods 0 to -1; backup 10 min old; " + given);
+    return Look.of(ALL_LOST + given);
   }
 
   private static RecoveryRecord at(Step step) {

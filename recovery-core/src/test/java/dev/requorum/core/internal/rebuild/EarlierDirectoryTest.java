@@ -1,0 +1,103 @@
+package dev.requorum.core.internal.rebuild;
+
+import static dev.requorum.core.model.Expected.assertStep;
+import static dev.requorum.ports.Copy.with;
+
+import dev.requorum.core.Decision;
+import dev.requorum.core.model.Look;
+import dev.requorum.core.model.Recorded;
+import dev.requorum.core.model.Table;
+import dev.requorum.ports.Reason;
+import dev.requorum.ports.record.Backup;
+import dev.requorum.ports.record.DataLoss;
+import dev.requorum.ports.record.Incident;
+import dev.requorum.ports.record.RecoveryPlan;
+import dev.requorum.ports.record.RecoveryRecord;
+import dev.requorum.ports.record.Replayed;
+import dev.requorum.ports.record.Step;
+import dev.requorum.ports.record.Strategy;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("L02")
+@DisplayName("L02: a restore to demo-0 ends at revision 33, after an abandoned one of the same loss")
+class EarlierDirectoryTest {
+
+  /** The columns: the member, planned revision and tries of the abandoned restore. */
+  @Table(
+      """
+      0 | 34 | 1 | block       | AWAITING_APPROVAL | The restore ends at revision 33, and directory i-0-1 of demo-0 may have more...
+      0 | 33 | 1 | MarkVolumes | ADOPTING
+      0 | 34 | 0 | MarkVolumes | ADOPTING
+      1 | 34 | 1 | MarkVolumes | ADOPTING
+      """)
+  @DisplayName("it waits for a human if a directory on the same volume may have more")
+  void mayHaveMore(int member, long revision, int tries, String act, Reason reason, String message) {
+    assertStep(restored("").decide(after(abandoned(member, revision, tries))), act, reason, message);
+  }
+
+  @Test
+  @DisplayName("it also waits if its log has a gap, which the abandoned restore may have passed")
+  void stoppedEarly() {
+    Look look = restored("");
+    var log = new Replayed(35, Optional.of(Look.AT), Optional.of("a segment is damaged"));
+    look.restore =
+        look.restore.map(found -> found.map(pod -> with(pod, "replayed", Optional.of(log))));
+
+    assertStep(
+        look.decide(after(abandoned(0, 33, 1))),
+        "block",
+        Reason.AWAITING_APPROVAL,
+        "The restore ends at revision 35...");
+  }
+
+  @Test
+  @DisplayName("it does not wait for a directory that was reported lost")
+  void reportedLost() {
+    var loss = new DataLoss(Look.id(0), 34, 0, Look.AT, "lost");
+    Incident lost = with(abandoned(0, 34, 1), "dataLoss", Optional.of(loss));
+
+    assertStep(restored("").decide(after(lost)), "MarkVolumes", Reason.ADOPTING, null);
+  }
+
+  @Test
+  @DisplayName("it goes on only with the approval that its message names")
+  void approved() {
+    RecoveryRecord before = after(abandoned(0, 34, 1));
+    Decision held = restored("approved: " + plan(0, 33).hash()).decide(before);
+    String hash = held.message().substring(held.message().indexOf('=') + 1);
+
+    Decision approved = restored("approved: " + hash).decide(held.next());
+
+    assertStep(held, "block", Reason.AWAITING_APPROVAL, null);
+    assertStep(approved, "MarkVolumes", Reason.ADOPTING, null);
+  }
+
+  private static Look restored(String given) {
+    return Look.of("lost; 2 gone; pods 0 to -1; backup 10 min old; 0 new volume; restored")
+        .but(given);
+  }
+
+  private static RecoveryRecord after(Incident abandoned) {
+    return Recorded.rebuilding(restored(""), Step.RESTORE, plan(0, 33), 1)
+        .withHistory(List.of(abandoned));
+  }
+
+  private static Incident abandoned(int member, long revision, int tries) {
+    RecoveryRecord record =
+        Recorded.rebuilding(restored(""), Step.ABANDON, plan(member, revision), tries);
+    return with(record.incident().orElseThrow(), "id", "i-0");
+  }
+
+  private static RecoveryPlan plan(int member, long revision) {
+    RecoveryPlan plan = Recorded.plan(Strategy.RESTORE, member);
+    Backup backup = with(Recorded.backup(10), "revision", revision);
+    return with(
+        with(plan, "survivor", with(plan.survivor(), "revision", revision)),
+        "backup",
+        Optional.of(backup));
+  }
+}
