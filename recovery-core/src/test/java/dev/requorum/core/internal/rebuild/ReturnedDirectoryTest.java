@@ -1,18 +1,25 @@
 package dev.requorum.core.internal.rebuild;
 
 import static dev.requorum.core.model.Expected.assertStep;
+import static dev.requorum.ports.Copy.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.requorum.core.Action;
 import dev.requorum.core.Decision;
+import dev.requorum.core.Observation;
+import dev.requorum.core.RecoveryPolicy;
 import dev.requorum.core.internal.account.Revisions;
+import dev.requorum.core.internal.recovery.Recovery;
 import dev.requorum.core.model.Look;
 import dev.requorum.core.model.Recorded;
 import dev.requorum.core.model.Table;
+import dev.requorum.core.rebuild.SurvivorHealth;
+import dev.requorum.ports.Fact;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.record.DataLoss;
 import dev.requorum.ports.record.Incident;
+import dev.requorum.ports.record.Progress;
 import dev.requorum.ports.record.RecoveryRecord;
-import dev.requorum.ports.record.RestoreTry;
 import dev.requorum.ports.record.Step;
 import dev.requorum.ports.record.Strategy;
 import java.util.List;
@@ -27,6 +34,8 @@ class ReturnedDirectoryTest {
 
   private static final String ALL_STOPPED = "3 voters; no leader; 0 1 2 no pod; pods 2 to 1";
   private static final String OTHERS_GONE = "3 voters; lost; 2 no pod; pods 2 to 1";
+  private static final String GOES_ON =
+      "The volume of demo-2 is back, so the rebuild goes on in directory ";
 
   /** The first column says what had become of the other voters when the rebuild began. */
   @Table(
@@ -36,10 +45,14 @@ class ReturnedDirectoryTest {
       0 1 gone | 0 1 gone; 2 pod waits; 2 silent; pods 2 to 1 | wait        | STOPPING
       0 1 gone | 0 1 new volume; 0 1 claim marked for: i-1-1; 0 1 2 no pod; pods 2 to 1 | WriteInitialCluster | ADOPTING
       0 1 gone | 0 1 gone; 2 no pod; members use: i-1-1 | CallOff           | ADOPTING
+      # no member is stopped on incomplete evidence
+      0 1 gone | 0 1 gone; 2 down; INITIAL_CLUSTER hidden | block | EVIDENCE_INCOMPLETE
+      0 1 down | 0 1 pod runs; 0 1 silent; 2 down         | block | QUORUM_UNDETERMINED
       # a majority with former data may have served since
       0 1 down | 0 1 2 no pod; pods 2 to 1            | block | AWAITING_APPROVAL | ...put it aside. To use it, ...
       0 1 down | 0 1 gone; 2 no pod; pods 2 to 1      | block | AWAITING_APPROVAL
       0 1 gone | 0 gone; 1 2 no pod; pods 2 to 1      | block | AWAITING_APPROVAL
+      0 1 gone | 0 new volume; 0 claim marked for: i-1-1; 0 1 2 no pod; pods 2 to 1 | block | AWAITING_APPROVAL
       # that includes a volume that may have come back and gone again
       0 1 gone | 0 1 gone; 2 no pod; pods 2 to 1      | block | AWAITING_APPROVAL
       0 1 gone | 0 1 new volume; 0 1 2 no pod; pods 2 to 1 | block | AWAITING_APPROVAL
@@ -53,6 +66,72 @@ class ReturnedDirectoryTest {
     Decision decision = Look.of("3 voters; no leader; " + now).decide(lostDirectory(before));
 
     assertStep(decision, act, reason, message);
+  }
+
+  @Test
+  @DisplayName("the report is withdrawn once the StatefulSet refuses acts of the abandoned rebuild")
+  void reportIsWithdrawn() {
+    Look look = Look.of(OTHERS_GONE + "; members use: i-1-1; called off");
+    Decision marking = look.decide(lostDirectory("0 1 gone"));
+    Observation marked = after((Action.CallOff) marking.action(), look.seen());
+
+    Decision decision =
+        new Recovery(
+                marked, marking.next(), RecoveryPolicy.defaults(), SurvivorHealth.leadsItself())
+            .decide();
+
+    assertThat(marking.next().incident().flatMap(Incident::dataLoss)).isPresent();
+    assertStep(decision, "wait", Reason.ADOPTING, GOES_ON + "i-1-1");
+    assertThat(decision.next().incident().orElseThrow())
+        .returns(Optional.empty(), Incident::dataLoss)
+        .returns(Optional.of(Look.AT), Incident::noReturnAt)
+        .returns(false, Incident::abandoned);
+  }
+
+  private static Observation after(Action.CallOff act, Observation seen) {
+    var marked = with(act.seen(), "calledOff", Optional.of(act.incident()));
+    return with(
+        seen, "workload", with(seen.workload(), "statefulSet", Fact.known(Optional.of(marked))));
+  }
+
+  @Table(
+      """
+      lost; 2 down                        | i-1
+      # its data goes with its pod
+      lost; 2 down; 2 claim doomed        | i-2
+      # the former cluster may serve
+      no leader; 0 1 2 pod runs; 0 1 silent | i-2
+      """)
+  @DisplayName("its rebuild takes the place of a later incident, if the quorum is certainly lost")
+  void reopened(String given, String current) {
+    Look look = Look.of(given);
+
+    RecoveryRecord after = look.decide(following(Recorded.overdue(look), lostIncident())).next();
+
+    assertThat(after.incident().map(Incident::id)).contains(current);
+  }
+
+  @Test
+  @DisplayName("of several directories that are back, the one that was given up last is used")
+  void severalAreBack() {
+    Look look = Look.of("lost; 2 down");
+    Incident last = lostIncident();
+    Progress earlier = with(last.progress(), "since", Look.AT.minusSeconds(30));
+    Incident first = with(with(last, "id", "i-0"), "progress", earlier);
+
+    Decision decision = look.decide(following(Recorded.overdue(look), first, last));
+
+    assertStep(decision, "wait", Reason.ADOPTING, GOES_ON + "i-1-1");
+    assertThat(decision.next().history()).containsExactly(first);
+  }
+
+  @Test
+  @DisplayName("a later rebuild of the same loss is abandoned for it")
+  void laterRebuild() {
+    Look look = Look.of("no leader; 0 gone; 1 down; 2 no pod; pods 1 to 1");
+    RecoveryRecord before = following(Recorded.rebuilding(look, Step.STOP, 1), lostIncident());
+
+    Rebuilds.assertNext(look, before, "CallOff", Step.ABANDON, Reason.FRESHER_VOLUME, null);
   }
 
   @Test
@@ -73,7 +152,7 @@ class ReturnedDirectoryTest {
   @Test
   @DisplayName("a later restore begins above its revisions, also after former data has gone on")
   void bump() {
-    Incident lost = lostDirectory("0 1 gone").incident().orElseThrow();
+    Incident lost = lostIncident();
     RecoveryRecord healed = Look.of(OTHERS_GONE).record().withHistory(List.of(lost));
 
     assertThat(Revisions.revisionBump(45, healed, Recorded.BUMP))
@@ -83,7 +162,7 @@ class ReturnedDirectoryTest {
   @Test
   @DisplayName("its claim stays until that loss is acknowledged, although it has no marks")
   void kept() {
-    Incident lost = lostDirectory("0 1 gone").incident().orElseThrow();
+    Incident lost = lostIncident();
     Look back = Look.of("2 voters; size 3; 2 own volume; 2 volume bound again");
     Look fresh = Look.of("2 voters; size 3; 2 new volume");
     RecoveryRecord reported = back.record().withHistory(List.of(lost));
@@ -108,15 +187,12 @@ class ReturnedDirectoryTest {
         "...the rebuilt demo-2 may be alive...node-4...");
   }
 
-  @Test
-  @DisplayName("if the directory is damaged instead, demo-2 is stopped only while its node reports")
-  void damaged() {
-    RecoveryRecord record = Recorded.trying(lostDirectory("0 1 down"), RestoreTry::asUnusable);
-    Look look = Look.of("3 voters; lost; 2 down; pods 2 to 2; members use: i-1-1; called off");
+  private static RecoveryRecord following(RecoveryRecord later, Incident... earlier) {
+    return Recorded.but(later, "id", "i-2").withHistory(List.of(earlier));
+  }
 
-    assertStep(look.decide(record), "Resize [2, 2)", Reason.STOPPING, null);
-    assertStep(look.but("2 node silent").decide(record), "block", Reason.MEMBER_UNREACHABLE, null);
-    assertStep(look.but("NODES hidden").decide(record), "block", Reason.EVIDENCE_INCOMPLETE, null);
+  private static Incident lostIncident() {
+    return lostDirectory("0 1 gone").incident().orElseThrow();
   }
 
   private static RecoveryRecord lostDirectory(String others) {
