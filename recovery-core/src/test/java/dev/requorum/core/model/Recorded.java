@@ -14,6 +14,7 @@ import dev.requorum.ports.record.Phase;
 import dev.requorum.ports.record.Progress;
 import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.RecoveryRecord;
+import dev.requorum.ports.record.RemovedMember;
 import dev.requorum.ports.record.RestoreRequest;
 import dev.requorum.ports.record.RestoreTry;
 import dev.requorum.ports.record.Step;
@@ -88,6 +89,12 @@ public final class Recorded {
   public static RecoveryRecord trying(RecoveryRecord record, UnaryOperator<RestoreTry> change) {
     Commitment was = record.incident().flatMap(Incident::commitment).orElseThrow();
     return but(record, "commitment", Optional.of(with(was, "restore", was.restore().map(change))));
+  }
+
+  /** The same record, with a member that was removed from its node just before the look. */
+  public static RecoveryRecord afterRemovalOf(int ordinal, RecoveryRecord record) {
+    var removed = new RemovedMember(Look.name(ordinal), "node-" + ordinal, Look.AT.minusSeconds(9));
+    return record.withLastKnown(record.lastKnown().withRemoved(List.of(removed)));
   }
 
   public static RecoveryPlan plan(Strategy strategy, int ordinal) {

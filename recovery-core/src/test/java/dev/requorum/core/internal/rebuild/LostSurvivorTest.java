@@ -33,6 +33,9 @@ class LostSurvivorTest {
       3 stranded             | STOP  | CallOff | ABANDON | SURVIVOR_LOST
       3 answers as member 9  | STOP  | CallOff | ABANDON | SURVIVOR_LOST
       3 gone; VOLUMES hidden | STOP  | block   | STOP    | EVIDENCE_INCOMPLETE
+      # a claim that is marked for deletion has its data only while its pod stays
+      3 gone; 4 claim doomed; 4 down             | STOP | CallOff | ABANDON | SURVIVOR_LOST
+      3 gone; 4 claim doomed; 4 down; 4 pod ends | STOP | block   | STOP    | NO_SURVIVOR
       # no other takes its place
       3 gone; 4 no volume    | STOP  | block | STOP  | NO_SURVIVOR | ...volume of demo-3...no other voter has its volume...
       3 gone; 4 claim doomed | STOP  | block | STOP  | NO_SURVIVOR
@@ -50,6 +53,8 @@ class LostSurvivorTest {
       3 down; pods 3 to 2  | STOP  | wait   | STOP | STOPPING
       3 down; after 660 s  | FENCE | Resize | STOP | STOPPING
       3 down; after 660 s  | STOP  | Resize | STOP | STOPPING
+      # it is not stopped while the container of another voter runs, even on a node that is out of service
+      4 pod runs; 4 node off | STOP | block | STOP | MEMBER_UNREACHABLE | ...demo-4 may be alive...
       # a human chooses another one
       survivor 4 | STOP | CallOff | ABANDON | SURVIVOR_LOST
       survivor 3 | STOP | Resize  | STOP    | STOPPING

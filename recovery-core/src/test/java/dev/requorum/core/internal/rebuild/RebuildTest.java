@@ -98,6 +98,13 @@ class RebuildTest {
       3 voters; called off; told                       | ADOPT | both  | WriteInitialCluster | ADOPT | HEALED
       3 voters; called off; marked                     | ADOPT | both  | MarkVolumes         | ADOPT | HEALED
       fenced                                           | ADOPT | FORCE | Resize              | STOP  | STOPPING
+      # A rebuild that is called off must read what it may have changed, and nothing else
+      3 voters; called off; VOLUMES hidden         | ADOPT | both | block | ADOPT | EVIDENCE_INCOMPLETE
+      3 voters; called off; INITIAL_CLUSTER hidden | ADOPT | both | block | ADOPT | EVIDENCE_INCOMPLETE
+      3 voters; called off; restore unknown        | ADOPT | both | block | ADOPT | EVIDENCE_INCOMPLETE
+      3 voters; called off; VOLUMES hidden         | FENCE | both | wait  |       | HEALED
+      3 voters; called off; INITIAL_CLUSTER hidden | FENCE | both | wait  |       | HEALED
+      3 voters; called off; restore unknown        | FENCE | both | wait  |       | HEALED
       # Verify: it is healthy
       started                                    | VERIFY | both    | wait                | VERIFY | VERIFYING
       started; 2 down                            | VERIFY | both    | wait                | VERIFY | VERIFYING
@@ -209,6 +216,49 @@ class RebuildTest {
 
     assertThat(Rebuilds.next(look, at(Step.STOP, RESTORE)).action())
         .isEqualTo(new Action.Resize(statefulSet(look), new OrdinalWindow(2, 0)));
+  }
+
+  @Table(
+      """
+      3 down                                          | Resize [3, 3) | STOPPING
+      3 pod runs; 3 silent                            | wait          | SURVIVOR_NOT_HEALTHY | ...its container runs...
+      3 pod runs; 3 pod ends; 3 answers as member 9   | block         | SURVIVOR_NOT_HEALTHY | ...answers in its place
+      """)
+  @DisplayName("a survivor that is on record as a learner is stopped if it is down with its volume")
+  void promotedSinceRecord(String given, String act, Reason reason, String message) {
+    Look look = Look.of("3 a learner; on record; lost; 2 gone; pods 3 to 3; " + given);
+
+    Rebuilds.assertNext(
+        look, Recorded.rebuilding(look, Step.STOP, 3), act, Step.STOP, reason, message);
+  }
+
+  @Test
+  @DisplayName("the survivor is abandoned if the node of a removed member falls silent")
+  void removedMemberMayBeAlive() {
+    RecoveryRecord before = Recorded.afterRemovalOf(3, at(Step.STOP, RESTORE));
+
+    Decision silent = Rebuilds.next(look("fenced; 3 node silent", RESTORE), before);
+    Decision reporting = Rebuilds.next(look("fenced; 3 node back", RESTORE), before);
+
+    assertStep(silent, "CallOff", Reason.MEMBER_UNREACHABLE, null);
+    assertThat(silent.next().incident().orElseThrow().message())
+        .contains("node node-3, where a former demo-3 last ran, does not report");
+    assertStep(reporting, "Resize [2, 2)", Reason.STOPPING, null);
+  }
+
+  @Table(
+      """
+      2 leads the restored cluster                    | Resize [2, 3) | FENCING
+      2 leads the restored cluster; 2 knows no leader | block         | QUORUM_UNDETERMINED
+      2 leads the restored cluster; sealed            | block         | QUORUM_UNDETERMINED
+      2 a member; 2 follows 2                         | block         | QUORUM_UNDETERMINED
+      """)
+  @DisplayName(
+      "former members that may be alive are stopped only if the survivor leads the restored cluster")
+  void scaledAfterStart(String survivor, String act, Reason reason) {
+    Look look = look("started; pods 0 to 2; 0 1 own volume; 0 1 pod runs; " + survivor, RESTORE);
+
+    Rebuilds.assertNext(look, at(Step.VERIFY, RESTORE), act, Step.FENCE, reason, null);
   }
 
   @ParameterizedTest

@@ -48,6 +48,30 @@ class RequestedRestoreTest {
         look("2 silent"), at(Step.ADOPT), "Resize [2, 2)", Step.STOP, Reason.STOPPING, null);
   }
 
+  /** The restore began one grace period before the look. */
+  @Table(
+      """
+      after -1 s           | Resize [2, 2) | STOPPING
+      after -1 s; 1 silent | wait          | FENCING  | The members run until 2026-01-31T12:00:00Z: demo-1 does not answer...
+      1 silent             | Resize [2, 2) | STOPPING
+      """)
+  @DisplayName("the members run for one more grace period if one of them does not answer")
+  void awaitsSilentNode(String given, String act, Reason reason, String message) {
+    Rebuilds.assertNext(look(given), at(Step.FENCE), act, Step.STOP, reason, message);
+  }
+
+  @Test
+  @DisplayName("they also run for that long if a member was just removed")
+  void awaitsNodeOfRemovedMember() {
+    Rebuilds.assertNext(
+        look("after -1 s; 3 node back"),
+        Recorded.afterRemovalOf(3, at(Step.FENCE)),
+        "wait",
+        Step.STOP,
+        Reason.FENCING,
+        "...a former demo-3 does not answer...");
+  }
+
   @Test
   @DisplayName("no member stops until it is known that Kubernetes accepts the new pods")
   void rehearses() {

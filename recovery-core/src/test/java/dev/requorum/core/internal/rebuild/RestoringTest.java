@@ -143,13 +143,15 @@ class RestoringTest {
   }
 
   @Test
-  @DisplayName("the pod that made the directory is deleted once the survivor is to start")
+  @DisplayName("the pod that made the directory is deleted once, when the survivor is to start")
   void podIsDeleted() {
     Look look = Rebuilds.look("started; 2 no pod; restored", Strategy.RESTORE);
 
     Decision decision = Rebuilds.next(look, Rebuilds.at(Step.ADOPT, Strategy.RESTORE));
+    Decision meanwhile = Rebuilds.next(look.but("restore pod ends"), decision.next());
 
     assertStep(decision, "DiscardRestore", Reason.ADOPTING, "...it succeeded");
+    assertStep(meanwhile, "wait", Reason.VERIFYING, null);
   }
 
   @Test
