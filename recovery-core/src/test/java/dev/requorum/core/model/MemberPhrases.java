@@ -134,6 +134,7 @@ record MemberPhrases(Look look, int member, Phrases.Phrase phrase) {
           look.pod(member, "made", Optional.of(Look.AT.minusSeconds(phrase.number())));
       case "pod on node-#" -> look.pod(member, "node", Optional.of("node-" + phrase.number()));
       case "pod unbound" -> look.pod(member, "node", Optional.empty());
+      case "pod has no address" -> look.pod(member, "ip", Optional.empty());
       case "serves over TLS" -> look.pod(member, "serving", Serving.TLS);
       case "to restart" -> look.set("toRestart", Set.of("pod-" + member));
       case "ContainerCreating",

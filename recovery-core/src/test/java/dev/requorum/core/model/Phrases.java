@@ -210,6 +210,7 @@ final class Phrases {
       case "on record" -> look.record = look.record.withLastKnown(look.knownNow());
       case "nothing on record" -> look.record = RecoveryRecord.empty();
       case "never healthy" -> known(look, "bootstrapped", false);
+      case "volumes of different moments" -> known(look, "diverged", true);
       case "directory on record:" -> known(look, "dataDirectory", Optional.of(phrase.text()));
       case "rebuilt # s ago" ->
           earlier(look, Recorded.begun(Recorded.INCIDENT, Look.AT.minusSeconds(phrase.number())));

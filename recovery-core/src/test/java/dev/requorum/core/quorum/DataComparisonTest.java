@@ -17,6 +17,37 @@ class DataComparisonTest {
   private static final DataHash OF_A_LATER_REVISION = new DataHash(10, 41, 3);
 
   @Test
+  @DisplayName("names no voter as corrupt if all have the same data")
+  void allAgree() {
+    var data = new DataComparison(List.of("a", "b"), Map.of("a", RIGHT, "b", RIGHT));
+
+    assertThat(data.result()).isEqualTo(Result.ALL_AGREE);
+    assertThat(data.corrupt()).isEmpty();
+  }
+
+  @Test
+  @DisplayName("names the voter that a majority agrees against")
+  void minority() {
+    var data =
+        new DataComparison(List.of("a", "b", "c"), Map.of("a", RIGHT, "b", WRONG, "c", RIGHT));
+
+    assertThat(data.result()).isEqualTo(Result.MINORITY_DIFFERS);
+    assertThat(data.majority()).contains(RIGHT);
+    assertThat(data.agreeing()).containsExactly("a", "c");
+    assertThat(data.corrupt()).containsExactly("b");
+  }
+
+  @Test
+  @DisplayName("names no voter as corrupt before all were compared")
+  void incomplete() {
+    var data = new DataComparison(List.of("a", "b", "c"), Map.of("a", RIGHT));
+
+    assertThat(data.result()).isEqualTo(Result.INCOMPLETE);
+    assertThat(data.notCompared()).containsExactly("b", "c");
+    assertThat(data.corrupt()).isEmpty();
+  }
+
+  @Test
   @DisplayName("has no majority if half of the voters agree")
   void tie() {
     var data = new DataComparison(List.of("a", "b"), Map.of("a", RIGHT, "b", WRONG));

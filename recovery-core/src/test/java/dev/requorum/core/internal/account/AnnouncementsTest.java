@@ -1,14 +1,18 @@
 package dev.requorum.core.internal.account;
 
+import static dev.requorum.core.model.Expected.assertSays;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.requorum.core.Action;
+import dev.requorum.core.Decision;
 import dev.requorum.core.internal.NextStep;
 import dev.requorum.core.model.Look;
 import dev.requorum.core.model.Recorded;
 import dev.requorum.core.model.Table;
 import dev.requorum.ports.Announcement;
 import dev.requorum.ports.Reason;
+import dev.requorum.ports.record.DataLoss;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.Phase;
 import dev.requorum.ports.record.RecoveryRecord;
@@ -87,6 +91,60 @@ class AnnouncementsTest {
 
     assertThat(Announcements.blocked(incident, NextStep.block(reason, message), Look.AT))
         .isEqualTo(new Announcement(key, true, Reason.RECOVERY_BLOCKED, message, Look.AT));
+  }
+
+  @Test
+  @DisplayName("volumes of different moments are not announced as a quorum that was lost")
+  void differentMoments() {
+    RecoveryRecord diverged = Recorded.overdue(Look.of("volumes of different moments"));
+
+    assertThat(told(diverged).get(0).message()).startsWith("No member is started, since");
+    assertThat(told(Recorded.overdue(LOOK)).get(0).message())
+        .startsWith("The cluster lost its quorum");
+  }
+
+  @Test
+  @DisplayName("an abandoned rebuild is announced from the history")
+  void abandoned() {
+    List<Incident> history = Recorded.rebuilding(LOOK, Step.ABANDON, 2).incidents().toList();
+
+    assertThat(told(LOOK.record().withHistory(history)))
+        .map(Announcement::key)
+        .containsExactly("i-1-given-up");
+  }
+
+  @Test
+  @DisplayName("a lost directory has its own key, so it hides no later report of that incident")
+  void lostDirectory() {
+    RecoveryRecord abandoned = Recorded.rebuilding(LOOK, Step.ABANDON, 2);
+    DataLoss report = LossAccount.ofLostDirectory(LOOK.seen(), abandoned);
+
+    assertThat(told(Recorded.but(abandoned, "dataLoss", Optional.of(report))))
+        .map(Announcement::key)
+        .contains("i-1-directory-lost")
+        .doesNotContain("i-1-data-loss");
+    assertThat(told(COMPLETED)).map(Announcement::key).contains("i-1-data-loss");
+  }
+
+  @Table(
+      """
+      1 gone                      | true | ...demo-1...
+      1 set aside 5 s ago; 1 gone | true | as recorded
+      # the record is of an earlier member
+      1 took over 5 s ago; 1 gone | true | ...demo-1...
+      # the removal failed, or the member leaves for good
+      1 gone                      | false
+      size 2                      | true
+      """)
+  @DisplayName("a member that was removed to be added again is announced, with the recorded cause")
+  void replaced(Look look, boolean done, String message) {
+    Decision removal = look.decide(look.record());
+
+    List<Announcement> all = Announcements.ofTurn(look.seen(), removal, done);
+
+    assertThat(removal.action()).isInstanceOf(Action.Remove.class);
+    assertThat(all).hasSize(message == null ? 0 : 1);
+    all.forEach(one -> assertSays(one.message(), message));
   }
 
   private static List<Announcement> told(RecoveryRecord record) {

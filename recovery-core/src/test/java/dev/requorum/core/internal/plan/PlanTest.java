@@ -19,6 +19,7 @@ import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.PassedOver;
 import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.RecoveryRecord;
+import dev.requorum.ports.record.RemovedMember;
 import dev.requorum.ports.record.RestoreTry;
 import dev.requorum.ports.record.Step;
 import dev.requorum.ports.record.Strategy;
@@ -73,6 +74,8 @@ class PlanTest {
       lost; 2 restarted; no image tag   | VERSION_UNSAFE   | ...is not an etcd release...
       lost; 2 restarted; 2 pod outdated | TEMPLATE_CHANGED | ...demo-2...
       no leader; 0 gone; 1 2 restarted  | NO_SURVIVOR      | demo-1, demo-2 cannot tell...Start more members...
+      # volumes of different moments need a restore
+      lost; 2 restarted; volumes of different moments; image: v3.4.39 | VERSION_UNSAFE | ...cannot raise the revision...
       # a rebuilt member would not start either
       no leader; 0 gone; 1 2 down; 1 2 disk whole   | NO_SURVIVOR | No member starts, although no damage was found...
       1 voter; no leader; 0 restarted; 0 disk whole | NO_SURVIVOR | No member starts...
@@ -105,6 +108,8 @@ class PlanTest {
       no leader; 0 gone; 1 down; 2 at 3/50/39; 1 disk whole                                    | ...passing over demo-1 (revision 40)
       no leader; 0 gone; 1 down; 2 at 3/50/39; 2 disk whole                                    | ...passing over demo-1 (revision 40)
       no leader; 0 gone; 1 down; 2 at 3/50/39; 2 disk whole; 1 log to 3/51; 1 database damaged | ...passing over demo-1 (revision 40)
+      # only a restore passes the revisions that clients have seen on volumes of different moments
+      lost; by force; volumes of different moments | Restore from demo-2... | the volumes are of different moments...
       # a survivor that does not run is planned by its disk, and never forced
       lost; 2 down; 2 disk at 3/50/39                                  | Restore from demo-2 at revision 39
       lost; 2 down; 2 disk whole; by force                             | Restore from demo-2 at revision 40 | etcd does not run on the data of the survivor as it is
@@ -186,6 +191,21 @@ class PlanTest {
                 .orElseThrow()
                 .complete())
         .isEqualTo(complete);
+  }
+
+  @Test
+  @DisplayName("a removed member may still run on its silent node, so that blocks")
+  void removedMemberOnASilentNode() {
+    Look look = Look.of("lost; 3 node silent");
+    List<RemovedMember> removed = List.of(new RemovedMember("demo-3", "node-3", Look.AT));
+    RecoveryRecord record =
+        Recorded.overdue(look).withLastKnown(look.lastKnown().withRemoved(removed));
+
+    assertStep(
+        look.decide(record),
+        "block",
+        Reason.MEMBER_UNREACHABLE,
+        "...a former demo-3 may be alive: its node node-3 does not report...");
   }
 
   @Test

@@ -65,6 +65,8 @@ class SurvivorChoiceTest {
       survivor 1
       # a voter on record has not heard of its promotion
       0 down; 3 answers as a learner | 3
+      # a learner on record is not chosen while it answers as a learner
+      3 a learner; on record; 3 a member; 3 at 3/60/60; 3 answers as a learner | 0
       # nobody
       3 a learner; on record; 3 a member; 0 down; 3 answers as a learner
       0 at 9/0/5; 3 down

@@ -1,14 +1,21 @@
 package dev.requorum.core.internal.recovery;
 
 import static dev.requorum.core.model.Expected.assertSays;
+import static dev.requorum.ports.Copy.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.core.RecoveryPolicy;
+import dev.requorum.core.internal.account.LossAccount;
 import dev.requorum.core.model.Look;
 import dev.requorum.core.model.Recorded;
 import dev.requorum.core.model.Table;
+import dev.requorum.ports.record.DataLoss;
+import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.RecoveryRecord;
+import dev.requorum.ports.record.Step;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,6 +27,7 @@ class GraceWindowTest {
 
   private static final Duration SHORT = RecoveryPolicy.defaults().gracePeriod();
   private static final Duration LONG = RecoveryPolicy.defaults().downGracePeriod();
+  private static final Duration TO_NOTICE = RecoveryPolicy.defaults().silentNodeDelay();
 
   @Test
   @DisplayName("is long if the voters that are left are just a majority")
@@ -61,9 +69,9 @@ class GraceWindowTest {
 
   @Table(
       """
-      # before | now    | seconds
-      4 runs   | 4 down | 0
-      4 down   | 4 down | 31
+      # before | now                  | seconds
+      4 runs   | 4 down               | 0
+      4 down   | 4 down               | 31
       # demo-3 has no later writes than the survivor
       3 runs   | 3 down; 4 at 3/50/40 | 31
       """)
@@ -89,7 +97,40 @@ class GraceWindowTest {
     assertSays(look.decide(record).message(), message);
   }
 
-  private static Duration length(Look look) {
-    return GraceWindow.after(look.situation().with(Recorded.overdue(look))).length();
+  @Table(
+      """
+      0 1 no pod                       | true
+      # a pod without an address has not been started by the kubelet of that node
+      0 1 down; 0 1 pod has no address | true
+      # a pod on another node says nothing of the former node
+      0 1 down; 0 1 pod on node-2      | true
+      # one of the two cannot run unseen
+      0 no pod; 1 down                 | false
+      0 1 no pod; 1 node off           | false
+      """)
+  @DisplayName("lasts until silent nodes are noticed if a majority may run unseen, despite a choice")
+  void unseenMajority(String given, boolean waits) {
+    assertThat(length(Look.of("no leader; survivor 2; " + given)))
+        .isEqualTo(waits ? TO_NOTICE : Duration.ZERO);
+  }
+
+  @Table(
+      """
+      1 2 down | true
+      0 2 down | false
+      """)
+  @DisplayName("lasts as long if a rebuilt member has lost its volume and does not answer")
+  void rebuiltMemberServesAlone(String given, boolean waits) {
+    Look look = Look.of("no leader; survivor 0; " + given);
+    RecoveryRecord abandoned = Recorded.rebuilding(look, Step.ABANDON, 1);
+    DataLoss report = LossAccount.ofLostDirectory(look.seen(), abandoned);
+    Incident earlier = with(abandoned.incident().orElseThrow(), "dataLoss", Optional.of(report));
+
+    assertThat(length(look, earlier)).isEqualTo(waits ? TO_NOTICE : Duration.ZERO);
+  }
+
+  private static Duration length(Look look, Incident... earlier) {
+    RecoveryRecord record = Recorded.overdue(look).withHistory(List.of(earlier));
+    return GraceWindow.after(look.situation().with(record)).length();
   }
 }
