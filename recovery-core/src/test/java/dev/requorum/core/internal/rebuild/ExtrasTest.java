@@ -103,6 +103,17 @@ class ExtrasTest {
   }
 
   @Test
+  @DisplayName("a smaller pod needs a rehearsal of its own")
+  void rehearsedAgain() {
+    RestoreOrder whole = ((Action.Restore) look("").decide(DRAINING).action()).order();
+
+    Rehearsals answers = Rehearsals.none().with(whole, REFUSED);
+
+    assertThat(answers.has(whole)).isTrue();
+    assertThat(answers.has(whole.withoutTopUp())).isFalse();
+  }
+
+  @Test
   @DisplayName("a human is needed at once if there is no smaller pod")
   void plain() {
     Look look = Rebuilds.look("stopped", Strategy.RESTORE);

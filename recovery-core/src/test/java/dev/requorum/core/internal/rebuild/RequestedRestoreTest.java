@@ -21,6 +21,7 @@ import dev.requorum.ports.record.DataLoss;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.Step;
+import dev.requorum.ports.record.Strategy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -97,6 +98,39 @@ class RequestedRestoreTest {
             new Readings(new MemberDisks(restoring.seen(), at(Step.RESTORE)), restoring.assess())
                 .due())
         .isEmpty();
+  }
+
+  @Table(
+      """
+      restoring; cause: UNSCHEDULABLE | RESTORE | wait  | RESTORE_UNSCHEDULABLE
+      restored; readings unknown      | RESTORE | wait  | READING_DISKS
+      2 new volume                    | ADOPT   | block | NO_SURVIVOR
+      """)
+  @DisplayName("once the members are stopped, it waits as a rebuild from a backup does")
+  void waits(String given, Step step, String act, Reason reason) {
+    Rebuilds.assertNext(look(STOPPED + given), at(step), act, step, reason, null);
+  }
+
+  @Test
+  @DisplayName("its try is repeated if somebody has started the members meanwhile")
+  void startedMeanwhile() {
+    RecoveryRecord stopped = Rebuilds.next(look("restored"), at(Step.RESTORE)).next();
+
+    Rebuilds.assertNext(
+        look(STOPPED + "restored"),
+        stopped,
+        "DiscardRestore",
+        Step.RESTORE,
+        Reason.RESTORING,
+        "...its try was given up");
+  }
+
+  @Test
+  @DisplayName("if somebody scales the restored cluster, it is cut to demo-2, which keeps serving")
+  void scaledAfterStart() {
+    Look look = Rebuilds.look("serves; restore requested; pods 0 to 2", Strategy.RESTORE);
+
+    Rebuilds.assertNext(look, at(Step.VERIFY), "Resize [2, 3)", Step.FENCE, Reason.FENCING, null);
   }
 
   @Test
