@@ -58,6 +58,13 @@ class LogConditionProperties extends BackupFixture {
       "The writes that a continuous log puts at risk are none if it has all, those since a later backup, or all if there is no backup")
   void atRisk() {
     assertThat(of(log(600, ALL, true), 5).message()).contains("has all writes so far", "no bucket");
+    assertThat(of(log(600, 40, true), 5).message())
+        .as("it ends with the revision of the members")
+        .contains("has all writes so far");
+    backups = remembering(backup(120));
+    assertThat(of(log(600, ALL, true), 5).message())
+        .as("it continues no backup")
+        .contains("up to 7210 seconds");
     backups = backedUp(1);
     assertThat(of(log(600, SOME, true), 5).message()).contains("up to 70 seconds");
     backups = BackupRecord.empty();

@@ -75,6 +75,18 @@ class RestorableBackupsTest extends LogFixture {
   }
 
   @Test
+  @DisplayName("gets no start of a timeline for an earlier rebuild that made no new directory")
+  void forcedInPlace() {
+    RecoveryRecord record =
+        Recorded.but(
+            Recorded.in(Look.of("lost"), Phase.COMPLETED, 2),
+            "plan",
+            Optional.of(Recorded.plan(Strategy.FORCE_NEW_CLUSTER, 2)));
+
+    assertThat(RestorableBackups.starts(Look.CLUSTER, "uid", stored("50"), record)).isEmpty();
+  }
+
+  @Test
   @DisplayName("uses no backup that is later than the restored one if revisions were used again")
   void forced() {
     Incident forced = fromDisk(Strategy.FORCE_NEW_CLUSTER);
@@ -118,7 +130,7 @@ class RestorableBackupsTest extends LogFixture {
       # The revisions of the backups, and those that can be restored.
       20       | 40 20
       50 40 20 | 50 40 40 20
-      60 50 20 | 60 50 40 20
+      60 50 40 | 60 50 40 40
       70 60 50 | 70 60 50
       """)
   @DisplayName("can use the data from before the last rebuild, until three backups are newer")

@@ -36,6 +36,13 @@ class SegmentNameTest {
   }
 
   @Test
+  @DisplayName("are found from the path of a backup of their cluster")
+  void besideBackup() {
+    assertThat(SegmentName.timelinesBeside("etcd/demo/uid/20261223T090000Z-9.db.gz"))
+        .isEqualTo("etcd/demo.log/uid/");
+  }
+
+  @Test
   @DisplayName("have names that no other file is mistaken for")
   void others() {
     assertThat(

@@ -34,6 +34,13 @@ class KeyRestoresTest extends KeyRestoreFixture {
   }
 
   @Test
+  @DisplayName("gives its pod all voters, the leader first")
+  void members() {
+    assertThat(in(planned(), "2 leads").members().keySet())
+        .containsExactly("demo-2", "demo-0", "demo-1");
+  }
+
+  @Test
   @DisplayName("does not begin to write while the cluster is paused")
   void paused() {
     Turn turn = approved().turn();

@@ -150,6 +150,10 @@ class RestoresTest {
     checkIs(new RestoreCheck.Found(FILE, "uid", Optional.of(REPLAYED)));
     logIs(33, MISTAKE, false);
     assertThat(decide("3 voters").message()).contains("the log is behind");
+    logIs(33, MISTAKE.minusSeconds(1), true);
+    assertThat(decide("3 voters").message()).contains("the log ended after 2026-01-31T11:59:29Z");
+    logIs(33, MISTAKE, true);
+    assertThat(decide("3 voters").point().orElseThrow().whyNoLater()).isEmpty();
     checkIs(new RestoreCheck.Found(FILE, "uid", Optional.empty()));
     assertThat(decide("3 voters").message()).contains("no log continues that backup");
     moment = new Moment(Optional.empty(), OptionalLong.of(20));
