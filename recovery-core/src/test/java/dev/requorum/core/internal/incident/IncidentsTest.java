@@ -14,8 +14,11 @@ import dev.requorum.ports.record.LossEvidence;
 import dev.requorum.ports.record.MissingVoter;
 import dev.requorum.ports.record.Phase;
 import dev.requorum.ports.record.Progress;
+import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.RecoveryRecord;
+import dev.requorum.ports.record.RestoreTry;
 import dev.requorum.ports.record.Step;
+import dev.requorum.ports.record.Strategy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -159,6 +162,34 @@ class IncidentsTest {
     DataLoss other = new DataLoss(Look.id(1), 1, 1, Look.AT, "another");
 
     assertThat(IncidentDraft.of(incident).withDataLoss(other).build()).isEqualTo(incident);
+  }
+
+  @Test
+  @DisplayName("a directory can become unusable after the point of no return, if one was made")
+  void unusableDirectory() {
+    RecoveryPlan plan = Recorded.plan(Strategy.RESTORE, 2);
+    Incident made = Recorded.rebuilding(LOST, Step.VERIFY, plan, 1).incident().orElseThrow();
+    Incident none = Recorded.rebuilding(LOST, Step.FENCE, plan, 0).incident().orElseThrow();
+
+    assertThat(IncidentDraft.of(made).withUnusableDirectory().build().restore())
+        .map(RestoreTry::unusable)
+        .contains(true);
+    assertThat(IncidentDraft.of(none).withUnusableDirectory().build()).isEqualTo(none);
+  }
+
+  @Test
+  @Tag("S20")
+  @DisplayName("S20: a resumed rebuild withdraws its report, and is past the point of no return")
+  void resumed() {
+    Incident acknowledged =
+        Incidents.acknowledge(COMPLETED, ITS_ID, Look.AT).incident().orElseThrow();
+    Incident abandoned = IncidentDraft.of(acknowledged).abandoned(Look.AT).build();
+
+    assertThat(IncidentDraft.of(abandoned).resumed(Look.AT).build())
+        .returns(false, Incident::abandoned)
+        .returns(Optional.of(Look.AT), Incident::noReturnAt)
+        .returns(Optional.empty(), Incident::dataLoss)
+        .returns(Optional.empty(), Incident::acknowledgedAt);
   }
 
   private static RecoveryRecord detected(RecoveryRecord before) {
