@@ -254,7 +254,6 @@ coverage: tools
 	@scripts/coverage
 
 mutation: tools
-	@rm -rf recovery-core/target/pit-reports
 	@scripts/maven target/mutation.log process-test-classes -Pmutation -pl recovery-core -am $(if $(CLASSES),'-Dmutated.classes=$(CLASSES)')
 	@$(if $(CLASSES),scripts/mutants --list,scripts/mutants)
 

@@ -115,8 +115,6 @@
       <id>mutation</id>
       <properties>
         <mutated.classes>dev.requorum.core.*</mutated.classes>
-        <!-- Their tests play a simulated cluster. -->
-        <moves.and.downgrades>.*\.(move\.|Move|downgrade\.).*</moves.and.downgrades>
       </properties>
       <build>
         <plugins>
@@ -130,13 +128,18 @@
               <targetTests>
                 <param>dev.requorum.core.*</param>
               </targetTests>
-              <failWhenNoMutations>false</failWhenNoMutations>
+              <!-- These reach most lines and take long. They would be run for each mutant that survives. Only moves need the simulator. -->
+              <excludedTestClasses>
+                <param>~dev\.requorum\.core\.sim\.(?!Move).*</param>
+                <param>dev.requorum.core.specification.*</param>
+                <param>*.QuorumRuleProperties</param>
+              </excludedTestClasses>
               <!-- One process for each class is started: what they start with counts for more than how fast they become. -->
               <jvmArgs>
                 <param>-XX:TieredStopAtLevel=1</param>
                 <param>-XX:+UseSerialGC</param>
-                <param>-Djqwik.shrinking.default=OFF</param>
                 <param>-Djqwik.tries.default=200</param>
+                <param>-Djqwik.shrinking.default=OFF</param>
                 <param>-Djqwik.failures.after.default=RANDOM_SEED</param>
               </jvmArgs>
               <!-- The same mutants must survive each run. -->
@@ -146,6 +149,7 @@
               <threads>2</threads>
               <!-- Milliseconds; a busy machine must not look like an endless loop, which counts as killed. -->
               <timeoutConstant>30000</timeoutConstant>
+              <mutationThreshold>98</mutationThreshold>
               <outputFormats>
                 <param>XML</param>
                 <param>HTML</param>
@@ -155,40 +159,11 @@
             </configuration>
             <executions>
               <execution>
-                <id>unit-tests</id>
+                <id>mutate</id>
                 <goals>
                   <goal>mutationCoverage</goal>
                 </goals>
                 <phase>process-test-classes</phase>
-                <configuration>
-                  <excludedClasses>
-                    <param>~${moves.and.downgrades}</param>
-                  </excludedClasses>
-                  <!-- These reach most lines and take long. They would be run for each mutant that survives. -->
-                  <excludedTestClasses>
-                    <param>dev.requorum.core.sim.*</param>
-                    <param>dev.requorum.core.specification.*</param>
-                    <param>*.QuorumRuleProperties</param>
-                  </excludedTestClasses>
-                  <reportsDirectory>target/pit-reports/unit</reportsDirectory>
-                </configuration>
-              </execution>
-              <execution>
-                <id>moves-and-downgrades</id>
-                <goals>
-                  <goal>mutationCoverage</goal>
-                </goals>
-                <phase>process-test-classes</phase>
-                <configuration>
-                  <excludedClasses>
-                    <param>~(?!${moves.and.downgrades}).*</param>
-                  </excludedClasses>
-                  <targetTests>
-                    <param>~${moves.and.downgrades}</param>
-                    <param>*.Downgrade*</param>
-                  </targetTests>
-                  <reportsDirectory>target/pit-reports/moves</reportsDirectory>
-                </configuration>
               </execution>
             </executions>
           </plugin>
