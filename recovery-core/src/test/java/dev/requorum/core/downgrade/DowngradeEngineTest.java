@@ -23,8 +23,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("B10")
-@DisplayName("B10: the engine of a downgrade")
+@Tag("B11")
+@DisplayName("B11: the engine of a downgrade")
 class DowngradeEngineTest {
 
   private static final String NEWER = "v3.6.16";

@@ -37,7 +37,7 @@ class DowngradeProperties {
   }
 
   @Property
-  @Tag("B10")
+  @Tag("B11")
   @Label("The members go back by one minor version, and none starts on data that it cannot read")
   void goesBack(@ForAll @IntRange(min = 1, max = 5) int size, @ForAll boolean backsUp) {
     givenCluster(size, backsUp);
@@ -48,7 +48,7 @@ class DowngradeProperties {
   }
 
   @Example
-  @Tag("B10")
+  @Tag("B11")
   @Label(
       "If backups are set up, it begins with a new one, and ends with one that the older version can restore")
   void backups() {
@@ -63,7 +63,7 @@ class DowngradeProperties {
   }
 
   @Property(tries = 90)
-  @Tag("B10")
+  @Tag("B11")
   @Label("A member that is lost at any step is replaced, and the downgrade ends")
   void memberLost(
       @ForAll @IntRange(max = TURNS_OF_DOWNGRADE) int turns,
@@ -75,7 +75,7 @@ class DowngradeProperties {
   }
 
   @Property(tries = 120)
-  @Tag("B10")
+  @Tag("B11")
   @Label(
       "A quorum that is lost at any step is repaired in one attempt, from a disk or a backup, and the downgrade ends")
   void quorumLost(
@@ -90,7 +90,7 @@ class DowngradeProperties {
   }
 
   @Property
-  @Tag("B10")
+  @Tag("B11")
   @Label("The owner can return to the newer version at any step")
   void calledOff(@ForAll @IntRange(max = TURNS_OF_DOWNGRADE) int turns) {
     givenDowngradeFor(turns);
@@ -100,7 +100,7 @@ class DowngradeProperties {
   }
 
   @Property
-  @Tag("B10")
+  @Tag("B11")
   @Label(
       "If somebody cancels etcd's downgrade too early, the members return to the newer version and begin again")
   void canceledByHand(@ForAll @IntRange(min = 1, max = 3) int size, @ForAll boolean allRestart) {
@@ -116,7 +116,7 @@ class DowngradeProperties {
   }
 
   @Property
-  @Tag("B10")
+  @Tag("B11")
   @Label(
       "A backup that was made during a downgrade restores a whole cluster later, in either version")
   void restoredLater(@ForAll boolean calledOff, @ForAll @IntRange(min = 1, max = 3) int size) {
@@ -134,7 +134,7 @@ class DowngradeProperties {
   }
 
   @Example
-  @Tag("B10")
+  @Tag("B11")
   @Label("Any other change of the pod template still holds up a rebuild, until it is taken back")
   void otherChange() {
     givenCluster(3, false);

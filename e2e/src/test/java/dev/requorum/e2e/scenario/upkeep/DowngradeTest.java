@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag(Scenario.ASSURANCE)
-@Tag("B10")
+@Tag("B11")
 @DisplayName("When spec.version goes back by a minor version,")
 class DowngradeTest extends Scenario {
 

@@ -35,8 +35,8 @@ import org.junit.jupiter.api.Tag;
  * Each row begins with three healthy members of 3.6.16, whose owner has just asked for 3.5.36.
  * {@link #given} has the words that a {@link Look} lacks.
  */
-@Tag("B10")
-@DisplayName("B10: a downgrade")
+@Tag("B11")
+@DisplayName("B11: a downgrade")
 class DowngradeTest {
 
   private static final Duration PAUSE = Duration.ofMinutes(10);
