@@ -7,6 +7,7 @@ import dev.requorum.core.Action;
 import dev.requorum.core.Decision;
 import dev.requorum.core.bootstrap.FormerCluster.Refusal;
 import dev.requorum.core.bootstrap.FormerCluster.Start;
+import dev.requorum.core.disk.DiskFixture;
 import dev.requorum.core.growth.FirstMembers;
 import dev.requorum.core.model.Look;
 import dev.requorum.core.model.Table;
@@ -20,13 +21,17 @@ import dev.requorum.ports.disk.LogPosition;
 import dev.requorum.ports.etcd.ClusterId;
 import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.ports.record.Incident;
+import dev.requorum.ports.record.KnownMember;
 import dev.requorum.ports.record.LastKnown;
 import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.RecoveryRecord;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntFunction;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -106,6 +111,46 @@ class FormerClusterTest {
   }
 
   @Test
+  @DisplayName("records its voters if one has a damaged database, so that this one is replaced")
+  void damagedDatabase() {
+    FoundData damaged = changed(data("demo-2", 1, 2, 2, 7, 7), DiskFixture::withoutDatabase);
+
+    assertRecordsVoters(decide(claim("0@2/7/7"), claim("1@2/7/7"), claim(2, damaged)));
+  }
+
+  @Test
+  @DisplayName("starts on the data of the majority if one claim has later data of another cluster")
+  void strayVolume() {
+    OldClaim stray = claim(2, data("demo-2", 9, 2, 5, 90, 90));
+
+    assertRecordsVoters(decide(claim("0@2/7/7"), claim("1@2/7/7"), stray));
+  }
+
+  @Test
+  @DisplayName("does not take a former learner for a voter")
+  void learner() {
+    Map<String, MemberId> ids = new HashMap<>(IDS);
+    ids.put("demo-3", Look.id(3));
+    IntFunction<OldClaim> listing =
+        one -> claim(one, Copy.with(data(Look.name(one), 1, one, 2, 7, 7), "members", ids));
+
+    assertRecordsVoters(decide(listing.apply(0), listing.apply(1), claim(2), listing.apply(3)));
+    assertRefused(
+        decide(listing.apply(0), listing.apply(3)), "Only demo-0 of 3 voters have data...");
+  }
+
+  @Test
+  @DisplayName("does not count an empty data directory towards the majority")
+  void emptyDirectory() {
+    DiskContent none =
+        new DiskContent(Optional.empty(), Optional.empty(), Optional.empty(), "", SPACE);
+    FoundData empty = changed(data("demo-1", 1, 1, 2, 7, 7), any -> none);
+
+    assertRefused(
+        decide(claim("0@2/7/7"), claim(1, empty)), "Only demo-0 of 3 voters have data...");
+  }
+
+  @Test
   @DisplayName("starts in the newest directory in which etcd has run, if no claim names one")
   void unnamedDirectory() {
     OldClaim survivor =
@@ -155,6 +200,17 @@ class FormerClusterTest {
     assertThat(
             decide(claim(0, Copy.with(data("demo-0", 1, 0, 2, 7, 7), "content", Optional.empty()))))
         .isEqualTo(new Start(Optional.empty(), Optional.empty()));
+  }
+
+  private static void assertRecordsVoters(FormerCluster.Next next) {
+    LastKnown known = ((Start) next).known().orElseThrow();
+    assertThat(known.clusterId()).contains(new ClusterId(1));
+    assertThat(known.members()).map(KnownMember::id).isEqualTo(VOTERS);
+    assertThat(known.diverged()).isFalse();
+  }
+
+  private static FoundData changed(FoundData data, UnaryOperator<DiskContent> change) {
+    return Copy.with(data, "content", data.content().map(change));
   }
 
   private static void assertRefused(FormerCluster.Next next, String message) {

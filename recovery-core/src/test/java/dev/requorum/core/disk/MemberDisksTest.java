@@ -8,6 +8,7 @@ import static dev.requorum.core.disk.DiskFixture.withoutDatabase;
 import static dev.requorum.core.disk.DiskFixture.withoutWal;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.requorum.core.Observation;
 import dev.requorum.core.model.Look;
 import dev.requorum.core.model.Recorded;
 import dev.requorum.core.model.Table;
@@ -23,6 +24,7 @@ import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.Step;
 import dev.requorum.ports.record.Strategy;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
@@ -107,6 +109,40 @@ class MemberDisksTest {
         .isEqualTo(unusable ? Optional.of("claim-1") : Optional.empty());
   }
 
+  /** The columns: the look, the step of the rebuild, its survivor, and whether it is damaged. */
+  @Table(
+      """
+      1 crashed once | ADOPT   | 1 | true
+      # otherwise a reading is of the directory on record
+      1 crashed once | RESTORE | 1 | false
+      1 crashed once | ADOPT   | 2 | false
+      1 no pod       | ADOPT   | 1 | false
+      """)
+  @DisplayName("is about its new directory if it was started as the survivor of a rebuild")
+  void newDirectory(String given, Step step, int survivor, boolean damaged) {
+    Observation seen = Look.of("no leader; 1 down; " + given).seen();
+    RecoveryRecord record =
+        Recorded.rebuilding(look, step, Recorded.plan(Strategy.RESTORE, survivor), 1);
+
+    assertThat(damageOfNewDirectory(seen, record, whole(1, 50))).isEmpty();
+    assertThat(damageOfNewDirectory(seen, record, DAMAGED))
+        .isEqualTo(Optional.of("has a damaged database").filter(any -> damaged));
+  }
+
+  @Table(
+      """
+      no leader; 0 1 2 gone                        | true
+      no leader; 0 1 gone; 2 down; 2 disk empty    | true
+      no leader; 0 1 gone; 2 down                  | false
+      no leader; 0 1 gone                          | false
+      # a voter that runs in no pod of the cluster has no volume here
+      3 votes elsewhere; on record; no leader; 0 1 2 gone | true
+      """)
+  @DisplayName("and of the others may be that no voter has its data")
+  void noneHasData(Look given, boolean none) {
+    assertThat(disks(given).noneHasData(given.assess())).isEqualTo(none);
+  }
+
   @Test
   @DisplayName("is never damage while its etcd runs")
   void runs() {
@@ -174,6 +210,13 @@ class MemberDisksTest {
 
     DiskContent noRoom = Copy.with(whole(1, 50), "space", new DiskContent.Space(MIB, 0));
     assertThat(FullVolume.among(disks(read(look.but("1 restarted"), 1, noRoom)))).isEmpty();
+  }
+
+  private static Optional<String> damageOfNewDirectory(
+      Observation seen, RecoveryRecord record, DiskContent found) {
+    Observation read =
+        DiskFixture.withReadings(seen, record, Map.of(1, Optional.of(Fact.known(found))));
+    return new MemberDisks(read, record).damageOfNewDirectory(ONE);
   }
 
   private static List<FullVolume> full(long total, long free) {

@@ -108,6 +108,25 @@ class ReadingsTest {
   }
 
   @Test
+  @DisplayName("after the point of no return: the new directory of a survivor that has crashed")
+  void newDirectory() {
+    Look look = Look.of("lost; pods 2 to 2; 2 down; 2 crashed once; members use: i-1-1");
+
+    assertThat(readings(look, Recorded.rebuilding(look, Step.ADOPT, PLAN, 1)).due())
+        .extracting(ReadOrder::member, ReadOrder::directory)
+        .containsExactly(tuple("demo-2", Optional.of("i-1-1")));
+  }
+
+  @Test
+  @DisplayName("if the volumes cannot be one history: those of the members without a pod")
+  void diverged() {
+    Look look = Look.of(STOPPED + "1 pod waits");
+    RecoveryRecord record = look.record().withLastKnown(with(look.lastKnown(), "diverged", true));
+
+    assertSays(due(look, record), "demo-0 thoroughly, demo-2 thoroughly");
+  }
+
+  @Test
   @DisplayName("before a backup takes their place: thoroughly")
   void forABackup() {
     Look look = Look.of(STOPPED + "0 1 no volume; restoring");

@@ -39,6 +39,7 @@ class LookTest {
       fenced              | STOP    | find denial rehearse
       stopped             | RESTORE | find rehearse
       fenced; 2 restarted | STOP    | find rehearse
+      fenced; 2 answers as a learner | STOP | find rehearse
       fenced; 1 pod waits | FENCE   | find
       fenced; called off  | ABANDON | find
       # after the point of no return, only stopping the survivor can wait

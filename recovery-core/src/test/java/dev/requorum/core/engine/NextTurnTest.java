@@ -51,6 +51,20 @@ class NextTurnTest {
   }
 
   @Test
+  @DisplayName("takes a new look before a member is replaced, even after a promotion")
+  void replacement() {
+    world.askForSize(4);
+    stepUntil(one -> one.action() instanceof Action.Resize);
+    world.loseVolume(1);
+
+    Turn promoted = stepUntil(one -> one.action() instanceof Action.Promote);
+
+    mustLook(promoted);
+    assertThat(operator.engine().next(promoted, Operator.POLICY).orElseThrow().decision().action())
+        .isInstanceOf(Action.Remove.class);
+  }
+
+  @Test
   @DisplayName(
       "takes a new look before a ticket is written, which names the version that it replaces")
   void ticket() {
@@ -85,6 +99,10 @@ class NextTurnTest {
 
   private Turn rebuildUntil(Strategy strategy, Predicate<Decision> until) {
     Loss.TWO_PROCESSES.hit(world.by(strategy));
+    return stepUntil(until);
+  }
+
+  private Turn stepUntil(Predicate<Decision> until) {
     return Stream.generate(operator::step)
         .limit(100)
         .filter(turn -> until.test(turn.decision()))

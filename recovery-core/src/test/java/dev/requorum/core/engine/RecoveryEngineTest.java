@@ -17,6 +17,8 @@ import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.Phase;
+import dev.requorum.ports.record.RecoveryRecords;
+import dev.requorum.ports.record.RecoveryRecords.Versioned;
 import dev.requorum.ports.record.Strategy;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,6 +68,22 @@ class RecoveryEngineTest {
 
     assertThat(operator.watchedBy(rival).turn()).isEmpty();
     assertThat(world.acts()).as("the rival's alone").hasSize(1);
+  }
+
+  @Test
+  @DisplayName("an act that stores no record is left out if the record was replaced meanwhile")
+  void overtaken() {
+    operator.untilSteady();
+    operator.turn();
+    world.askForSize(4);
+    RecoveryRecords records = world.ports().records();
+    Versioned loaded = records.load(Sandbox.CLUSTER);
+    List<String> acts = world.acts();
+
+    records.store(Sandbox.CLUSTER, loaded.record().withOneMoreAttempt(), loaded.version());
+
+    assertThat(operator.engine().turn(world.goal(), Operator.POLICY, loaded)).isEmpty();
+    assertThat(world.acts()).isEqualTo(acts);
   }
 
   @ParameterizedTest

@@ -1,17 +1,26 @@
 package dev.requorum.core.internal.growth;
 
 import static dev.requorum.core.model.Expected.assertStep;
+import static dev.requorum.ports.Copy.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.core.Action;
 import dev.requorum.core.internal.NextStep;
 import dev.requorum.core.model.Look;
+import dev.requorum.core.model.Recorded;
 import dev.requorum.core.model.Table;
+import dev.requorum.ports.Fact;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.etcd.MemberId;
+import dev.requorum.ports.kubernetes.PersistentVolumeView;
+import dev.requorum.ports.kubernetes.PersistentVolumeView.Reach;
 import dev.requorum.ports.kubernetes.VolumeMark;
 import dev.requorum.ports.kubernetes.VolumeMarks;
 import dev.requorum.ports.kubernetes.VolumeMarks.KeptDirectory;
+import dev.requorum.ports.record.Commitment;
+import dev.requorum.ports.record.Incident;
+import dev.requorum.ports.record.Phase;
+import dev.requorum.ports.record.RecoveryRecord;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -84,6 +93,40 @@ class FormerVolumeTest {
     VolumeMark given = new VolumeMark("demo-1", "old", marks("i-1-1", "201", "i-1"));
     assertThat(step.action()).isEqualTo(new Action.MarkVolumes(List.of(given)));
     assertThat(step.reason()).isEqualTo(Reason.STARTING_LEARNER);
+  }
+
+  /** The columns: the survivor whose new directory was lost, the look, and what is done. */
+  @Table(
+      """
+      1 | 1 volume MOUNTABLE   | wait                         | VOLUME_KEPT
+      1 | 1 volume bound again | wait                         | VOLUME_KEPT
+      0 | 1 volume bound again | DiscardVolume demo-1 new     | DISCARDING_VOLUME
+      """)
+  @DisplayName("a claim without marks stays if it may have the volume that a survivor has lost")
+  void lostDirectory(int survivor, String given, String act, Reason reason) {
+    Look look = look(marks(null, null, null)).but(given);
+
+    assertStep(look.decide(lostDirectoryOf(survivor, look)), act, reason, null);
+  }
+
+  @Test
+  @DisplayName("a claim cannot have the lost volume if its own was provisioned for it")
+  void provisioned() {
+    PersistentVolumeView own = new PersistentVolumeView("pvc-old", Fact.known(Reach.MOUNTABLE));
+    Look look = look(marks(null, null, null)).volume(1, "persistentVolume", Optional.of(own));
+
+    assertStep(
+        look.decide(lostDirectoryOf(1, look)),
+        "DiscardVolume demo-1 old",
+        Reason.DISCARDING_VOLUME,
+        null);
+  }
+
+  private static RecoveryRecord lostDirectoryOf(int survivor, Look look) {
+    Incident completed = Recorded.in(look, Phase.COMPLETED, survivor).incident().orElseThrow();
+    Commitment abandoned = with(Commitment.begunAt(Look.AT), "abandonedAt", Optional.of(Look.AT));
+    return look.record()
+        .withHistory(List.of(with(completed, "commitment", Optional.of(abandoned))));
   }
 
   private static VolumeMarks marks(String directory, String member, String kept) {

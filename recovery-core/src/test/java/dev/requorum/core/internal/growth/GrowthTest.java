@@ -13,6 +13,8 @@ import dev.requorum.core.quorum.Assessment;
 import dev.requorum.ports.ClusterGoal;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.kubernetes.InitialCluster;
+import dev.requorum.ports.record.LastKnown;
+import dev.requorum.ports.record.RemovedMember;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -173,6 +175,7 @@ class GrowthTest {
       # a new cluster, or one that was taken over
       nothing on record; 1 claim younger; first start | wait       | BOOTSTRAPPING
       nothing on record; 1 claim younger; unsealed    | wait       | BOOTSTRAPPING
+      nothing on record; 0 1 2 claim younger; 1 crashed once | wait | BOOTSTRAPPING
       nothing on record; 0 1 2 claim younger          | wait       | BOOTSTRAPPING
       """)
   @Tag("S03")
@@ -214,6 +217,24 @@ class GrowthTest {
   @DisplayName("no node can mount the volume of demo-1:")
   void stranded(String given, String act, Reason reason, String message) {
     step(Look.of("1 stranded; " + given), act, reason, message);
+  }
+
+  /** The columns: the name of a removed member that ran on node-7, the look, and what is done. */
+  @Table(
+      """
+      demo-2 | 7 node silent | block             | MEMBER_UNREACHABLE | Not adding demo-1, since it could join a former demo-2: ...node-7...
+      demo-2 | 7 node back   | AddLearner demo-1 | ADDING_LEARNER
+      demo-2 | 7 node off    | AddLearner demo-1 | ADDING_LEARNER
+      # a learner asks only those that are members now
+      demo-0 | 7 node silent | AddLearner demo-1 | ADDING_LEARNER
+      """)
+  @DisplayName("no learner is added while a removed member may answer under the name of a member:")
+  void removedMember(String name, String given, String act, Reason reason, String message) {
+    Look look = Look.of("2 alone; on record; " + given);
+    LastKnown known =
+        look.lastKnown().withRemoved(List.of(new RemovedMember(name, "node-7", Look.AT)));
+
+    assertStep(look.decide(look.record().withLastKnown(known)), act, reason, message);
   }
 
   @Test

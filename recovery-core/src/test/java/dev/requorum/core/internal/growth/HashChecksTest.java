@@ -52,6 +52,22 @@ class HashChecksTest {
     assertThat(checks(look).isDue()).isEqualTo(due);
   }
 
+  @Table(
+      """
+      nothing on record             | true
+      0 1 2 never answered as a voter | true
+      1 last seen at revision 41    | true
+      # a new cluster, a new member, and a cluster that goes on
+      nothing on record; unsealed   | false
+      1 never answered as a voter   | false
+      3 voters                      | false
+      """)
+  @DisplayName("is owed if a voter has started on former data")
+  void owed(Look look, boolean owed) {
+    assertThat(new HashChecks(look.seen(), look.assess(), checks(look).owing()).isDue())
+        .isEqualTo(owed);
+  }
+
   /** The columns: the look, and of the check that is recorded: complete, times, who differs. */
   @Table(
       """

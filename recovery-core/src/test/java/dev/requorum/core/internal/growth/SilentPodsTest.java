@@ -41,6 +41,8 @@ class SilentPodsTest {
       2 silent; 2 pod runs; 2 pod outdated                                      | RestartPod demo-2 | ROLLING_OUT
       2 silent; 2 pod runs                                                      | wait              | MEMBER_UNHEALTHY
       2 silent; 2 pod runs; 2 pod outdated; 1 knows no leader                   | wait              | MEMBER_UNHEALTHY
+      2 silent; 2 pod outdated | RestartPod demo-2 | ROLLING_OUT
+      1 a learner; on record; 2 silent; 2 pod runs; 2 pod outdated; 1 at 3/50/1 | wait | LEARNER_CATCHING_UP
       2 unreachable; 2 pod outdated                                             | wait              | MEMBER_UNHEALTHY
       1 voter; member list fails; 0 silent; 0 pod outdated                      | block             | MEMBER_UNREACHABLE
       member list fails; nothing on record; 0 1 2 restarted; 0 1 2 pod outdated | RestartPod demo-2 | ROLLING_OUT
@@ -48,6 +50,19 @@ class SilentPodsTest {
   @DisplayName("gets a new template if the cluster can do without it:")
   void silent(Look look, String act, Reason reason) {
     assertStep(look.decide(look.record()), act, reason, null);
+  }
+
+  @Table(
+      """
+      1 refuses | block | LOCKED_OUT | ...refuses the operator at demo-1: user name is empty...
+      0 silent; 0 pod runs; 1 refuses; member list fails | block | LOCKED_OUT | ...refuses the operator at demo-1: ...
+      # a learner may not have the users yet
+      1 a learner; on record; 1 refuses | wait | MEMBER_UNHEALTHY
+      1 a learner; on record; 1 2 refuses; member list fails | block | LOCKED_OUT | ...refuses the operator at demo-2: ...
+      """)
+  @DisplayName("is named if it is a voter that refuses the operator:")
+  void named(Look look, String act, Reason reason, String message) {
+    assertStep(look.decide(look.record()), act, reason, message);
   }
 
   @Test
