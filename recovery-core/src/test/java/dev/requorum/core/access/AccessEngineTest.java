@@ -153,6 +153,20 @@ class AccessEngineTest {
         .endsWith(new Permit(ROLE, WRITE_A), new SetPassword("app", next));
   }
 
+  @Test
+  @Tag("A03")
+  @DisplayName("tell the users that people have made from those whose passwords the operator makes")
+  void madeByHand() {
+    new AccessEngine(etcd).follow(ON, () -> true);
+    new AccessEngine(etcd).keep(APP);
+    etcd.apply(new AddUser("zoe", Optional.of(SECRET)));
+    etcd.apply(new AddUser("bob", Optional.empty()));
+
+    assertThat(new AccessEngine(etcd).madeByHand(ON)).containsExactly("bob", "zoe");
+    assertThat(UserChanges.withOwnPasswords(etcd.overview()))
+        .containsExactlyInAnyOrder(ADMINISTRATOR, "app");
+  }
+
   @Table(
       """
       etcd      | /any      |

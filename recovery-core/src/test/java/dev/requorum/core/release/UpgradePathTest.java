@@ -47,6 +47,8 @@ class UpgradePathTest {
       3.6.16 | 3.5.32
       3.7.3  | 3.6.11
       3.6.16 | 3.6.15
+      3.6.16 | 3.6.4
+      3.6.4  | 3.5.32
       3.6.16 | 3.5.31 | must be 3.5.32 or a newer 3.5 first, not 3.5.31: no other downgrade
       3.6.3  | 3.5.36 | must be 3.6.4 or a newer 3.6 first
       3.7.3  | 3.5.36 | must be 3.6.11 or a newer 3.6 first
@@ -60,5 +62,22 @@ class UpgradePathTest {
             EtcdRelease.parse(wanted).orElseThrow(), EtcdRelease.parse(from).orElseThrow());
     assertThat(refusal.isEmpty()).isEqualTo(why == null);
     refusal.ifPresent(text -> assertThat(text).startsWith("spec.version " + why));
+  }
+
+  /** The columns: the versions that run, the wanted one, and where a downgrade begins. */
+  @Table(
+      """
+      3.6.16 3.6.12 | 3.5.36 | 3.6.12
+      3.6.16        | 3.6.12
+      3.6.16        | 3.7.3
+      # an upgrade that has not ended is rolled back
+      3.6.16 3.5.36 | 3.5.36
+      """)
+  @DisplayName("It takes a downgrade to go back once all members run a newer minor version")
+  void needsDowngrade(String running, String wanted, String from) {
+    assertThat(
+            UpgradePath.downgradeFrom(
+                EtcdRelease.parse(wanted).orElseThrow(), List.of(running.split(" "))))
+        .isEqualTo(Optional.ofNullable(from).flatMap(EtcdRelease::parse));
   }
 }

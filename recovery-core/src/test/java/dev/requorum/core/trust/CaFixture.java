@@ -35,6 +35,10 @@ abstract class CaFixture {
   int looks;
 
   CaReplacement<String> advance(CaReplacement<String> state, Instant at) {
+    return engine().advance(state, at, namedByStatefulSet::equals, "new"::equals);
+  }
+
+  CaEngine engine() {
     Interceptor kubernetes =
         call -> {
           looks++;
@@ -47,10 +51,9 @@ abstract class CaFixture {
                     ? "old"
                     : "new");
     return new CaEngine(
-            Look.CLUSTER,
-            kubernetes.wrap(Workload.class, Sandbox.of(1).ports().workload()),
-            served,
-            HOUR)
-        .advance(state, at, namedByStatefulSet::equals, "new"::equals);
+        Look.CLUSTER,
+        kubernetes.wrap(Workload.class, Sandbox.of(1).ports().workload()),
+        served,
+        HOUR);
   }
 }

@@ -4,6 +4,7 @@ import static dev.requorum.ports.Copy.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.core.model.Look;
+import dev.requorum.core.model.Table;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
@@ -68,6 +69,23 @@ class CaReplacementTest extends CaFixture {
     withOldCertificate = Set.of("demo-2");
 
     assertThat(advance(IN_USE, LATER)).isEqualTo(IN_USE);
+  }
+
+  /** The columns: the look, a member with a former certificate, and whether all have a new one. */
+  @Table(
+      """
+      3 voters    |        | true
+      3 voters    | demo-2 | false
+      # not every member can be asked
+      2 pod ends  |        | false
+      PODS hidden |        | false
+      """)
+  @DisplayName("has reached the peers only if each pod is seen to present a new certificate:")
+  void peers(Look look, String former, boolean all) {
+    members = look;
+    withOldCertificate = former == null ? Set.of() : Set.of(former);
+
+    assertThat(engine().allPeersPresent("new"::equals)).isEqualTo(all);
   }
 
   @Test

@@ -38,6 +38,8 @@ class TrustRepairTest {
       2 cordoned          | demo-0 demo-1        | A new pod of demo-2 might not get its data
       2 no volume         | demo-0 demo-1        | A new pod of demo-2 might not get its data
       1 2 claim doomed    |                      | A new pod of demo-1 might not get its data
+      # half of the members are no majority
+      2 no pod; 1 claim doomed | | A new pod of demo-1 might not get its data
       data in the pods    |                      | A new pod of demo-0 might not get its data
       """)
   @DisplayName("restart together if they refuse them, are older, and get their data back")
@@ -64,6 +66,14 @@ class TrustRepairTest {
   }
 
   @Test
+  @DisplayName("are not asked again if their pods are newer")
+  void newPods() {
+    members = Look.of(OLD_PODS + "; 0 1 2 pod 10 s old");
+
+    assertThat(advance(any -> Fact.unknown("no answer"), true).isSettled()).isTrue();
+  }
+
+  @Test
   @DisplayName("are only reported while the cluster is paused")
   void paused() {
     assertThat(advance(REFUSE, false).message().orElseThrow()).contains("not paused");
@@ -76,6 +86,18 @@ class TrustRepairTest {
     advance(
         member -> {
           members = Look.of(OLD_PODS + "; 0 claim doomed");
+          return Fact.known(false);
+        },
+        true);
+    assertThat(restarted).containsExactly("demo-1", "demo-2");
+  }
+
+  @Test
+  @DisplayName("keep a pod that has replaced the one that refused")
+  void podReplacedMeanwhile() {
+    advance(
+        member -> {
+          members = Look.of(OLD_PODS).pod(0, "uid", "another");
           return Fact.known(false);
         },
         true);
