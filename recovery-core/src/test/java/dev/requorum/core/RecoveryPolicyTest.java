@@ -37,6 +37,14 @@ class RecoveryPolicyTest {
   }
 
   @Test
+  @DisplayName("the delay after which Kubernetes notices a silent node is not zero")
+  void silentNodeDelay() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> RecoveryPolicy.builder().silentNodeDelay(Duration.ZERO).build())
+        .withMessageStartingWith("silentNodeDelay must be longer than zero");
+  }
+
+  @Test
   @DisplayName("what may come back is waited for at least as long as what cannot")
   void longerForTheDown() {
     Duration minute = Duration.ofMinutes(2);

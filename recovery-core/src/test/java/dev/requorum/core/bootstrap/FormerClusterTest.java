@@ -165,6 +165,37 @@ class FormerClusterTest {
         .isEqualTo(new Start(Optional.of("20260101-1"), Optional.empty()));
   }
 
+  /** The columns: the cluster and the term in the top directory, and where the members start. */
+  @Table(
+      """
+      # a restore made another cluster, or the same one has gone on
+      9 | 5 | 20260101-1
+      1 | 2 | 20260101-1
+      # a rebuild was called off, and left a copy
+      1 | 3
+      """)
+  @DisplayName("starts in a later directory with term 3, unless the member got as far before:")
+  void laterDirectory(int cluster, long term, String directory) {
+    IntFunction<OldClaim> withBoth =
+        one ->
+            claim(
+                one,
+                data(Look.name(one), cluster, one, term, 7, 7),
+                data(Look.name(one) + "/20260101-1", 1, one, 3, 7, 7));
+
+    assertThat(decide(withBoth.apply(0), withBoth.apply(1)))
+        .isEqualTo(new Start(Optional.ofNullable(directory), Optional.empty()));
+  }
+
+  @Test
+  @DisplayName("takes the voters from the database if the WAL does not list them")
+  void votersOfDatabase() {
+    Optional<DiskContent.Log> log = Optional.of(new DiskContent.Log(new LogPosition(2, 7), false));
+    FoundData data = changed(data("demo-0", 1, 0, 2, 7, 7), disk -> Copy.with(disk, "log", log));
+
+    assertRefused(decide(claim(0, data)), "Only demo-0 of 3 voters have data...");
+  }
+
   @Test
   @DisplayName(
       "names what it has found if its members cannot start on that, and advises no deletion")

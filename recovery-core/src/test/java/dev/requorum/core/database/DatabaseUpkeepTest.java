@@ -113,18 +113,30 @@ class DatabaseUpkeepTest {
     if (seenBefore) {
       advance();
     }
-    Turn before = look.turn();
-    RecoveryRecord record =
-        before
-            .record()
-            .withLastKnown(
-                Copy.with(before.record().lastKnown(), "dataDirectory", Optional.of("new")));
 
-    upkeep.advance(
-        GOAL, Copy.with(before, "decision", Copy.with(before.decision(), "next", record)), true);
+    upkeep.advance(GOAL, afterRebuild(), true);
 
     assertThat(upkeep.trouble(Look.AT)).isEmpty();
     assertThat(calls).containsExactly("defragment demo-1", "defragment demo-1");
+  }
+
+  @Test
+  @DisplayName("is due at once after a rebuild, even if a defragmentation has just failed")
+  void dueAfterRebuild() {
+    end = Optional.of(Outcome.refused("the member is gone"));
+    advance();
+    advance();
+
+    assertThat(upkeep.isDue(GOAL, afterRebuild())).isTrue();
+  }
+
+  @Test
+  @Tag("A02")
+  @DisplayName("does not keep clients from a member that was being defragmented before a rebuild")
+  void restingAfterRebuild() {
+    advance();
+
+    assertThat(upkeep.resting(GOAL, afterRebuild(), false)).isEmpty();
   }
 
   @Test
@@ -166,6 +178,16 @@ class DatabaseUpkeepTest {
 
     assertThat(calls).isEmpty();
     assertThat(upkeep.trouble(Look.AT)).get().asString().contains("no room for a copy");
+  }
+
+  private Turn afterRebuild() {
+    Turn before = look.turn();
+    RecoveryRecord record =
+        before
+            .record()
+            .withLastKnown(
+                Copy.with(before.record().lastKnown(), "dataDirectory", Optional.of("new")));
+    return Copy.with(before, "decision", Copy.with(before.decision(), "next", record));
   }
 
   private Optional<String> advance() {

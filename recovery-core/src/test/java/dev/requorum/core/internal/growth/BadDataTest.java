@@ -35,6 +35,8 @@ class BadDataTest {
       # a learner that never answered has an empty disk by rights
       1 a learner; on record; 1 down; 1 disk empty | SetAside demo-1 claim-1 | MEMBER_REPLACED
       1 a learner; 1 down; on record; 1 disk empty | wait                    | MEMBER_UNHEALTHY
+      # a learner is promoted before a voter is replaced
+      size 4; pods 0 to 3; 3 a learner; on record; 1 database damaged | Promote 103 | PROMOTING
       """)
   @Tag("D02")
   @DisplayName("demo-1 crashes, and is replaced only if its disk is shown to be damaged:")

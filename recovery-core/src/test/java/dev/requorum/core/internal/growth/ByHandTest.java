@@ -19,6 +19,9 @@ class ByHandTest {
       3 added by hand | Remove 103 | REMOVING_MEMBER | Removing demo-3 (103), which was added as a voter by hand and cannot start
       # a learner that was just promoted has no name either
       3 added by hand; 3 own volume; on record; 3 down | Resize | RESIZING
+      # it has no name until its etcd has started
+      3 added by hand; 3 runs; 3 down; pods 0 to 3 | Remove 103 | REMOVING_MEMBER
+      3 added by hand; 3 runs; pods 0 to 3      | wait       | MEMBER_UNHEALTHY
       # a member elsewhere
       3 votes elsewhere                             | block      | AWAITING_APPROVAL | Member 103 runs in no pod of this cluster...approve-recovery=bc9f9e57481e6b81
       3 votes elsewhere; approved: bc9f9e57481e6b81 | Remove 103 | REMOVING_MEMBER
