@@ -18,7 +18,8 @@ import org.junit.jupiter.api.Test;
 class LogGapTest extends LogFixture {
   private static final LogPod WITH_GAP =
       POD.withGap(
-          Optional.of(new LogGap(200, "it was too far behind", says(230, 0, 7).value().orElseThrow())));
+          Optional.of(
+              new LogGap(200, "it was too far behind", says(230, 0, 7).value().orElseThrow())));
 
   @Test
   @DisplayName("ends with the last revision before the gap, and asks for a backup")

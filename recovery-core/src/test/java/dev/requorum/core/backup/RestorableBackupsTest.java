@@ -99,7 +99,8 @@ class RestorableBackupsTest extends LogFixture {
   @DisplayName("respects a restore that lost all disks before it was seen to serve")
   void unseenRestore() {
     Incident ongoing = Recorded.overdue(Look.of("lost")).incident().orElseThrow();
-    RecoveryPlan fromBackup = Copy.with(WENT_BACK.plan().orElseThrow(), "request", Optional.empty());
+    RecoveryPlan fromBackup =
+        Copy.with(WENT_BACK.plan().orElseThrow(), "request", Optional.empty());
 
     assertThat(restorable("50", abandoned(WENT_BACK), ongoing)).isEqualTo("33");
     assertThat(
@@ -182,8 +183,7 @@ class RestorableBackupsTest extends LogFixture {
   }
 
   private static Incident abandoned(Incident rebuild) {
-    var commitment =
-        new Commitment(BEGAN, rebuild.restore(), Optional.empty(), Optional.of(NOW));
+    var commitment = new Commitment(BEGAN, rebuild.restore(), Optional.empty(), Optional.of(NOW));
     return Copy.with(rebuild, "commitment", Optional.of(commitment));
   }
 }

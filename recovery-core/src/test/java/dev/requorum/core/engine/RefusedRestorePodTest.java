@@ -76,7 +76,10 @@ class RefusedRestorePodTest {
 
   private void assertWaitsForQuota(Turn turn) {
     assertStep(
-        turn.decision(), "wait", Reason.ACT_REFUSED, "The restore pod is refused...exceeded quota...");
+        turn.decision(),
+        "wait",
+        Reason.ACT_REFUSED,
+        "The restore pod is refused...exceeded quota...");
     assertThat(recordedReason()).isEqualTo(Reason.ACT_REFUSED);
   }
 

@@ -41,8 +41,7 @@ class KeyHistoryTest {
       create(60 * minute, 2, "/shop/");
     }
 
-    assertThat(rows())
-        .containsExactly("created 20 keys in /shop/", "created 2 keys in /shop/");
+    assertThat(rows()).containsExactly("created 20 keys in /shop/", "created 2 keys in /shop/");
   }
 
   @Table(

@@ -30,8 +30,7 @@ abstract class KeyRestoreFixture {
           new KeyPlan.Counts(31_207, 31_190, 0, 0, 0, 14, 3, 0),
           1 << 20);
 
-  static void assertAnswer(
-      KeyRestoreObservation seen, Phase phase, Act act, String... words) {
+  static void assertAnswer(KeyRestoreObservation seen, Phase phase, Act act, String... words) {
     KeyRestoreAnswer answer = KeyRestores.decide(seen);
     assertThat(answer.message()).contains(words);
     assertThat(answer).extracting("phase", "act").containsExactly(phase, act);

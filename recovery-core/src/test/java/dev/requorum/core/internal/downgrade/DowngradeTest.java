@@ -298,7 +298,8 @@ class DowngradeTest {
         case "overdue" -> record = Recorded::overdue;
         case "rebuilding" ->
             record =
-                seen -> Recorded.rebuilding(seen, Step.ADOPT, Recorded.plan(Strategy.RESTORE, 0), 1);
+                seen ->
+                    Recorded.rebuilding(seen, Step.ADOPT, Recorded.plan(Strategy.RESTORE, 0), 1);
         default -> applyWithValues(phrase);
       }
     }

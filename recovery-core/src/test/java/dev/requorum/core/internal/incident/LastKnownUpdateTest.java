@@ -108,7 +108,8 @@ class LastKnownUpdateTest {
       3 voters, 3 a member                                 | true
       3 voters, 3 added by hand; unsealed, 3 added by hand | true
       """)
-  @DisplayName("a fourth member is recorded, unless it is a voter that the seal keeps from starting")
+  @DisplayName(
+      "a fourth member is recorded, unless it is a voter that the seal keeps from starting")
   void fourthMember(String looks, boolean recorded) {
     assertThat(after(looks).members()).hasSize(recorded ? 4 : 3);
   }

@@ -142,7 +142,8 @@ class LastBackupTest {
   }
 
   @Test
-  @DisplayName("is offered beside an unrelated volume, though a voter outside of the pods has no claim")
+  @DisplayName(
+      "is offered beside an unrelated volume, though a voter outside of the pods has no claim")
   void outsiderHasNoClaim() {
     Look look = Look.of("7 votes elsewhere; on record; " + ALL_GONE + "left: claim-9");
 

@@ -231,7 +231,8 @@ class PlanTest {
   /** An hour ago, a rebuild from demo-1 began. It was abandoned after the point of no return. */
   private static Incident withLostDirectory(Look look, UnaryOperator<RestoreTry> change) {
     RecoveryPlan plan = Recorded.plan(Strategy.RESTORE, 1);
-    RecoveryRecord record = Recorded.trying(Recorded.rebuilding(look, Step.ABANDON, plan, 1), change);
+    RecoveryRecord record =
+        Recorded.trying(Recorded.rebuilding(look, Step.ABANDON, plan, 1), change);
     Incident abandoned = record.incident().orElseThrow();
     Commitment begun =
         with(abandoned.commitment().orElseThrow(), "startedAt", Look.AT.minusSeconds(3600));
@@ -300,7 +301,8 @@ class PlanTest {
   @Test
   @DisplayName("a survivor that still answers as a learner is restored, not forced")
   void answersAsALearner() {
-    RecoveryPlan plan = plan(Look.of("lost; by force; 2 answers as a learner")).plan().orElseThrow();
+    RecoveryPlan plan =
+        plan(Look.of("lost; by force; 2 answers as a learner")).plan().orElseThrow();
 
     assertThat(plan.strategy()).isEqualTo(Strategy.RESTORE);
     assertSays(plan.why(), "the survivor may not know of its promotion...");

@@ -81,7 +81,8 @@ class BackupAloneTest {
   @Test
   @DisplayName("the approved backup is used, although an abandoned restore of the log got further")
   void needsNoSecondApproval() {
-    Incident earlier = Recorded.rebuilding(look(""), Step.ABANDON, WITH_LOG, 1).incident().orElseThrow();
+    Incident earlier =
+        Recorded.rebuilding(look(""), Step.ABANDON, WITH_LOG, 1).incident().orElseThrow();
     RecoveryRecord before = orderedAlone().withHistory(List.of(with(earlier, "id", "i-0")));
 
     Decision decision = look(approved + "restored; into: i-1-4").decide(before);

@@ -23,7 +23,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("L02")
-@DisplayName("L02: a restore to demo-0 ends at revision 33, after an abandoned one of the same loss")
+@DisplayName(
+    "L02: a restore to demo-0 ends at revision 33, after an abandoned one of the same loss")
 class EarlierDirectoryTest {
 
   /** The columns: the member, planned revision and tries of the abandoned restore. */
@@ -35,8 +36,10 @@ class EarlierDirectoryTest {
       1 | 34 | 1 | MarkVolumes | ADOPTING
       """)
   @DisplayName("it waits for a human if a directory on the same volume may have more")
-  void mayHaveMore(int member, long revision, int tries, String act, Reason reason, String message) {
-    assertStep(restored("").decide(after(abandoned(member, revision, tries))), act, reason, message);
+  void mayHaveMore(
+      int member, long revision, int tries, String act, Reason reason, String message) {
+    assertStep(
+        restored("").decide(after(abandoned(member, revision, tries))), act, reason, message);
   }
 
   @Test

@@ -108,7 +108,8 @@ class GraceWindowTest {
       0 no pod; 1 down                 | false
       0 1 no pod; 1 node off           | false
       """)
-  @DisplayName("lasts until silent nodes are noticed if a majority may run unseen, despite a choice")
+  @DisplayName(
+      "lasts until silent nodes are noticed if a majority may run unseen, despite a choice")
   void unseenMajority(String given, boolean waits) {
     assertThat(length(Look.of("no leader; survivor 2; " + given)))
         .isEqualTo(waits ? TO_NOTICE : Duration.ZERO);
