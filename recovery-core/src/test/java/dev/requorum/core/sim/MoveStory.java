@@ -18,6 +18,7 @@ import dev.requorum.ports.ClusterGoal;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.RecoveryWish;
 import dev.requorum.ports.etcd.Member;
+import dev.requorum.ports.etcd.Membership;
 import dev.requorum.ports.kubernetes.InitialCluster;
 import dev.requorum.ports.kubernetes.OrdinalWindow;
 import dev.requorum.ports.move.MoveRecord;
@@ -27,6 +28,7 @@ import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.Strategy;
 import java.net.URI;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -56,6 +58,18 @@ final class MoveStory implements Interceptor, TurnListener {
   boolean goesBack;
   boolean awaitsBackup;
   MoveTurn last;
+
+  /** Whether the last turn ended because another process had stored a record. */
+  boolean overtaken;
+
+  /** The stages of the last turn, and its calls that change something, in their order. */
+  final List<String> stages = new ArrayList<>();
+
+  /** What happens after the next decision, before anything is stored. */
+  Optional<Runnable> atNextDecision = Optional.empty();
+
+  /** What happens at each request for a change of the membership. */
+  Interceptor atMemberChange = Call::proceed;
 
   /** What happens to the operator at its next call that changes something. */
   Optional<Interceptor> atNextWrite = Optional.empty();
@@ -103,12 +117,14 @@ final class MoveStory implements Interceptor, TurnListener {
   void turn() {
     Duration wait = Duration.ofSeconds(1);
     List<URI> endpoints = old.pods.stream().map(OldCluster::clientUrl).toList();
+    stages.clear();
     try {
       Optional<MoveTurn> turn =
           engine.turn(
               new MoveGoal(
                   cluster, members, endpoints, hosts, owner.approved, goesBack, awaitsBackup),
               world.policy);
+      overtaken = turn.isEmpty();
       last = turn.orElse(last);
       wait = turn.flatMap(MoveTurn::members).map(Turn::recheckAfter).orElse(wait);
       world.forbid(
@@ -155,6 +171,9 @@ final class MoveStory implements Interceptor, TurnListener {
 
   @Override
   public void decided(Observation seen, RecoveryRecord before, Decision decision) {
+    stages.add("decided");
+    atNextDecision.ifPresent(Runnable::run);
+    atNextDecision = Optional.empty();
     world.forbid(
         decision.next().attempts() > before.attempts() && !owner.approvedRebuild,
         "began a rebuild that nobody approved");
@@ -166,6 +185,16 @@ final class MoveStory implements Interceptor, TurnListener {
   }
 
   @Override
+  public void recorded(Observation seen, RecoveryRecord before, Decision decision) {
+    stages.add("recorded");
+  }
+
+  @Override
+  public void acted(Observation seen, RecoveryRecord before, Decision decision) {
+    stages.add("acted");
+  }
+
+  @Override
   public Object intercept(Call call) throws Throwable {
     world.report.count("calls of " + call.port().getSimpleName());
     if (!call.isAct() && !List.of("store", "replace").contains(call.name())) {
@@ -173,7 +202,9 @@ final class MoveStory implements Interceptor, TurnListener {
     }
     world.forbid(owner.approved.isEmpty(), "changed something before the approval");
     world.forbid(awaitsBackup && call.isAct(), "changed something before the backup");
-    Interceptor next = atNextWrite.orElse(Call::proceed);
+    stages.add(call.name());
+    Interceptor next =
+        atNextWrite.orElse(call.port() == Membership.class ? atMemberChange : Call::proceed);
     atNextWrite = Optional.empty();
     // On the way back, the checks must not take a new member for one that is still wanted.
     world.size = goesBack ? 0 : cluster.size();

@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** The simulated members as they answer the questions of a move. */
@@ -20,6 +21,7 @@ final class SourceAnswers implements SourceEtcd {
   long quota = Quota.DEFAULT.bytes();
   boolean authentication;
   boolean v2Keys;
+  Function<MemberEndpoint, Fact<MemberEndpoint>> pinning = Fact::known;
 
   private final World world;
 
@@ -29,7 +31,7 @@ final class SourceAnswers implements SourceEtcd {
 
   @Override
   public Fact<MemberEndpoint> pinned(MemberEndpoint member) {
-    return Fact.known(member);
+    return pinning.apply(member);
   }
 
   @Override
