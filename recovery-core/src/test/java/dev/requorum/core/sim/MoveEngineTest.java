@@ -108,7 +108,8 @@ class MoveEngineTest {
   }
 
   @Test
-  @DisplayName("asks only the old leader for each change, at the address whose access it has checked")
+  @DisplayName(
+      "asks only the old leader for each change, at the address whose access it has checked")
   void asksOldLeader() {
     Set<String> changes = new HashSet<>();
     story.answers.pinning =
@@ -154,7 +155,10 @@ class MoveEngineTest {
       """)
   @DisplayName("reports a change that etcd refuses, whichever side leads")
   void fails(String side) {
-    assertThat(story.followUntil(() -> story.moves.stored.isPresent() && leader().name.startsWith(side))).isTrue();
+    assertThat(
+            story.followUntil(
+                () -> story.moves.stored.isPresent() && leader().name.startsWith(side)))
+        .isTrue();
     story.atMemberChange = call -> Outcome.refused("etcdserver: unhealthy cluster");
 
     assertThat(story.followUntil(() -> lastTurn().trouble().isPresent())).isTrue();

@@ -49,7 +49,13 @@ class MoveGoalTest {
         .isThrownBy(
             () ->
                 new MoveGoal(
-                    goal.cluster(), goal.members(), List.of(), goal.hosts(), goal.approved(), false, false))
+                    goal.cluster(),
+                    goal.members(),
+                    List.of(),
+                    goal.hosts(),
+                    goal.approved(),
+                    false,
+                    false))
         .withMessageContaining("needs an endpoint");
   }
 }

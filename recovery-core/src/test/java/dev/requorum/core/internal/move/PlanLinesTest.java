@@ -65,7 +65,10 @@ class PlanLinesTest {
     MoveRecord begun = approved.begun().orElseThrow();
     assertThat(approved.reason()).isEqualTo(Reason.MOVING);
     assertThat(planned.message()).endsWith("approve-move=" + begun.plan().hash());
-    assertThat(begun).usingRecursiveComparison().ignoringFields("plan.hash").isEqualTo(scene.move());
+    assertThat(begun)
+        .usingRecursiveComparison()
+        .ignoringFields("plan.hash")
+        .isEqualTo(scene.move());
   }
 
   @Test

@@ -43,8 +43,8 @@ import java.util.stream.Stream;
  * as {@code 3+2}. All are healthy, old-0 leads, and the old ones run in StatefulSet {@code old}.
  *
  * <p>Each further phrase makes one thing different. {@link SceneMember} has those that begin with
- * old members, {@link SceneGoal} those for the manifest, and {@link Look} those for the new members.
- * The old members have the ids a0, a1 and so on, and the new ones 100, 101 and so on.
+ * old members, {@link SceneGoal} those for the manifest, and {@link Look} those for the new
+ * members. The old members have the ids a0, a1 and so on, and the new ones 100, 101 and so on.
  */
 final class Scene {
   static final long QUOTA = 2L << 30;
@@ -91,7 +91,8 @@ final class Scene {
     String phrase = parts.group(2);
     String text = parts.group(3);
     if (!parts.group(1).isEmpty()) {
-      Stream.of(parts.group(1).strip().split(" ", -1)).forEach(name -> old.get(name).is(phrase, text));
+      Stream.of(parts.group(1).strip().split(" ", -1))
+          .forEach(name -> old.get(name).is(phrase, text));
       return;
     }
     switch (phrase) {
@@ -142,7 +143,9 @@ final class Scene {
     Optional<String> none = Optional.empty();
     Stream<KnownMember> others =
         listed()
-            .map(one -> new KnownMember(one.id, one.name, false, none, none, 40, Optional.of(Look.AT)));
+            .map(
+                one ->
+                    new KnownMember(one.id, one.name, false, none, none, 40, Optional.of(Look.AT)));
     record =
         record.withLastKnown(
             known.withMembers(Stream.concat(known.members().stream(), others).toList()));
@@ -173,7 +176,8 @@ final class Scene {
   MoveLook look() {
     Observation own = ours.seen();
     BothSides sides =
-        new BothSides(view(own.etcd().answers().values().stream()), oldView(), move(), record.lastKnown());
+        new BothSides(
+            view(own.etcd().answers().values().stream()), oldView(), move(), record.lastKnown());
     Observation seen = new Observation(own.at(), goal.cluster(), own.workload(), sides.joined());
     return new MoveLook(
         goal,
@@ -210,7 +214,11 @@ final class Scene {
     return new MoveRecord(
         MoveRecord.Phase.MOVING,
         new MoveRecord.Plan(
-            "hash", goal.settings(), Look.OURS, 3, selectable ? Map.of("old", OLD_LABELS) : Map.of()),
+            "hash",
+            goal.settings(),
+            Look.OURS,
+            3,
+            selectable ? Map.of("old", OLD_LABELS) : Map.of()),
         recorded().map(SceneMember::address).toList(),
         facts.contains("clients moved"),
         removing,

@@ -70,7 +70,8 @@ final class SceneMember {
       case "lists no new member" -> knowsNewMembers = false;
       case "not connected to" -> unconnected.add(text);
       case "closed to peers" -> asPeer = Fact.unknown("connection refused");
-      case "quota" -> quota = Fact.known(text.equals("none") ? Long.MAX_VALUE : Long.parseLong(text));
+      case "quota" ->
+          quota = Fact.known(text.equals("none") ? Long.MAX_VALUE : Long.parseLong(text));
       case "metrics unknown" -> quota = Fact.unknown("timed out");
       default -> inTheMembership(phrase, text);
     }
@@ -94,7 +95,9 @@ final class SceneMember {
 
   void replaceInUrls(String part, String replacement) {
     peerUrls =
-        peerUrls.stream().map(url -> URI.create(url.toString().replace(part, replacement))).toList();
+        peerUrls.stream()
+            .map(url -> URI.create(url.toString().replace(part, replacement)))
+            .toList();
   }
 
   Member member() {
