@@ -7,7 +7,7 @@ import net.jqwik.api.lifecycle.PropertyExecutor;
 import net.jqwik.api.lifecycle.PropertyLifecycleContext;
 
 /** With {@code SEED} in the environment, each run gives a property the same inputs. */
-public final class SeedOfProperties implements AroundPropertyHook {
+public final class PropertySeed implements AroundPropertyHook {
   @Override
   public PropagationMode propagateTo() {
     return PropagationMode.ALL_DESCENDANTS;
