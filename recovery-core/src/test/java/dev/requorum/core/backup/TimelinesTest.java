@@ -92,6 +92,8 @@ class TimelinesTest {
 
     assertThat(timelines.route("early", Moment.LATEST))
         .isEqualTo(new Timelines.Route(List.of(WENT_BACK), Optional.of(LOST)));
+    assertThat(timelines.route("early", Moment.LATEST).links())
+        .containsExactly(WENT_BACK.link().orElseThrow(), LOST.link().orElseThrow());
   }
 
   @Test
