@@ -11,6 +11,7 @@ import dev.requorum.ports.task.TaskCommands;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,8 +34,10 @@ public record ReadingPod(ClusterRef cluster, StatefulSet set, ReadOrder order) {
     Map<String, String> annotations = pod.getMetadata().getAnnotations();
     String member = annotations.getOrDefault(MEMBER, "");
     String stamp = annotations.getOrDefault(STAMP, "");
+    Optional<Instant> started =
+        Optional.ofNullable(pod.getMetadata().getCreationTimestamp()).map(Instant::parse);
     return pod.getMetadata().getName().equals(name(member, stamp))
-        ? Optional.of(new DiskReading(member, stamp, result(pod)))
+        ? Optional.of(new DiskReading(member, stamp, result(pod), started))
         : Optional.empty();
   }
 

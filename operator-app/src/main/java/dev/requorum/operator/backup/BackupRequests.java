@@ -19,9 +19,7 @@ final class BackupRequests implements Reconciler<EtcdBackup> {
   final OpenRequests<EtcdBackup> open;
 
   BackupRequests(ApiServer api, InstantSource clock) {
-    this.open =
-        new OpenRequests<>(
-            EtcdBackup.class, api, clock, one -> isIn(EtcdBackup.Status.RUNNING, one));
+    this.open = new OpenRequests<>(EtcdBackup.class, api, clock, one -> view(one).running());
   }
 
   @Override

@@ -18,9 +18,11 @@ import dev.requorum.ports.record.Missing;
 import dev.requorum.ports.record.Phase;
 import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.RecoveryRecord;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * What the readings of one observation say of the members' disks.
@@ -105,6 +107,13 @@ public record MemberDisks(Observation seen, RecoveryRecord record) {
                     || reading(name).filter(one -> one.result().isEmpty()).isPresent())
         .sorted()
         .toList();
+  }
+
+  /** When the readings that are under way were ordered. A time in the future says nothing. */
+  public Stream<Instant> starts() {
+    return beingRead().stream()
+        .flatMap(name -> reading(name).flatMap(DiskReading::started).stream())
+        .filter(start -> !start.isAfter(seen.at()));
   }
 
   /** What is on the member's disk; empty if that is unknown, or is the data of another member. */

@@ -298,7 +298,7 @@ class ChainStartTest extends LogFixture {
     return decide(record(former));
   }
 
-  /** The link that the first pod of the new timeline is told to store. */
+  /** The link in the order for the first pod of the new timeline. */
   private Optional<Link> link() {
     return begin().start().flatMap(LogOrder::start).orElseThrow().link();
   }

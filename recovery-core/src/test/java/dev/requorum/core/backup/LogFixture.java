@@ -85,8 +85,7 @@ abstract class LogFixture extends BackupFixture {
 
   /** A turn that sees this look, and ends with this record. */
   static Optional<Turn> turn(Look look, RecoveryRecord record) {
-    Turn turn = look.turn();
-    return Optional.of(Copy.with(turn, "decision", Copy.with(turn.decision(), "next", record)));
+    return Optional.of(look.turnEndingWith(record));
   }
 
   /** A rebuild that has served since its point of no return, three seconds ago. */

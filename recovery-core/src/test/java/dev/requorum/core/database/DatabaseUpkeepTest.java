@@ -181,13 +181,9 @@ class DatabaseUpkeepTest {
   }
 
   private Turn afterRebuild() {
-    Turn before = look.turn();
-    RecoveryRecord record =
-        before
-            .record()
-            .withLastKnown(
-                Copy.with(before.record().lastKnown(), "dataDirectory", Optional.of("new")));
-    return Copy.with(before, "decision", Copy.with(before.decision(), "next", record));
+    RecoveryRecord before = look.turn().record();
+    return look.turnEndingWith(
+        before.withLastKnown(Copy.with(before.lastKnown(), "dataDirectory", Optional.of("new"))));
   }
 
   private Optional<String> advance() {

@@ -8,6 +8,7 @@ import dev.requorum.ports.disk.DiskReading;
 import dev.requorum.ports.disk.LogPosition;
 import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.ports.record.RecoveryRecord;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -58,12 +59,17 @@ public final class DiskFixture {
 
   /** Adds readings, by ordinal, that were ordered when the members were as they are seen. */
   public static Observation withReadings(
-      Observation seen, RecoveryRecord record, Map<Integer, Optional<Fact<DiskContent>>> results) {
+      Observation seen,
+      RecoveryRecord record,
+      Map<Integer, Optional<Fact<DiskContent>>> results,
+      Optional<Instant> started) {
     MemberDisks disks = new MemberDisks(seen, record);
     List<DiskReading> all = new ArrayList<>(seen.disks().value().orElseThrow());
     results.forEach(
         (ordinal, result) ->
-            all.add(new DiskReading(Look.name(ordinal), disks.stamp(Look.name(ordinal)), result)));
+            all.add(
+                new DiskReading(
+                    Look.name(ordinal), disks.stamp(Look.name(ordinal)), result, started)));
     return seen.withDisks(Fact.known(all));
   }
 

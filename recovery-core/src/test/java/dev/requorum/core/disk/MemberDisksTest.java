@@ -215,7 +215,8 @@ class MemberDisksTest {
   private static Optional<String> damageOfNewDirectory(
       Observation seen, RecoveryRecord record, DiskContent found) {
     Observation read =
-        DiskFixture.withReadings(seen, record, Map.of(1, Optional.of(Fact.known(found))));
+        DiskFixture.withReadings(
+            seen, record, Map.of(1, Optional.of(Fact.known(found))), Optional.empty());
     return new MemberDisks(read, record).damageOfNewDirectory(ONE);
   }
 

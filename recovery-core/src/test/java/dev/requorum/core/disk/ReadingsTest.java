@@ -120,10 +120,9 @@ class ReadingsTest {
   @Test
   @DisplayName("if the volumes cannot be one history: those of the members without a pod")
   void diverged() {
-    Look look = Look.of(STOPPED + "1 pod waits");
-    RecoveryRecord record = look.record().withLastKnown(with(look.lastKnown(), "diverged", true));
+    Look look = Look.of(STOPPED + "1 pod waits; volumes of different moments");
 
-    assertSays(due(look, record), "demo-0 thoroughly, demo-2 thoroughly");
+    assertSays(due(look, look.record()), "demo-0 thoroughly, demo-2 thoroughly");
   }
 
   @Test

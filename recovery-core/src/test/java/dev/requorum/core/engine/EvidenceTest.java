@@ -35,7 +35,9 @@ class EvidenceTest {
   void reads() {
     world.breakProcess(1);
 
-    assertThat(firstReading(operator).result()).isEmpty();
+    DiskReading first = firstReading(operator);
+    assertThat(first.result()).isEmpty();
+    assertThat(first.started()).isPresent();
     operator.until(
         "a result", () -> readings(operator).stream().anyMatch(one -> one.result().isPresent()));
     assertThat(operator.turn().orElseThrow().disks().beingRead()).isEmpty();

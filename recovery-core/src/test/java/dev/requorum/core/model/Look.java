@@ -82,6 +82,7 @@ public final class Look {
   final Map<MemberId, DataHash> hashes = new TreeMap<>();
   final Set<WorkloadPart> unreadable = EnumSet.noneOf(WorkloadPart.class);
   Instant at = AT;
+  Optional<Instant> readingsStarted = Optional.empty();
   ClusterGoal goal;
   RecoveryRecord record;
   Optional<StatefulSetView> statefulSet;
@@ -213,7 +214,9 @@ public final class Look {
             .withDisks(disks)
             .withLog(log)
             .withHashes(hashes.isEmpty() ? Optional.empty() : Optional.of(Map.copyOf(hashes)));
-    return readings.isEmpty() ? seen : DiskFixture.withReadings(seen, record, readings);
+    return readings.isEmpty()
+        ? seen
+        : DiskFixture.withReadings(seen, record, readings, readingsStarted);
   }
 
   /** The record without an incident. Phrases change it only if they speak of the record. */
@@ -250,6 +253,12 @@ public final class Look {
   public Turn turn(RecoveryRecord before) {
     Decision decision = decide(before);
     return new Turn(seen(), assess(), decision, Optional.empty(), decision.recheckAfter());
+  }
+
+  /** A turn that has left this record, whatever the core would decide. */
+  public Turn turnEndingWith(RecoveryRecord after) {
+    Turn turn = turn();
+    return with(turn, "decision", with(turn.decision(), "next", after));
   }
 
   public NextStep growth() {

@@ -86,6 +86,8 @@ final class Phrases {
       case "member list empty" -> look.otherMemberList = Optional.of(Fact.known(List.of()));
       case "member list confirmed" -> look.otherMemberList = Optional.empty();
       case "after # s" -> look.at = Look.AT.plusSeconds(phrase.number());
+      case "readings ordered after # s" ->
+          look.readingsStarted = Optional.of(Look.AT.plusSeconds(phrase.number()));
       case "after # ms" -> look.at = Look.AT.plusMillis(phrase.number());
       default -> ofKubernetes(look, phrase);
     }

@@ -2,6 +2,7 @@ package dev.requorum.core.model;
 
 import static dev.requorum.ports.Copy.with;
 
+import dev.requorum.core.internal.account.LossAccount;
 import dev.requorum.core.internal.incident.Incidents;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.record.Backup;
@@ -95,6 +96,12 @@ public final class Recorded {
   public static RecoveryRecord afterRemovalOf(int ordinal, RecoveryRecord record) {
     var removed = new RemovedMember(Look.name(ordinal), "node-" + ordinal, Look.AT.minusSeconds(9));
     return record.withLastKnown(record.lastKnown().withRemoved(List.of(removed)));
+  }
+
+  /** The same record of an abandoned rebuild, with the report of its lost directory. */
+  public static RecoveryRecord withLostDirectory(Look look, RecoveryRecord abandoned) {
+    DataLoss report = LossAccount.ofLostDirectory(look.seen(), abandoned);
+    return but(abandoned, "dataLoss", Optional.of(report));
   }
 
   public static RecoveryPlan plan(Strategy strategy, int ordinal) {

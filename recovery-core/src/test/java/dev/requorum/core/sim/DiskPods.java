@@ -10,6 +10,7 @@ import dev.requorum.ports.disk.ReadOrder;
 import dev.requorum.ports.etcd.Member;
 import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.ports.kubernetes.WorkloadPart;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,10 +23,12 @@ final class DiskPods implements DiskReader {
   private static final class Reader {
     final ReadOrder order;
     final Claim claim;
+    final Instant started;
     Optional<DiskContent> read = Optional.empty();
     Optional<Fact<DiskContent>> result = Optional.empty();
 
-    Reader(ReadOrder order, Claim claim) {
+    Reader(ReadOrder order, Claim claim, Instant started) {
+      this.started = started;
       this.order = order;
       this.claim = claim;
     }
@@ -95,7 +98,13 @@ final class DiskPods implements DiskReader {
     return world.kube.fact(
         WorkloadPart.PODS,
         byStamp.values().stream()
-            .map(one -> new DiskReading(one.order.member(), one.order.stamp(), one.result))
+            .map(
+                one ->
+                    new DiskReading(
+                        one.order.member(),
+                        one.order.stamp(),
+                        one.result,
+                        Optional.of(one.started)))
             .toList());
   }
 
@@ -111,7 +120,7 @@ final class DiskPods implements DiskReader {
           claim.isEmpty() ? "the claim is another one by now" : ControlPlane.REFUSAL);
     }
     world.report.count("disks read");
-    byStamp.putIfAbsent(order.stamp(), new Reader(order, claim.get()));
+    byStamp.putIfAbsent(order.stamp(), new Reader(order, claim.get(), world.now()));
     return Outcome.done();
   }
 

@@ -8,6 +8,7 @@ import dev.requorum.ports.disk.DiskContent;
 import dev.requorum.ports.disk.DiskReader;
 import dev.requorum.ports.disk.DiskReading;
 import dev.requorum.ports.disk.ReadOrder;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -47,10 +48,11 @@ public abstract class DiskReaderContract extends WorkloadFixture {
 
     assertDone(reader.start(cluster, order));
     assertDone(reader.start(cluster, order));
-    assertThat(readings()).containsExactly(new DiskReading(last, "a1", Optional.empty()));
+    Optional<Instant> started = readings().get(0).started();
+    assertThat(readings()).containsExactly(new DiskReading(last, "a1", Optional.empty(), started));
 
     DiskReading finished =
-        new DiskReading(last, "a1", Optional.of(Fact.known(disks.finish(cluster, order))));
+        new DiskReading(last, "a1", Optional.of(Fact.known(disks.finish(cluster, order))), started);
     assertThat(readings()).containsExactly(finished);
     assertThat(pods()).extracting(PodView::name).containsExactly(first, last);
 

@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /**
  * Creates the directory in which the survivor starts, from its original data or a backup. A pod
@@ -30,6 +31,9 @@ record NewDirectory(RebuildContext context) {
 
   /** After this many failures, another try needs a larger volume or a human. */
   static final int TRIES = 3;
+
+  /** Readings that are ordered again and again must not hold a rebuild for ever. */
+  private static final Duration LATEST_READING = Duration.ofMinutes(10);
 
   /** Success is not recorded: the pod's state shows it until the survivor runs. */
   Optional<Decision> make() {
@@ -123,11 +127,18 @@ record NewDirectory(RebuildContext context) {
         pod.detail().isEmpty() ? waiting : Words.around(waiting + ": ", pod.detail(), ""));
   }
 
-  /** Waits for the readings of the stopped disks, for so long from the first try on. */
+  /**
+   * Waits for the readings of the stopped disks, for so long from the first try on. A reading that
+   * was ordered later, as after a change of the operator, gets as long.
+   */
   Optional<Decision> mustHaveReadings(Duration patience) {
     List<String> unread = context.now.disks().beingRead();
-    Instant end = context.incident.progress().since().plus(patience);
-    return !unread.isEmpty() && context.now.seen().at().isBefore(end)
+    Instant firstTry = context.incident.progress().since();
+    boolean waits =
+        Stream.concat(Stream.of(firstTry), context.now.disks().starts())
+            .filter(start -> start.isBefore(firstTry.plus(LATEST_READING)))
+            .anyMatch(start -> context.now.seen().at().isBefore(start.plus(patience)));
+    return !unread.isEmpty() && waits
         ? context.holdBriefly(
             Reason.READING_DISKS,
             "Reading the disks of %s, now that no member can run".formatted(Messages.names(unread)))

@@ -12,7 +12,6 @@ import dev.requorum.core.model.Recorded;
 import dev.requorum.core.model.Table;
 import dev.requorum.ports.Announcement;
 import dev.requorum.ports.Reason;
-import dev.requorum.ports.record.DataLoss;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.Phase;
 import dev.requorum.ports.record.RecoveryRecord;
@@ -117,9 +116,8 @@ class AnnouncementsTest {
   @DisplayName("a lost directory has its own key, so it hides no later report of that incident")
   void lostDirectory() {
     RecoveryRecord abandoned = Recorded.rebuilding(LOOK, Step.ABANDON, 2);
-    DataLoss report = LossAccount.ofLostDirectory(LOOK.seen(), abandoned);
 
-    assertThat(told(Recorded.but(abandoned, "dataLoss", Optional.of(report))))
+    assertThat(told(Recorded.withLostDirectory(LOOK, abandoned)))
         .map(Announcement::key)
         .contains("i-1-directory-lost")
         .doesNotContain("i-1-data-loss");

@@ -45,8 +45,7 @@ class RevisionsTest {
     RecoveryPlan plan =
         with(Recorded.plan(Strategy.RESTORE, 0), "backup", Optional.of(backupAt(restored)));
     RecoveryRecord abandoned = Recorded.rebuilding(look, Step.ABANDON, plan, 1);
-    DataLoss report = LossAccount.ofLostDirectory(look.seen(), abandoned);
-    Incident earlier = with(abandoned.incident().orElseThrow(), "dataLoss", Optional.of(report));
+    Incident earlier = Recorded.withLostDirectory(look, abandoned).incident().orElseThrow();
     List<UnusableBackup> unusable = List.of(new UnusableBackup(backupAt(damaged), "damaged"));
     RecoveryRecord record =
         Recorded.but(Recorded.overdue(look), "unusableBackups", unusable)

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.core.Decision;
 import dev.requorum.core.RecoveryPolicy;
-import dev.requorum.core.internal.account.LossAccount;
 import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.model.Look;
@@ -19,7 +18,6 @@ import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.PassedOver;
 import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.RecoveryRecord;
-import dev.requorum.ports.record.RemovedMember;
 import dev.requorum.ports.record.RestoreTry;
 import dev.requorum.ports.record.Step;
 import dev.requorum.ports.record.Strategy;
@@ -197,9 +195,7 @@ class PlanTest {
   @DisplayName("a removed member may still run on its silent node, so that blocks")
   void removedMemberOnASilentNode() {
     Look look = Look.of("lost; 3 node silent");
-    List<RemovedMember> removed = List.of(new RemovedMember("demo-3", "node-3", Look.AT));
-    RecoveryRecord record =
-        Recorded.overdue(look).withLastKnown(look.lastKnown().withRemoved(removed));
+    RecoveryRecord record = Recorded.afterRemovalOf(3, Recorded.overdue(look));
 
     assertStep(
         look.decide(record),
@@ -233,13 +229,10 @@ class PlanTest {
     RecoveryPlan plan = Recorded.plan(Strategy.RESTORE, 1);
     RecoveryRecord record =
         Recorded.trying(Recorded.rebuilding(look, Step.ABANDON, plan, 1), change);
-    Incident abandoned = record.incident().orElseThrow();
+    Incident abandoned = Recorded.withLostDirectory(look, record).incident().orElseThrow();
     Commitment begun =
         with(abandoned.commitment().orElseThrow(), "startedAt", Look.AT.minusSeconds(3600));
-    return with(
-        with(abandoned, "commitment", Optional.of(begun)),
-        "dataLoss",
-        Optional.of(LossAccount.ofLostDirectory(look.seen(), record)));
+    return with(abandoned, "commitment", Optional.of(begun));
   }
 
   @ParameterizedTest

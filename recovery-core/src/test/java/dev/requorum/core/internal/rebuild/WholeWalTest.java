@@ -36,6 +36,14 @@ class WholeWalTest {
       0 2 being read; after 17999 ms | wait        | READING_DISKS | Reading the disks of demo-0, demo-2, now that no member can run
       2 being read; after 18 s       | MarkVolumes | ADOPTING
       readings unknown               | wait        | READING_DISKS | ...demo-0, demo-1, demo-2...
+      # a reading that another operator ordered later gets as long
+      2 being read; readings ordered after 30 s; after 30 s   | wait        | READING_DISKS
+      2 being read; readings ordered after 30 s; after 49 s   | wait        | READING_DISKS
+      2 being read; readings ordered after 30 s; after 50 s   | MarkVolumes | ADOPTING
+      2 being read; readings ordered after 597 s; after 600 s | block       | READING_DISKS
+      2 being read; readings ordered after 598 s; after 600 s | MarkVolumes | ADOPTING
+      # the clock of the API server is ahead
+      2 being read; readings ordered after 31 s; after 30 s   | MarkVolumes | ADOPTING
       # its data is no longer what it was chosen for
       2 database damaged | CallOff | SURVIVOR_LOST
       2 disk of 1        | CallOff | SURVIVOR_LOST

@@ -1,21 +1,17 @@
 package dev.requorum.core.internal.recovery;
 
 import static dev.requorum.core.model.Expected.assertSays;
-import static dev.requorum.ports.Copy.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.core.RecoveryPolicy;
-import dev.requorum.core.internal.account.LossAccount;
 import dev.requorum.core.model.Look;
 import dev.requorum.core.model.Recorded;
 import dev.requorum.core.model.Table;
-import dev.requorum.ports.record.DataLoss;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.Step;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -124,8 +120,7 @@ class GraceWindowTest {
   void rebuiltMemberServesAlone(String given, boolean waits) {
     Look look = Look.of("no leader; survivor 0; " + given);
     RecoveryRecord abandoned = Recorded.rebuilding(look, Step.ABANDON, 1);
-    DataLoss report = LossAccount.ofLostDirectory(look.seen(), abandoned);
-    Incident earlier = with(abandoned.incident().orElseThrow(), "dataLoss", Optional.of(report));
+    Incident earlier = Recorded.withLostDirectory(look, abandoned).incident().orElseThrow();
 
     assertThat(length(look, earlier)).isEqualTo(waits ? TO_NOTICE : Duration.ZERO);
   }
