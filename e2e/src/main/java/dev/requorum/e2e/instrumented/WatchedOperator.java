@@ -13,6 +13,8 @@ import dev.requorum.ports.Announcement;
 import dev.requorum.ports.Announcer;
 import dev.requorum.ports.Outcome;
 import dev.requorum.ports.disk.DiskReader;
+import dev.requorum.ports.disk.DiskReading;
+import dev.requorum.ports.disk.ReadOrder;
 import dev.requorum.ports.etcd.MemberProbe;
 import dev.requorum.ports.etcd.Membership;
 import dev.requorum.ports.kubernetes.Restoration;
@@ -112,7 +114,17 @@ public final class WatchedOperator {
       boolean ofIncident = announcement.key().startsWith(incident.id());
       return ofIncident ? Optional.of(numbered(place, named, "")) : Optional.empty();
     }
-    return Optional.of(numbered(place, name, last));
+    return Optional.of(numbered(place, name, subject(last)));
+  }
+
+  /**
+   * The disk of a member that crashes is read again after each restart, as often as time allows.
+   */
+  private static Object subject(Object argument) {
+    if (argument instanceof ReadOrder order) {
+      return order.member();
+    }
+    return argument instanceof DiskReading reading ? reading.member() : argument;
   }
 
   /**
