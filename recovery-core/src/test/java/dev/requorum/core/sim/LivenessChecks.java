@@ -8,6 +8,8 @@ import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.RecoveryRecord;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -31,17 +33,19 @@ record LivenessChecks(World world) {
     endAllFaults();
     world.report.tell("nothing more goes wrong");
     settle();
-    for (int done = 0; !isOver() && !world.report.failed(); done++) {
+    List<Reason> followed = new ArrayList<>();
+    while (!isOver() && !world.report.failed()) {
       Reason held = mustBeRightlyHeld(world.operator(0));
       world.forbid(
-          done == INVESTIGATIONS, "never ended well: the advice for %s does not help", held.word());
+          followed.size() == INVESTIGATIONS, "never ended well: the advice for %s does not help", held.word());
       if (world.report.failed()) {
         return;
       }
-      if (!new Owner(world).investigate(held)) {
+      if (!new Owner(world).investigate(held, followed)) {
         mustNeedNewCluster(held);
         return;
       }
+      followed.add(held);
       world.report.tell("the owner follows the advice for %s", held.word());
       world.report.count("advice followed: " + held.word());
       settle();

@@ -111,8 +111,10 @@ record Owner(World world) {
   /**
    * Looks into a reason that lasts. Returns false if its advice leaves nothing to do for this
    * cluster.
+   *
+   * @param before the reasons whose advice the owner has already followed
    */
-  boolean investigate(Reason reason) {
+  boolean investigate(Reason reason, List<Reason> before) {
     return switch (reason) {
       case MEMBER_UNHEALTHY, COMPARING_MEMBERS ->
           putAside(data -> data.foreign) || correctCrashes() || putAsideUnstartable();
@@ -126,6 +128,7 @@ record Owner(World world) {
           forEach(members().filter(one -> world.isSurvivor(one.name())), Owner::putAside);
       case NO_SURVIVOR, SINGLE_MEMBER ->
           correctCrashes()
+              || (before.contains(Reason.QUORUM_UNDETERMINED) && chooseSurvivor())
               || bringVolumesBack()
               || chooseFormerData()
               || chooseSurvivor()
