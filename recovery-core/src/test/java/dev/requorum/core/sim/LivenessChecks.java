@@ -65,13 +65,12 @@ record LivenessChecks(World world) {
 
   /** Takes turns until all is done, or the operator has long been blocked without any act. */
   private void settle() {
-    // A step that makes no progress counts as blocked only after its limit, however short the
-    // turns.
-    Instant pastStepLimit = world.now().plus(world.policy.stepLimit());
+    // The operator's waits end after a time, however short the turns.
+    Instant pastWaits = world.now().plus(world.policy.stepLimit()).plus(PATIENCE);
     Instant lastProgress = world.now();
     for (int turn = 0;
         turn < 4 * TURNS
-            && (turn < TURNS + world.quota.secondsToWait() || !world.now().isAfter(pastStepLimit))
+            && (turn < TURNS || !world.now().isAfter(pastWaits.plusSeconds(world.quota.secondsToWait())))
             && !world.report.failed()
             && !(isOver() && unfinishedUpkeep().isEmpty());
         turn++) {
