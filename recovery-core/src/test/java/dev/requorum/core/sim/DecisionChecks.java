@@ -101,6 +101,13 @@ final class DecisionChecks {
     }
   }
 
+  /** An operator that stood still goes on from its own look, whatever the other one has seen. */
+  void standsStillDuring(Runnable otherTurns) {
+    Set<Volume> gone = goneAtLook;
+    otherTurns.run();
+    goneAtLook = gone;
+  }
+
   /** Whether it is gone, or was at the instant which the last look shows. */
   boolean seemsGone(Volume volume) {
     return goneAtLook.contains(volume) || world.kube.reachOf(volume) == Reach.GONE;

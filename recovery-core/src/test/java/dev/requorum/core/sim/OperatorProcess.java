@@ -285,7 +285,8 @@ final class OperatorProcess implements TurnListener, Interceptor {
       case FAILS -> throw new PortFailure(due.point().words, "connection reset");
       case OTHER_TURNS -> {
         world.report.count("turns of two operators at once", due.amount());
-        IntStream.range(0, due.amount()).forEach(turn -> other().step());
+        world.decisionChecks.standsStillDuring(
+            () -> IntStream.range(0, due.amount()).forEach(turn -> other().step()));
       }
       case TIME_PASSES -> world.pass(Duration.ofSeconds(due.amount()));
     }
