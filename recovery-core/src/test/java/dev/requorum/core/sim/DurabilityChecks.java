@@ -84,8 +84,10 @@ final class DurabilityChecks {
         decision.action() instanceof Action.WriteInitialCluster write
             && isIn(newest, seen.workload().told().flatMap(InitialCluster::directory))
             && !isIn(newest, write.content().directory());
+    boolean canBeStored = before.equals(world.record());
     boolean adoptsOther =
-        before.ongoing().flatMap(Incident::noReturnAt).isEmpty()
+        canBeStored
+            && before.ongoing().flatMap(Incident::noReturnAt).isEmpty()
             && decision
                 .next()
                 .ongoing()
