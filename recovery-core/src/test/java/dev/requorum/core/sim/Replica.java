@@ -105,7 +105,8 @@ record Replica(World world, String name) {
     }
     kill();
     int ordinal = World.ordinal(name);
-    MemberId id = new MemberId(0xf00 + ordinal);
+    // One on a former claim may still run, and is another member.
+    MemberId id = new MemberId(0x1000L * world.kube.everyClaim.size() + 0xf00 + ordinal);
     Member alone = new Member(id, name, List.of(world.goal().peerUrl(ordinal)), false);
     DataDir.Base base = new DataDir.Base(100_000, List.of(alone), new BitSet());
     DataDir data = new DataDir(id, new ClusterId(0xf0), base, new Epoch(-1, Optional.empty()));
