@@ -118,13 +118,14 @@ public final class WatchedOperator {
   }
 
   /**
-   * The disk of a member that crashes is read again after each restart, as often as time allows.
+   * Each disk is read at least once. How often, and whose readings are discarded meanwhile, depends
+   * on how fast the members restart and call elections.
    */
   private static Object subject(Object argument) {
     if (argument instanceof ReadOrder order) {
       return order.member();
     }
-    return argument instanceof DiskReading reading ? reading.member() : argument;
+    return argument instanceof DiskReading ? "" : argument;
   }
 
   /**
