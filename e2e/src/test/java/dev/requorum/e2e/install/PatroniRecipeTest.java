@@ -46,7 +46,8 @@ class PatroniRecipeTest extends RecipeScenario {
         "Patroni has recorded both nodes",
         () -> member(0).read("/service/shop/failsafe").toString().contains(SECOND));
     // A new user makes all tokens void, so the nodes have to log in again.
-    type("recipes.md", "etcduser/worker");
+    terminal.type(
+        shown("recipes.md", "etcduser/patroni").replaceAll("(name: |etcduser/)patroni", "$1other"));
 
     fallBehind(source);
     awaitPrimary(first, FIRST);
