@@ -4612,6 +4612,10 @@ spec:
                                     the log.
                                   type: string
                               type: object
+                            unseenTry:
+                              description: The first try whose pod was gone before
+                                its end was seen.
+                              type: integer
                             unusable:
                               description: Whether the directory must not be used,
                                 since its pod failed or the survivor ran since.
@@ -5016,6 +5020,10 @@ spec:
                             description: Why the survivor gets nothing from the log.
                             type: string
                         type: object
+                      unseenTry:
+                        description: The first try whose pod was gone before its end
+                          was seen.
+                        type: integer
                       unusable:
                         description: Whether the directory must not be used, since
                           its pod failed or the survivor ran since.

@@ -4449,6 +4449,9 @@ spec:
                                     \ the log."
                                   type: "string"
                               type: "object"
+                            unseenTry:
+                              description: "The first try whose pod was gone before its end was seen."
+                              type: "integer"
                             unusable:
                               description: "Whether the directory must not be used,\
                                 \ since its pod failed or the survivor ran since."
@@ -4854,6 +4857,9 @@ spec:
                             description: "Why the survivor gets nothing from the log."
                             type: "string"
                         type: "object"
+                      unseenTry:
+                        description: "The first try whose pod was gone before its end was seen."
+                        type: "integer"
                       unusable:
                         description: "Whether the directory must not be used, since\
                           \ its pod failed or the survivor ran since."

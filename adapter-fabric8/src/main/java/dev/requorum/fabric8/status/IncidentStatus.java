@@ -130,6 +130,9 @@ public class IncidentStatus {
     @JsonPropertyDescription("The continuous log from which the survivor's data can be topped up.")
     public TopUp topUp;
 
+    @JsonPropertyDescription("The first try whose pod was gone before its end was seen.")
+    public Integer unseenTry;
+
     @JsonPropertyDescription("When the rebuild began. For older releases.")
     public String since;
   }

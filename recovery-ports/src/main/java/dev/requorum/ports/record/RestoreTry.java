@@ -25,6 +25,8 @@ import java.util.function.Consumer;
  * @param replayed how far a continuous log was replayed; empty if none was, and before the point of
  *     no return
  * @param topUp empty if the survivor's timeline has no log, or a backup is restored
+ * @param unseenTry the first try to restore a backup whose pod was gone before its end was seen, so
+ *     that its directory may be complete
  */
 public record RestoreTry(
     int number,
@@ -36,7 +38,34 @@ public record RestoreTry(
     Optional<Kept> kept,
     OptionalInt endedSessions,
     Optional<Replayed> replayed,
-    Optional<TopUp> topUp) {
+    Optional<TopUp> topUp,
+    OptionalInt unseenTry) {
+
+  /** Creates a try before which the end of each pod was seen. */
+  public RestoreTry(
+      int number,
+      OptionalLong capacity,
+      boolean unusable,
+      List<String> unusableFiles,
+      boolean drains,
+      Optional<String> whyNotDrained,
+      Optional<Kept> kept,
+      OptionalInt endedSessions,
+      Optional<Replayed> replayed,
+      Optional<TopUp> topUp) {
+    this(
+        number,
+        capacity,
+        unusable,
+        unusableFiles,
+        drains,
+        whyNotDrained,
+        kept,
+        endedSessions,
+        replayed,
+        topUp,
+        OptionalInt.empty());
+  }
 
   /** Creates a try that tops up nothing. */
   public RestoreTry(
@@ -134,7 +163,8 @@ public record RestoreTry(
   public RestoreTry next(OptionalLong now) {
     return new RestoreTry(
             number + 1, now, false, unusableFiles, drains, whyNotDrained, Optional.empty())
-        .toppingUp(topUp);
+        .toppingUp(topUp)
+        .changed(copy -> copy.unseenTry = unseenTry);
   }
 
   public RestoreTry draining() {
@@ -169,6 +199,11 @@ public record RestoreTry(
     return changed(copy -> copy.topUp = log);
   }
 
+  /** Notes that the pod of this try is gone, and may have made its directory. */
+  public RestoreTry asUnseen() {
+    return changed(copy -> copy.unseenTry = OptionalInt.of(unseenTry.orElse(number)));
+  }
+
   private RestoreTry changed(Consumer<Draft> change) {
     Draft draft = new Draft();
     change.accept(draft);
@@ -184,6 +219,7 @@ public record RestoreTry(
     OptionalInt endedSessions = endedSessions();
     Optional<Replayed> replayed = replayed();
     Optional<TopUp> topUp = topUp();
+    OptionalInt unseenTry = unseenTry();
 
     RestoreTry build() {
       return new RestoreTry(
@@ -196,7 +232,8 @@ public record RestoreTry(
           kept,
           endedSessions,
           replayed,
-          topUp);
+          topUp,
+          unseenTry);
     }
   }
 }
