@@ -90,7 +90,7 @@ public final class RecoveryEngine {
   /**
    * The turn that follows at once. It takes no new look if the last act wrote only what no other
    * process changes, because then the effect of that act is known. After it promoted a member it
-   * asks only the members. A member is replaced only on a new look.
+   * asks only the members. A member is removed, or a claim deleted, only on a new look.
    *
    * @return as {@link #turn(ClusterGoal, RecoveryPolicy)}
    * @throws PortFailure as {@link #turn(ClusterGoal, RecoveryPolicy)}
@@ -103,7 +103,7 @@ public final class RecoveryEngine {
     }
     Observation next =
         afterAct(last, policy)
-            .filter(look -> !removesMember(look, stored.record(), policy))
+            .filter(look -> !destroys(look, stored.record(), policy))
             .orElseGet(() -> observe(seen.goal(), stored.record(), policy));
     return turn(next, stored, policy);
   }
@@ -118,9 +118,12 @@ public final class RecoveryEngine {
     return seen.after(done);
   }
 
-  private boolean removesMember(Observation look, RecoveryRecord record, RecoveryPolicy policy) {
-    return Incidents.rebuilding(record).isEmpty()
-        && new Recovery(look, record, policy, health).decide().action() instanceof Action.Remove;
+  private boolean destroys(Observation look, RecoveryRecord record, RecoveryPolicy policy) {
+    if (Incidents.rebuilding(record).isPresent()) {
+      return false;
+    }
+    Action action = new Recovery(look, record, policy, health).decide().action();
+    return action instanceof Action.Remove || action instanceof Action.DiscardVolume;
   }
 
   Optional<Turn> turn(Observation look, Versioned stored, RecoveryPolicy policy) {

@@ -13,6 +13,7 @@ import dev.requorum.core.sim.Sandbox;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.record.Strategy;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -62,6 +63,19 @@ class NextTurnTest {
     mustLook(promoted);
     assertThat(operator.engine().next(promoted, Operator.POLICY).orElseThrow().decision().action())
         .isInstanceOf(Action.Remove.class);
+  }
+
+  @Test
+  @DisplayName("takes a new look before a claim is deleted, even after a promotion")
+  void discard() {
+    world.backUp();
+    IntStream.range(0, 3).forEach(world::loseVolume);
+
+    Turn promoted = stepUntil(one -> one.action() instanceof Action.Promote);
+
+    mustLook(promoted);
+    assertThat(operator.engine().next(promoted, Operator.POLICY).orElseThrow().decision().action())
+        .isInstanceOf(Action.DiscardVolume.class);
   }
 
   @Test

@@ -307,11 +307,12 @@ final class ControlPlane {
     return hasNode || volume.isAttachable() ? Reach.NO_NODE : Reach.GONE;
   }
 
-  /** Those that have a claim, and whose node was deleted. */
+  /** Those whose claim or node was deleted. */
   Set<Volume> goneVolumes() {
-    return claims.values().stream()
+    List<Volume> claimed = claims.values().stream().map(claim -> claim.volume).toList();
+    return everyClaim.values().stream()
         .map(claim -> claim.volume)
-        .filter(volume -> reachOf(volume) == Reach.GONE)
+        .filter(volume -> !claimed.contains(volume) || reachOf(volume) == Reach.GONE)
         .collect(Collectors.toSet());
   }
 

@@ -81,6 +81,9 @@ final class DataDir {
   /** It was created by joining a member that still ran from before a rebuild. */
   boolean joinedFormerLife;
 
+  /** A restore pod made it, and the operator itself deleted that pod. */
+  boolean seenMade;
+
   DataDir(MemberId id, ClusterId cluster, List<Member> members, Epoch epoch) {
     this.id = id;
     this.cluster = cluster;

@@ -252,7 +252,12 @@ final class DecisionChecks {
     BitSet later = (BitSet) world.durability.newest.required.clone();
     later.andNot(world.buckets.contentOf(backup.name()).flushedWrites());
     world.kube.restore.ifPresent(pod -> later.andNot(pod.writes));
-    Predicate<DataDir> hasLater = data -> !data.databaseDamaged && data.writes.intersects(later);
+    boolean logSeemsWhole = logSeemsWhole(backup);
+    Predicate<DataDir> hasLater =
+        data ->
+            !data.databaseDamaged
+                && data.writes.intersects(later)
+                && (data.epoch.established || data.seenMade || !logSeemsWhole);
     Stream<Claim> claims = approved ? volumesOfMembers() : world.kube.claimsWithVolume();
     boolean left =
         claims.anyMatch(
@@ -264,6 +269,19 @@ final class DecisionChecks {
                         .isPresent()
                     : claim.holds(hasLater));
     world.forbid(left, "started %s although a volume has later writes", backup.name());
+  }
+
+  /**
+   * Nothing shows that a log has lost its last segments, if no record had them yet. An earlier
+   * restore whose end nobody saw may then have more, and its directory is only kept.
+   */
+  private boolean logSeemsWhole(Backup planned) {
+    return world
+        .kube
+        .restore
+        .flatMap(pod -> pod.replayed)
+        .filter(log -> log.stoppedBy().isEmpty() && log.revision() >= planned.revision())
+        .isPresent();
   }
 
   /** The volumes that members were last seen with or that were passed over, if they are left. */

@@ -53,7 +53,9 @@ final class DurabilityChecks {
    */
   Epoch rebuild(Epoch ofData, String incident, String survivor, long retained) {
     Epoch parent = isOver(newest) && newest.isOrDescendsFrom(ofData) ? newest : ofData;
-    return begin(Optional.of(new Epoch.Origin(parent, incident, survivor, retained)));
+    Epoch epoch = begin(Optional.of(new Epoch.Origin(parent, incident, survivor, retained)));
+    epoch.raised = ofData.raised;
+    return epoch;
   }
 
   /** Whether none of its members runs, or has a claim with data on which it could start. */

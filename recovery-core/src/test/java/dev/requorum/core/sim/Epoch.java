@@ -38,7 +38,6 @@ final class Epoch {
   Epoch(int number, Optional<Origin> origin) {
     this.number = number;
     this.origin = origin;
-    this.raised = origin.map(from -> from.parent.raised).orElse(0L);
   }
 
   boolean isOf(String incident) {

@@ -44,6 +44,7 @@ record EtcdPorts(World world, OperatorProcess operator)
       return EtcdView.nothingAsked();
     }
     operator.learnersBehind = world.growthChecks.learnersBehind();
+    operator.learners = world.growthChecks.learners();
     operator.sawOtherCluster = answering(endpoints).anyMatch(one -> one.data.foreign);
     Map<String, MemberAnswer> answers = new TreeMap<>();
     endpoints.forEach(endpoint -> answers.put(endpoint.name(), answer(endpoint)));

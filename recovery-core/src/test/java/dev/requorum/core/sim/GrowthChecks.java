@@ -36,6 +36,14 @@ record GrowthChecks(World world) {
     world.forbid(behind, "promoted %s although it said that it is behind", learner);
   }
 
+  List<MemberId> learners() {
+    return world.leaders().stream()
+        .flatMap(leader -> leader.data.members.stream())
+        .filter(Member::learner)
+        .map(Member::id)
+        .toList();
+  }
+
   List<MemberId> learnersBehind() {
     return world
         .running()
@@ -78,8 +86,10 @@ record GrowthChecks(World world) {
             .isPresent();
   }
 
+  /** etcd removes a member in any role, so also a learner that was promoted since the look. */
   private boolean isNeeded(Member member, DataDir led, OperatorProcess operator) {
     return !member.learner()
+        && !operator.learners.contains(member.id())
         && World.ordinal(member.podName()) < Math.min(world.size, operator.sizeOfTurn)
         && world.dataOf(member).filter(data -> data.cluster.equals(led.cluster)).isPresent();
   }

@@ -37,7 +37,9 @@ record LivenessChecks(World world) {
     while (!isOver() && !world.report.failed()) {
       Reason held = mustBeRightlyHeld(world.operator(0));
       world.forbid(
-          followed.size() == INVESTIGATIONS, "never ended well: the advice for %s does not help", held.word());
+          followed.size() == INVESTIGATIONS,
+          "never ended well: the advice for %s does not help",
+          held.word());
       if (world.report.failed()) {
         return;
       }
@@ -70,7 +72,8 @@ record LivenessChecks(World world) {
     Instant lastProgress = world.now();
     for (int turn = 0;
         turn < 4 * TURNS
-            && (turn < TURNS || !world.now().isAfter(pastWaits.plusSeconds(world.quota.secondsToWait())))
+            && (turn < TURNS
+                || !world.now().isAfter(pastWaits.plusSeconds(world.quota.secondsToWait())))
             && !world.report.failed()
             && !(isOver() && unfinishedUpkeep().isEmpty());
         turn++) {

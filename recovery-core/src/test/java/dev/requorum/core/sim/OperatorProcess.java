@@ -47,7 +47,10 @@ final class OperatorProcess implements TurnListener, Interceptor {
   long clockAheadSeconds;
   Optional<Interruption> interruption = Optional.empty();
 
-  /** The learners that were far behind when it last asked the members. */
+  /** The learners when it last asked the members. */
+  List<MemberId> learners = List.of();
+
+  /** Those that were far behind then. */
   List<MemberId> learnersBehind = List.of();
 
   /** Whether a member of another cluster answered then. */

@@ -33,6 +33,9 @@ record Owner(World world) {
         && world.operator(0).last.blocked()) {
       world.kube.restore.ifPresent(pod -> world.kube.claims.remove(pod.order.survivor()));
     }
+    if (world.operator(0).last.reason() == Reason.RESTORING && world.operator(0).last.blocked()) {
+      world.kube.restore.filter(this::hasAnotherClaimNow).ifPresent(Pod::delete);
+    }
     // Volumes whose disk was replaced are deleted.
     world.kube.everyClaim.values().forEach(claim -> claim.volume.kept &= !claim.volume.destroyed);
     List.copyOf(world.kube.claims.keySet()).stream()
@@ -80,6 +83,10 @@ record Owner(World world) {
     }
     world.approvePlan();
     world.approveAsked();
+  }
+
+  private boolean hasAnotherClaimNow(RestorePod pod) {
+    return world.kube.claim(pod.order.survivor()).filter(claim -> claim != pod.claim).isPresent();
   }
 
   private boolean canBeCorrected(Incident failed) {
@@ -259,7 +266,8 @@ record Owner(World world) {
     return members()
         .filter(
             one ->
-                one.data().or(() -> one.process().map(etcd -> etcd.data)).filter(data).isPresent());
+                one.data().filter(data).isPresent()
+                    || one.process().map(etcd -> etcd.data).filter(data).isPresent());
   }
 
   private Stream<Replica> members() {

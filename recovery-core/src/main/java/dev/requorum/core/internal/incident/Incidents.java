@@ -13,13 +13,12 @@ import dev.requorum.ports.record.MissingVoter;
 import dev.requorum.ports.record.Phase;
 import dev.requorum.ports.record.Progress;
 import dev.requorum.ports.record.RecoveryRecord;
-import dev.requorum.ports.record.RestoreTry;
-import dev.requorum.ports.record.Survivor;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -136,13 +135,6 @@ public final class Incidents {
     return SameLoss.earlierIncidents(record).filter(Incident::hasLostDirectory);
   }
 
-  /** Their survivors, except those that were stopped because the directory was damaged. */
-  public static Stream<Survivor> survivorsLostWithVolume(RecoveryRecord record) {
-    return withLostDirectory(record)
-        .filter(old -> old.restore().filter(RestoreTry::unusable).isEmpty())
-        .flatMap(old -> old.survivor().stream());
-  }
-
   /**
    * Whether its rebuild ordered a new directory for this member, and is not known to have failed at
    * that.
@@ -152,6 +144,14 @@ public final class Incidents {
         && incident.reason() != Reason.BACKUP_UNUSABLE
         && !wentBackToLog(incident)
         && incident.survivor().filter(one -> one.name().equals(member)).isPresent();
+  }
+
+  /** What the time since the last look adds to an observed loss. A clock may have jumped. */
+  public static Duration credit(LossEvidence before, Situation now) {
+    Duration since = Duration.between(before.lastLook(), now.seen().at());
+    return since.isNegative()
+        ? Duration.ZERO
+        : Collections.min(List.of(since, now.policy().longestCredit()));
   }
 
   /** Drops the current incident for one of the history. */

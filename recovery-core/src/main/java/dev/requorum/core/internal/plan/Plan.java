@@ -46,7 +46,6 @@ public record Plan(Optional<RecoveryPlan> plan, Optional<NextStep> hold) {
             () -> unrecoverable(now.workload()),
             () -> unreachable(now, voter -> true),
             () -> new SilentNodes(now).ofAllBut(survivor.map(Survivor::name)),
-            new SilentNodes(now)::ofLostRebuiltMember,
             () -> survivor.isPresent() ? unfit(survivor.get().name(), now) : noBackup(now));
     if (obstacle.isPresent()) {
       return new Plan(Optional.empty(), obstacle);

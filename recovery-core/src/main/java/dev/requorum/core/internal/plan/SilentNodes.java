@@ -3,7 +3,6 @@ package dev.requorum.core.internal.plan;
 import dev.requorum.core.internal.NextStep;
 import dev.requorum.core.internal.RemovedMembers;
 import dev.requorum.core.internal.account.Words;
-import dev.requorum.core.internal.incident.Incidents;
 import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.quorum.WhyMissing;
 import dev.requorum.ports.Reason;
@@ -39,19 +38,12 @@ public record SilentNodes(Situation now) {
         .map(one -> mayBeAlive("a former " + one.name(), one.node()));
   }
 
-  /**
-   * A rebuilt member needs no other vote, and its pod may have come and gone between two looks. So
-   * it may serve on any silent node.
-   */
-  Optional<NextStep> ofLostRebuiltMember() {
-    Optional<String> silent =
-        now.workload().nodes().value().orElse(List.of()).stream()
-            .filter(NodeView::isSilent)
-            .map(NodeView::name)
-            .findFirst();
-    return Incidents.survivorsLostWithVolume(now.record())
+  /** Blocks while any node is silent, for a member whose node is not known. */
+  public Optional<NextStep> anyThatMayRun(String member) {
+    return now.workload().nodes().value().orElse(List.of()).stream()
+        .filter(NodeView::isSilent)
         .findFirst()
-        .flatMap(lost -> silent.map(node -> mayBeAlive("the rebuilt " + lost.name(), node)));
+        .map(node -> mayBeAlive(member, node.name()));
   }
 
   private static NextStep mayBeAlive(String member, String node) {

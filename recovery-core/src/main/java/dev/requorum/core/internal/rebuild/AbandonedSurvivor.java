@@ -122,8 +122,9 @@ record AbandonedSurvivor(RebuildContext context) {
 
   Optional<Decision> abandon(Reason reason, String why) {
     Instant at = context.now.seen().at();
+    Instant since = ReturnedDirectory.afterThoseGivenUp(context.now);
     RebuildContext noted =
-        context.at(Step.ABANDON).noting(it -> it.saying(reason, why).abandoned(at));
+        context.noting(it -> it.entering(Step.ABANDON, since).saying(reason, why).abandoned(at));
     return new AbandonedSurvivor(noted).ifRecorded();
   }
 

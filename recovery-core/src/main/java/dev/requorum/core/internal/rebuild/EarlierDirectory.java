@@ -13,16 +13,28 @@ import dev.requorum.ports.record.RestoreTry;
 import java.util.Optional;
 
 /**
- * Holds a restore that may have fewer writes than an abandoned one of the same loss. If the bucket
- * has lost files in between, the directory of that restore is their last copy, so only a human
- * gives it up.
+ * Holds a restore that may have fewer writes than an earlier one of the same loss, which was
+ * abandoned or whose end nobody saw. If the bucket has lost files in between, the directory of that
+ * restore is their last copy, so only a human gives it up.
  */
 record EarlierDirectory(RebuildContext context) {
+
+  /** A try that is ordered again has lost its pod, unless that pod was refused. */
+  RestoreTry noteIfUnseen(RestoreTry tried) {
+    boolean again = context.incident.restore().equals(Optional.of(tried));
+    return again && !new Extras(context).waitsAfterRefusal() ? tried.asUnseen() : tried;
+  }
 
   /** Follows a try that has succeeded. Empty if its directory may be used. */
   Optional<Decision> mustHaveNoMore(RestoreView pod, RestoreTry result) {
     long revision = result.replayed().map(Replayed::revision).orElse(context.data.revision());
     boolean stoppedEarly = result.replayed().flatMap(Replayed::stoppedBy).isPresent();
+    return ofAbandonedRestore(revision, stoppedEarly)
+        .or(() -> stoppedEarly ? ofUnseenTry(result) : Optional.empty())
+        .flatMap(directory -> awaitApproval(pod, directory, revision));
+  }
+
+  private Optional<String> ofAbandonedRestore(long revision, boolean stoppedEarly) {
     return SameLoss.earlierIncidents(context.now.record())
         .filter(
             old ->
@@ -35,10 +47,18 @@ record EarlierDirectory(RebuildContext context) {
                     .filter(planned -> stoppedEarly || planned.revision() > revision)
                     .isPresent())
         .findFirst()
-        .flatMap(old -> awaitApproval(pod, old, revision));
+        .flatMap(Incident::newDirectory);
   }
 
-  private Optional<Decision> awaitApproval(RestoreView pod, Incident old, long revision) {
+  /** A try cannot succeed in a directory that is there, so its own first pod has made none. */
+  private Optional<String> ofUnseenTry(RestoreTry result) {
+    return result.unseenTry().stream()
+        .filter(number -> number < result.number())
+        .mapToObj(context.incident::newDirectory)
+        .findAny();
+  }
+
+  private Optional<Decision> awaitApproval(RestoreView pod, String directory, long revision) {
     RecoveryPlan plan =
         new PlanDraft(context.now.policy(), context.incident.id()).endingAt(context.plan, revision);
     RebuildContext shorter = context.noting(draft -> draft.planning(Optional.of(plan)));
@@ -49,7 +69,7 @@ record EarlierDirectory(RebuildContext context) {
             "The restore ends at revision %d, and directory %s of %s may have more. Repair the bucket and delete pod %s, or %s"
                 .formatted(
                     revision,
-                    old.newDirectory().orElseThrow(),
+                    directory,
                     context.survivor.name(),
                     pod.pod(),
                     context.now.seen().goal().vocabulary().approval() + plan.hash()));

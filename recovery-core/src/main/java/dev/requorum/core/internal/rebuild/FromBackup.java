@@ -108,10 +108,9 @@ record FromBackup(RebuildContext context) implements Source {
         : Optional.empty();
   }
 
-  /** The pod that fetches a backup finds its log by itself. */
   @Override
   public RestoreTry prepared(RestoreTry tried) {
-    return tried;
+    return new EarlierDirectory(context).noteIfUnseen(tried);
   }
 
   @Override

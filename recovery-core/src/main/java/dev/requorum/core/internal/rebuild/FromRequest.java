@@ -62,9 +62,10 @@ record FromRequest(RebuildContext context) implements Source {
     return backup().beforeOrder();
   }
 
+  /** Each try ends at the revision that was asked for, or fails. */
   @Override
   public RestoreTry prepared(RestoreTry tried) {
-    return backup().prepared(tried);
+    return tried;
   }
 
   @Override

@@ -16,6 +16,7 @@ import dev.requorum.ports.record.DataLoss;
 import dev.requorum.ports.record.KnownMember;
 import dev.requorum.ports.record.LastKnown;
 import dev.requorum.ports.record.Phase;
+import dev.requorum.ports.record.RestoreTry;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -106,26 +107,27 @@ record LostDirectory(RebuildContext context) {
       return lostAfterServing(lost);
     }
     DataLoss loss = LossAccount.ofLostDirectory(context.now.seen(), context.now.record());
-    return new AbandonedSurvivor(context.noting(draft -> draft.withDataLoss(loss)))
-        .abandon(Reason.SURVIVOR_LOST, lost);
+    RebuildContext noted =
+        new LostSurvivor(context).noticed().noting(draft -> draft.withDataLoss(loss));
+    return new AbandonedSurvivor(noted).abandon(Reason.SURVIVOR_LOST, lost);
   }
 
-  /**
-   * Ends the survivor's pod before it is pointed back: it may have the flag, or start in the new
-   * directory after all.
-   */
+  /** Makes sure that the survivor has ended, before members can start on former data. */
   Optional<Decision> leave() {
-    boolean inUse =
-        context.hasLostItsDirectory()
-            && !context.knownVolumeIsLost()
-            && context.pointsToNewDirectory();
-    if (!inUse) {
+    if (!context.hasLostItsDirectory() || !context.pointsToNewDirectory()) {
       return Optional.empty();
     }
+    boolean damaged = context.incident.restore().filter(RestoreTry::unusable).isPresent();
+    return first(
+        () -> damaged ? Optional.empty() : new LostSurvivor(context).mustHaveEnded(),
+        () -> context.knownVolumeIsLost() ? Optional.empty() : stop());
+  }
+
+  /** Its pod may have the flag, or start in the new directory after all. */
+  private Optional<Decision> stop() {
     String name = context.survivor.name();
     String message = "Stopping %s, whose new directory was given up".formatted(name);
     if (context.statefulSet.window().replicas() > 0) {
-
       return first(
           () -> context.mustBeKnown("The volumes", context.workload.volumes()),
           () -> context.mustBeKnown("The nodes", context.workload.nodes()),

@@ -39,7 +39,10 @@ record Restore(RebuildContext context) {
         context.status().map(MemberStatus::clusterId).equals(former)
             || context.now.seen().etcd().servesPeersOnly(context.survivor.name(), former);
     return former.isPresent() && original
-        ? context.at(Step.VERIFY).restart(Reason.VERIFYING, "since it runs on its original data")
+        ? context
+            .at(Step.VERIFY)
+            .afterStartByHand()
+            .restart(Reason.VERIFYING, "since it runs on its original data")
         : Optional.empty();
   }
 }

@@ -20,6 +20,7 @@ import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.KnownMember;
 import dev.requorum.ports.record.Missing;
 import dev.requorum.ports.record.Step;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -53,6 +54,16 @@ public record ReturnedDirectory(RebuildContext context) {
     return Stream.concat(Incidents.withLostDirectory(now.record()), Stream.of(now.incident()))
         .filter(one -> hasReturned(one, now))
         .max(Comparator.comparing(one -> one.progress().since()));
+  }
+
+  /** The time of the look, unless a clock that went back would turn that order around. */
+  static Instant afterThoseGivenUp(Situation now) {
+    return Stream.concat(
+            Stream.of(now.seen().at()),
+            Incidents.withLostDirectory(now.record())
+                .map(old -> old.progress().since().plusMillis(1)))
+        .max(Comparator.naturalOrder())
+        .orElseThrow();
   }
 
   private static boolean hasReturned(Incident incident, Situation now) {

@@ -170,10 +170,7 @@ record GraceWindow(Duration observed, Duration length) {
   }
 
   private static Duration credit(LossEvidence before, Situation now) {
-    Duration since = Duration.between(before.lastLook(), now.seen().at());
-    return isPaused(now.assessment()) || since.isNegative()
-        ? Duration.ZERO
-        : Collections.min(List.of(since, now.policy().longestCredit()));
+    return isPaused(now.assessment()) ? Duration.ZERO : Incidents.credit(before, now);
   }
 
   private static boolean startsAnew(LossEvidence before, Situation situation) {

@@ -1,6 +1,5 @@
 package dev.requorum.core.internal.recovery;
 
-import dev.requorum.core.internal.incident.Incidents;
 import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.internal.quorum.QuorumRule;
 import dev.requorum.core.quorum.CanVote;
@@ -23,9 +22,8 @@ record UnseenVoters(Situation now) {
    */
   boolean mayHaveQuorum() {
     long unseen = now.assessment().missing().stream().map(Voter::id).filter(this::mayRun).count();
-    return mayServeAlone()
-        || (!now.known().diverged()
-            && unseen >= QuorumRule.majority(now.assessment().voters().size()));
+    return !now.known().diverged()
+        && unseen >= QuorumRule.majority(now.assessment().voters().size());
   }
 
   /**
@@ -49,14 +47,6 @@ record UnseenVoters(Situation now) {
         .pod(voter.name())
         .filter(pod -> pod.terminating() && pod.running() && now.workload().nodeReports(pod))
         .isPresent();
-  }
-
-  /**
-   * A survivor that was started in its new directory needs no other vote, and may run on any node.
-   */
-  private boolean mayServeAlone() {
-    return Incidents.survivorsLostWithVolume(now.record())
-        .anyMatch(one -> now.assessment().voter(one.id()).filter(Voter::isUp).isEmpty());
   }
 
   private boolean mayRun(MemberId member) {

@@ -13,20 +13,16 @@ import dev.requorum.core.model.Look;
 import dev.requorum.core.model.Recorded;
 import dev.requorum.core.model.Table;
 import dev.requorum.ports.Reason;
-import dev.requorum.ports.record.Commitment;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.PassedOver;
 import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.RecoveryRecord;
-import dev.requorum.ports.record.RestoreTry;
 import dev.requorum.ports.record.Step;
 import dev.requorum.ports.record.Strategy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -202,37 +198,6 @@ class PlanTest {
         "block",
         Reason.MEMBER_UNREACHABLE,
         "...a former demo-3 may be alive: its node node-3 does not report...");
-  }
-
-  @Test
-  @DisplayName("any silent node may run a rebuilt member whose volume was lost, so it blocks")
-  void rebuiltMemberOnASilentNode() {
-    Look look = Look.of("lost; 9 node silent");
-
-    assertStep(
-        plan(look, withLostDirectory(look, tried -> tried)).hold().orElseThrow(),
-        "block",
-        Reason.MEMBER_UNREACHABLE,
-        "...the rebuilt demo-1 may be alive: its node node-9 does not report...");
-  }
-
-  @Test
-  @DisplayName("a rebuilt member that was stopped for its damaged directory runs on no silent node")
-  void rebuiltMemberWasStopped() {
-    Look look = Look.of("lost; 9 node silent");
-
-    assertThat(plan(look, withLostDirectory(look, RestoreTry::asUnusable)).hold()).isEmpty();
-  }
-
-  /** An hour ago, a rebuild from demo-1 began. It was abandoned after the point of no return. */
-  private static Incident withLostDirectory(Look look, UnaryOperator<RestoreTry> change) {
-    RecoveryPlan plan = Recorded.plan(Strategy.RESTORE, 1);
-    RecoveryRecord record =
-        Recorded.trying(Recorded.rebuilding(look, Step.ABANDON, plan, 1), change);
-    Incident abandoned = Recorded.withLostDirectory(look, record).incident().orElseThrow();
-    Commitment begun =
-        with(abandoned.commitment().orElseThrow(), "startedAt", Look.AT.minusSeconds(3600));
-    return with(abandoned, "commitment", Optional.of(begun));
   }
 
   @ParameterizedTest

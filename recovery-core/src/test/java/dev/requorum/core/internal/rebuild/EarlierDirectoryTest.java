@@ -2,11 +2,15 @@ package dev.requorum.core.internal.rebuild;
 
 import static dev.requorum.core.model.Expected.assertStep;
 import static dev.requorum.ports.Copy.with;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.requorum.core.Action;
 import dev.requorum.core.Decision;
+import dev.requorum.core.internal.incident.IncidentDraft;
 import dev.requorum.core.model.Look;
 import dev.requorum.core.model.Recorded;
 import dev.requorum.core.model.Table;
+import dev.requorum.ports.Fact;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.record.Backup;
 import dev.requorum.ports.record.DataLoss;
@@ -14,10 +18,13 @@ import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.Replayed;
+import dev.requorum.ports.record.RestoreTry;
 import dev.requorum.ports.record.Step;
 import dev.requorum.ports.record.Strategy;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -45,16 +52,50 @@ class EarlierDirectoryTest {
   @Test
   @DisplayName("it also waits if its log has a gap, which the abandoned restore may have passed")
   void stoppedEarly() {
-    Look look = restored("");
-    var log = new Replayed(35, Optional.of(Look.AT), Optional.of("a segment is damaged"));
-    look.restore =
-        look.restore.map(found -> found.map(pod -> with(pod, "replayed", Optional.of(log))));
-
     assertStep(
-        look.decide(after(abandoned(0, 33, 1))),
+        withGap(restored("")).decide(after(abandoned(0, 33, 1))),
         "block",
         Reason.AWAITING_APPROVAL,
         "The restore ends at revision 35...");
+  }
+
+  /** The columns: the try whose end was not seen, and whether the log has a gap. */
+  @Table(
+      """
+      1 | true  | block       | AWAITING_APPROVAL | The restore ends at revision 35, and directory i-1-1 of demo-0 may have more...
+      1 | false | MarkVolumes | ADOPTING
+      2 | true  | MarkVolumes | ADOPTING
+      """)
+  @DisplayName("a second try waits likewise if nobody saw the end of the first")
+  void afterUnseenTry(int unseen, boolean gap, String act, Reason reason, String message) {
+    Look look = restored("");
+    look.restore = look.restore.map(found -> found.map(pod -> with(pod, "directory", "i-1-2")));
+    RestoreTry tried =
+        with(new RestoreTry(2, OptionalLong.empty(), false), "unseenTry", OptionalInt.of(unseen));
+
+    assertStep(
+        (gap ? withGap(look) : look).decide(trying(tried, Reason.RESTORING)), act, reason, message);
+  }
+
+  /** The columns: whether the try on record is unusable, and the reason on record. */
+  @Table(
+      """
+      false | RESTORING   | true
+      false | ACT_REFUSED | false
+      true  | RESTORING   | false
+      """)
+  @DisplayName(
+      "the end of a try counts as unseen if its pod is gone, unless it failed or was refused")
+  void podIsGone(boolean unusable, Reason reason, boolean unseen) {
+    Look look = restored("");
+    look.restore = Fact.known(Optional.empty());
+
+    Decision ordered =
+        look.decide(trying(new RestoreTry(1, OptionalLong.empty(), unusable), reason));
+
+    assertThat(ordered.action()).isInstanceOf(Action.Restore.class);
+    assertThat(ordered.next().incident().flatMap(Incident::restore).orElseThrow().unseenTry())
+        .isEqualTo(unseen ? OptionalInt.of(1) : OptionalInt.empty());
   }
 
   @Test
@@ -82,6 +123,19 @@ class EarlierDirectoryTest {
   private static Look restored(String given) {
     return Look.of("lost; 2 gone; pods 0 to -1; backup 10 min old; 0 new volume; restored")
         .but(given);
+  }
+
+  private static Look withGap(Look look) {
+    var log = new Replayed(35, Optional.of(Look.AT), Optional.of("a segment is damaged"));
+    look.restore =
+        look.restore.map(found -> found.map(pod -> with(pod, "replayed", Optional.of(log))));
+    return look;
+  }
+
+  private static RecoveryRecord trying(RestoreTry tried, Reason reason) {
+    RecoveryRecord record = Recorded.rebuilding(restored(""), Step.RESTORE, plan(0, 33), 1);
+    IncidentDraft draft = IncidentDraft.of(record.incident().orElseThrow());
+    return record.withIncident(Optional.of(draft.restoring(tried).saying(reason, "").build()));
   }
 
   private static RecoveryRecord after(Incident abandoned) {

@@ -16,11 +16,13 @@ import dev.requorum.ports.kubernetes.RestoreOrder;
 import dev.requorum.ports.kubernetes.VolumeMark;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.KnownMember;
+import dev.requorum.ports.record.LossEvidence;
 import dev.requorum.ports.record.Phase;
 import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.Step;
 import dev.requorum.ports.record.Strategy;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -171,7 +173,10 @@ class FromBackupTest {
   void lostAfterTheStart() {
     Look look = look("pods 0 to 0; members use: i-1-1");
 
-    RecoveryRecord abandoned = Rebuilds.next(look, at(Step.VERIFY)).next();
+    RecoveryRecord reported = Rebuilds.next(look, at(Step.VERIFY)).next();
+    LossEvidence evidence = reported.incident().orElseThrow().evidence();
+    RecoveryRecord abandoned =
+        Recorded.but(reported, "evidence", with(evidence, "observedLost", Duration.ofMinutes(1)));
 
     Rebuilds.assertNext(
         look.but("called off"),

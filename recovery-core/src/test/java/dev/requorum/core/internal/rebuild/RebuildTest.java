@@ -22,11 +22,13 @@ import dev.requorum.ports.kubernetes.OrdinalWindow;
 import dev.requorum.ports.kubernetes.StatefulSetView;
 import dev.requorum.ports.record.DataLoss;
 import dev.requorum.ports.record.Incident;
+import dev.requorum.ports.record.Kept;
 import dev.requorum.ports.record.LastKnown;
 import dev.requorum.ports.record.Phase;
 import dev.requorum.ports.record.Progress;
 import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.RecoveryRecord;
+import dev.requorum.ports.record.RestoreTry;
 import dev.requorum.ports.record.Step;
 import dev.requorum.ports.record.Strategy;
 import java.util.List;
@@ -244,6 +246,44 @@ class RebuildTest {
     assertThat(silent.next().incident().orElseThrow().message())
         .contains("node node-3, where a former demo-3 last ran, does not report");
     assertStep(reporting, "Resize [2, 2)", Reason.STOPPING, null);
+  }
+
+  @Table(
+      """
+      serves; pods 0 to 2            | Resize [2, 3) | FENCING   | false
+      started; 2 a member; no leader | RestartPod    | VERIFYING | false
+      started                        | wait          | VERIFYING | true
+      """)
+  @DisplayName("nothing is certain of an adopted directory once members were started by hand")
+  void startedByHand(String given, String act, Reason reason, boolean certain) {
+    RecoveryRecord before =
+        Recorded.trying(
+            at(Step.VERIFY, RESTORE), tried -> tried.keeping(Optional.of(Kept.ALL_OF_ITS_DISK)));
+
+    Decision decision = Rebuilds.next(look(given, RESTORE), before);
+
+    assertStep(decision, act, reason, null);
+    assertThat(
+            decision
+                .next()
+                .incident()
+                .flatMap(Incident::restore)
+                .flatMap(RestoreTry::kept)
+                .isPresent())
+        .isEqualTo(certain);
+  }
+
+  @Test
+  @DisplayName("the fence alone gives up no directory before the point of no return")
+  void fencedAgain() {
+    Look look = look("lost; 1 pod waits", RESTORE);
+    RecoveryRecord before = Recorded.rebuilding(look, Step.RESTORE, Recorded.plan(RESTORE, 2), 1);
+
+    Decision decision = Rebuilds.next(look, before);
+
+    assertStep(decision, "Resize [2, 3)", Reason.FENCING, null);
+    assertThat(decision.next().incident().flatMap(Incident::restore))
+        .isEqualTo(before.incident().flatMap(Incident::restore));
   }
 
   @Table(

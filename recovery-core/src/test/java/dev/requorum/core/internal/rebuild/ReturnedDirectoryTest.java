@@ -172,19 +172,25 @@ class ReturnedDirectoryTest {
     assertStep(fresh.decide(reported), "DiscardVolume", Reason.DISCARDING_VOLUME, null);
   }
 
-  @Test
-  @DisplayName("while it is lost, any silent node holds up the next rebuild")
-  void anySilentNode() {
-    Incident lost = lostDirectory("0 1 down").incident().orElseThrow();
-    Look look = Look.of("3 voters; no leader; 1 2 gone; 4 node silent");
-    RecoveryRecord overdue = Recorded.overdue(look);
+  @Table(
+      """
+      -5 | 0
+      40 | 40001
+      """)
+  @DisplayName("a later rebuild is given up after it, even if the clock has gone back")
+  void clockWentBack(long secondsAhead, long millisAfterLook) {
+    Incident lost = lostIncident();
+    Incident earlier =
+        with(lost, "progress", with(lost.progress(), "since", Look.AT.plusSeconds(secondsAhead)));
+    Look look = Look.of("3 voters; no leader; 0 1 gone; 2 down");
+    RecoveryRecord later =
+        Recorded.rebuilding(look, Step.FENCE, Recorded.plan(Strategy.RESTORE, 1), 0);
 
-    assertStep(look.decide(overdue), "wait", Reason.RECOVERY_STARTED, null);
-    assertStep(
-        look.decide(overdue.withHistory(List.of(lost))),
-        "block",
-        Reason.MEMBER_UNREACHABLE,
-        "...the rebuilt demo-2 may be alive...node-4...");
+    Decision decision = look.decide(following(later, earlier));
+
+    Progress progress = decision.next().incident().orElseThrow().progress();
+    assertThat(progress.step()).contains(Step.ABANDON);
+    assertThat(progress.since()).isEqualTo(Look.AT.plusMillis(millisAfterLook));
   }
 
   private static RecoveryRecord following(RecoveryRecord later, Incident... earlier) {

@@ -7,11 +7,8 @@ import dev.requorum.core.RecoveryPolicy;
 import dev.requorum.core.model.Look;
 import dev.requorum.core.model.Recorded;
 import dev.requorum.core.model.Table;
-import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.RecoveryRecord;
-import dev.requorum.ports.record.Step;
 import java.time.Duration;
-import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -111,22 +108,8 @@ class GraceWindowTest {
         .isEqualTo(waits ? TO_NOTICE : Duration.ZERO);
   }
 
-  @Table(
-      """
-      1 2 down | true
-      0 2 down | false
-      """)
-  @DisplayName("lasts as long if a rebuilt member has lost its volume and does not answer")
-  void rebuiltMemberServesAlone(String given, boolean waits) {
-    Look look = Look.of("no leader; survivor 0; " + given);
-    RecoveryRecord abandoned = Recorded.rebuilding(look, Step.ABANDON, 1);
-    Incident earlier = Recorded.withLostDirectory(look, abandoned).incident().orElseThrow();
-
-    assertThat(length(look, earlier)).isEqualTo(waits ? TO_NOTICE : Duration.ZERO);
-  }
-
-  private static Duration length(Look look, Incident... earlier) {
-    RecoveryRecord record = Recorded.overdue(look).withHistory(List.of(earlier));
+  private static Duration length(Look look) {
+    RecoveryRecord record = Recorded.overdue(look);
     return GraceWindow.after(look.situation().with(record)).length();
   }
 }

@@ -7,6 +7,6 @@ UNTIL 0 5 90         # operator A takes turns until the recovery comes to Verify
 WAIT 10              # 10 seconds pass, and no operator looks
 LOSE_VOLUME          # pod and claim of member 0 are deleted by force
 CHOOSE 1             # a human chooses member 1 as the survivor
-TURN x 4             # operator A takes a turn
+TURN x 17            # operator A takes a turn
 MEND 1               # member 1 can start again
 TURN x 16            # operator A takes a turn

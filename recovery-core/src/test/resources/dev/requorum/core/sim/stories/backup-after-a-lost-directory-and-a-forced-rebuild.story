@@ -12,5 +12,5 @@ TURN 1               # operator B takes a turn
 TURN x 2             # operator A takes a turn
 LOSE_VOLUME 1        # pod and claim of member 1 are deleted by force
 CHOOSE 2             # a human chooses member 2 as the survivor
-TURN x 38            # operator A takes a turn
+TURN x 51            # operator A takes a turn
 LOSE_VOLUME 2        # pod and claim of member 2 are deleted by force

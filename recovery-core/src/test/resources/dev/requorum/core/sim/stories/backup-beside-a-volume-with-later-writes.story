@@ -16,6 +16,7 @@ LOSE_VOLUME 1        # pod and claim of member 1 are deleted by force
 LOSE_VOLUME 2        # pod and claim of member 2 are deleted by force
 LOSE_VOLUME 3        # pod and claim of member 3 are deleted by force
 LOSE_VOLUME 4        # pod and claim of member 4 are deleted by force
+TURN x 13            # operator A takes a turn
 LOSE_VOLUME          # pod and claim of member 0 are deleted by force
 TURN x 2             # operator A takes a turn
 BRING_BACK 2         # the disk that member 2 had is found, and has a volume and a claim again

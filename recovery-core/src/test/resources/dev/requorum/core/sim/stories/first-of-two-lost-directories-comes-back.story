@@ -16,7 +16,7 @@ LOSE_VOLUME 1        # pod and claim of member 1 are deleted by force
 CHOOSE 2             # a human chooses member 2 as the survivor
 TURN x 6             # operator A takes a turn
 LOSE_VOLUME          # pod and claim of member 0 are deleted by force
-TURN x 29            # operator A takes a turn
+TURN x 32            # operator A takes a turn
 DAMAGE_DATABASE 2    # the database of member 2 is damaged
 TURN x 23            # operator A takes a turn
 LOSE_VOLUME 2        # pod and claim of member 2 are deleted by force

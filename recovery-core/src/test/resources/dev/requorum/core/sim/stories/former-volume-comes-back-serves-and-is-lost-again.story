@@ -9,7 +9,7 @@ TURN x 9             # operator A takes a turn
 TURN 1 x 8           # operator B takes a turn
 TURN x 20            # operator A takes a turn
 LOSE_VOLUME          # pod and claim of member 0 are deleted by force
-TURN x 2             # operator A takes a turn
+TURN x 15            # operator A takes a turn
 BRING_BACK 1         # the disk that member 1 had is found, and has a volume and a claim again
 TURN x 4             # operator A takes a turn
 BRING_BACK           # the disk that member 0 had is found, and has a volume and a claim again

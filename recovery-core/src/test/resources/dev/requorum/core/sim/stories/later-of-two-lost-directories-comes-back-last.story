@@ -10,7 +10,7 @@ LOSE_VOLUME          # pod and claim of member 0 are deleted by force
 LOSE_VOLUME 1        # pod and claim of member 1 are deleted by force
 OUT_OF_SERVICE 1     # machine 1 is switched off and tainted out-of-service
 LOSE_VOLUME 2        # pod and claim of member 2 are deleted by force
-TURN x 4             # operator A takes a turn
+TURN x 17            # operator A takes a turn
 BRING_BACK 1         # the disk that member 1 had is found, and has a volume and a claim again
 TURN x 5             # operator A takes a turn
 BRING_BACK 2         # the disk that member 2 had is found, and has a volume and a claim again
@@ -18,6 +18,6 @@ TURN x 50            # operator A takes a turn
 LOSE_VOLUME 2        # pod and claim of member 2 are deleted by force
 BRING_BACK           # the disk that member 0 had is found, and has a volume and a claim again
 CHOOSE               # a human chooses member 0 as the survivor
-TURN x 5             # operator A takes a turn
+TURN x 18            # operator A takes a turn
 BRING_BACK 2         # the disk that member 2 had is found, and has a volume and a claim again
 TURN                 # operator A takes a turn

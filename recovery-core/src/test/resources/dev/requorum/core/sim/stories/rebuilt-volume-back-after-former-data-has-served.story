@@ -13,7 +13,7 @@ TURN x 2             # operator A takes a turn
 KEEP_VOLUME 1        # the volume of member 1 outlives its claim from now on
 LOSE_VOLUME 1        # pod and claim of member 1 are deleted by force
 CHOOSE 2             # a human chooses member 2 as the survivor
-TURN x 3             # operator A takes a turn
+TURN x 16            # operator A takes a turn
 POWER_ON             # machine 0 is on and known to Kubernetes
 WAIT 11              # 11 seconds pass, and no operator looks
 DAMAGE_DATABASE      # the database of member 0 is damaged

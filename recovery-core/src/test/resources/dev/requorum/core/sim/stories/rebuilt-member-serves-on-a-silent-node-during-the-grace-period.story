@@ -1,0 +1,15 @@
+# committed to a rebuild after 10 seconds without a quorum
+seed 14
+setup size=3 strategy=FORCE_NEW_CLUSTER mode=AUTOMATIC openEarly=true busy=5 mended=true nodes=11 operator=1 storage=NETWORK
+BACK_UP              # a backup is taken, if there is a quorum
+LOSE_VOLUME          # pod and claim of member 0 are deleted by force
+LOSE_VOLUME 1        # pod and claim of member 1 are deleted by force
+HIDE 2               # Kubernetes does not tell of its VOLUMES
+TURN                 # operator A takes a turn
+SHOW                 # Kubernetes tells of everything
+TURN x 32            # operator A takes a turn
+PARTITION 8          # cut off from all others: machine 3
+LOSE_VOLUME 2        # pod and claim of member 2 are deleted by force
+TURN x 10            # operator A takes a turn
+BRING_BACK 1         # the disk that member 1 had is found, and has a volume and a claim again
+TURN x 3             # operator A takes a turn
