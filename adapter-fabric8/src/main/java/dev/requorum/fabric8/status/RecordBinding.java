@@ -43,7 +43,8 @@ final class RecordBinding {
 
   static final ObjectMapper JSON =
       JsonMapper.builder()
-          .addModules(new Jdk8Module(), textTypes(), StoredLastKnown.binding())
+          .addModules(
+              new Jdk8Module(), textTypes(), StoredLastKnown.binding(), StoredRestoreTry.binding())
           .propertyNamingStrategy(new StoredNames())
           .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
           .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)

@@ -37,7 +37,7 @@ public record ReadingPod(ClusterRef cluster, StatefulSet set, ReadOrder order) {
     Optional<Instant> started =
         Optional.ofNullable(pod.getMetadata().getCreationTimestamp()).map(Instant::parse);
     return pod.getMetadata().getName().equals(name(member, stamp))
-        ? Optional.of(new DiskReading(member, stamp, result(pod), started))
+        ? Optional.of(new DiskReading(member, stamp, result(pod)).withStarted(started))
         : Optional.empty();
   }
 

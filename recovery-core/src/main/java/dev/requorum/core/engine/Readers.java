@@ -43,8 +43,8 @@ record Readers(Optional<DiskReader> reader) {
     for (ReadOrder order : readings.due()) {
       Optional<String> failure = whyNot(() -> reader.get().start(cluster, order));
       all.add(
-          new DiskReading(
-              order.member(), order.stamp(), failure.map(Fact::unknown), Optional.of(seen.at())));
+          new DiskReading(order.member(), order.stamp(), failure.map(Fact::unknown))
+              .withStarted(Optional.of(seen.at())));
     }
     return seen.withDisks(seen.disks().map(any -> List.copyOf(all)));
   }

@@ -68,8 +68,8 @@ public final class DiskFixture {
     results.forEach(
         (ordinal, result) ->
             all.add(
-                new DiskReading(
-                    Look.name(ordinal), disks.stamp(Look.name(ordinal)), result, started)));
+                new DiskReading(Look.name(ordinal), disks.stamp(Look.name(ordinal)), result)
+                    .withStarted(started)));
     return seen.withDisks(Fact.known(all));
   }
 

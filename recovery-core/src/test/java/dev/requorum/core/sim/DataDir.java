@@ -81,7 +81,7 @@ final class DataDir {
   /** It was created by joining a member that still ran from before a rebuild. */
   boolean joinedFormerLife;
 
-  /** A restore pod made it, and the operator itself deleted that pod. */
+  /** A restore pod made it, and the operator itself deleted that pod when it had succeeded. */
   boolean seenMade;
 
   DataDir(MemberId id, ClusterId cluster, List<Member> members, Epoch epoch) {

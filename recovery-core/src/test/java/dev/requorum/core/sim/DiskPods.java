@@ -100,11 +100,8 @@ final class DiskPods implements DiskReader {
         byStamp.values().stream()
             .map(
                 one ->
-                    new DiskReading(
-                        one.order.member(),
-                        one.order.stamp(),
-                        one.result,
-                        Optional.of(one.started)))
+                    new DiskReading(one.order.member(), one.order.stamp(), one.result)
+                        .withStarted(Optional.of(one.started)))
             .toList());
   }
 

@@ -349,7 +349,9 @@ record KubePorts(World world, ControlPlane kube, OperatorProcess operator)
 
   private void delete(RestorePod pod) {
     pod.delete();
-    pod.claim.data(Optional.of(pod.order.directory())).ifPresent(made -> made.seenMade = true);
+    pod.claim
+        .data(Optional.of(pod.order.directory()))
+        .ifPresent(made -> made.seenMade |= pod.view().state() == RestoreView.State.SUCCEEDED);
     world.forbid(++pod.deletions > OPERATORS_THAT_DIE, "deleted a terminating pod again and again");
   }
 

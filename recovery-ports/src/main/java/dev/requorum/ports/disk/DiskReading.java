@@ -1,5 +1,6 @@
 package dev.requorum.ports.disk;
 
+import dev.requorum.ports.Additions;
 import dev.requorum.ports.Fact;
 import java.time.Instant;
 import java.util.Optional;
@@ -9,14 +10,28 @@ import java.util.Optional;
  *
  * @param stamp that of its {@link ReadOrder}
  * @param result empty while it is under way; unknown if it failed, or the files were not understood
- * @param started when it was ordered. Without it, the time in which no operator ran counts towards
- *     the wait for the result
+ * @param additions holds {@link #started}
  */
 public record DiskReading(
-    String member, String stamp, Optional<Fact<DiskContent>> result, Optional<Instant> started) {
+    String member, String stamp, Optional<Fact<DiskContent>> result, Additions additions) {
 
-  /** A reading that does not say when it was ordered. */
+  private static final Additions.Key<Instant> STARTED =
+      new Additions.Key<>("started", Instant.class);
+
+  /** Creates a reading without additions. */
   public DiskReading(String member, String stamp, Optional<Fact<DiskContent>> result) {
-    this(member, stamp, result, Optional.empty());
+    this(member, stamp, result, Additions.none());
+  }
+
+  /**
+   * When it was ordered. Without it, the time in which no operator ran counts towards the wait for
+   * the result.
+   */
+  public Optional<Instant> started() {
+    return additions.get(STARTED);
+  }
+
+  public DiskReading withStarted(Optional<Instant> at) {
+    return new DiskReading(member, stamp, result, additions.with(STARTED, at));
   }
 }

@@ -1,5 +1,6 @@
 package dev.requorum.ports.record;
 
+import dev.requorum.ports.Additions;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -25,8 +26,7 @@ import java.util.function.Consumer;
  * @param replayed how far a continuous log was replayed; empty if none was, and before the point of
  *     no return
  * @param topUp empty if the survivor's timeline has no log, or a backup is restored
- * @param unseenTry the first try to restore a backup whose pod was gone before its end was seen, so
- *     that its directory may be complete
+ * @param additions holds {@link #unseenTry}
  */
 public record RestoreTry(
     int number,
@@ -39,9 +39,12 @@ public record RestoreTry(
     OptionalInt endedSessions,
     Optional<Replayed> replayed,
     Optional<TopUp> topUp,
-    OptionalInt unseenTry) {
+    Additions additions) {
 
-  /** Creates a try before which the end of each pod was seen. */
+  private static final Additions.Key<Integer> UNSEEN_TRY =
+      new Additions.Key<>("unseenTry", Integer.class);
+
+  /** Creates a try without additions. */
   public RestoreTry(
       int number,
       OptionalLong capacity,
@@ -64,7 +67,7 @@ public record RestoreTry(
         endedSessions,
         replayed,
         topUp,
-        OptionalInt.empty());
+        Additions.none());
   }
 
   /** Creates a try that tops up nothing. */
@@ -164,7 +167,7 @@ public record RestoreTry(
     return new RestoreTry(
             number + 1, now, false, unusableFiles, drains, whyNotDrained, Optional.empty())
         .toppingUp(topUp)
-        .changed(copy -> copy.unseenTry = unseenTry);
+        .changed(copy -> copy.additions = additions);
   }
 
   public RestoreTry draining() {
@@ -199,9 +202,16 @@ public record RestoreTry(
     return changed(copy -> copy.topUp = log);
   }
 
-  /** Notes that the pod of this try is gone, and may have made its directory. */
-  public RestoreTry asUnseen() {
-    return changed(copy -> copy.unseenTry = OptionalInt.of(unseenTry.orElse(number)));
+  /**
+   * The first try to restore a backup whose pod was gone before its end was seen, so that its
+   * directory may be complete.
+   */
+  public Optional<Integer> unseenTry() {
+    return additions.get(UNSEEN_TRY);
+  }
+
+  public RestoreTry withUnseenTry(Optional<Integer> first) {
+    return changed(copy -> copy.additions = additions.with(UNSEEN_TRY, first));
   }
 
   private RestoreTry changed(Consumer<Draft> change) {
@@ -219,7 +229,7 @@ public record RestoreTry(
     OptionalInt endedSessions = endedSessions();
     Optional<Replayed> replayed = replayed();
     Optional<TopUp> topUp = topUp();
-    OptionalInt unseenTry = unseenTry();
+    Additions additions = additions();
 
     RestoreTry build() {
       return new RestoreTry(
@@ -233,7 +243,7 @@ public record RestoreTry(
           endedSessions,
           replayed,
           topUp,
-          unseenTry);
+          additions);
     }
   }
 }

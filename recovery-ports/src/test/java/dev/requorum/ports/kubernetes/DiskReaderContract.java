@@ -49,10 +49,12 @@ public abstract class DiskReaderContract extends WorkloadFixture {
     assertDone(reader.start(cluster, order));
     assertDone(reader.start(cluster, order));
     Optional<Instant> started = readings().get(0).started();
-    assertThat(readings()).containsExactly(new DiskReading(last, "a1", Optional.empty(), started));
+    assertThat(readings())
+        .containsExactly(new DiskReading(last, "a1", Optional.empty()).withStarted(started));
 
     DiskReading finished =
-        new DiskReading(last, "a1", Optional.of(Fact.known(disks.finish(cluster, order))), started);
+        new DiskReading(last, "a1", Optional.of(Fact.known(disks.finish(cluster, order))))
+            .withStarted(started);
     assertThat(readings()).containsExactly(finished);
     assertThat(pods()).extracting(PodView::name).containsExactly(first, last);
 

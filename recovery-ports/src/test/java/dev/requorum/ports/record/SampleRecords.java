@@ -59,7 +59,7 @@ public final class SampleRecords {
     Incident incident = rebuilding().incident().orElseThrow();
     RestoreTry tried =
         new RestoreTry(1, OptionalLong.empty(), false)
-            .asUnseen()
+            .withUnseenTry(Optional.of(1))
             .replaying(
                 Optional.of(
                     new Replayed(47, Optional.of(T0), Optional.of("a gap"), OptionalLong.of(42))))

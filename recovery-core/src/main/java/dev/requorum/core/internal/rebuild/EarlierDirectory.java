@@ -22,7 +22,9 @@ record EarlierDirectory(RebuildContext context) {
   /** A try that is ordered again has lost its pod, unless that pod was refused. */
   RestoreTry noteIfUnseen(RestoreTry tried) {
     boolean again = context.incident.restore().equals(Optional.of(tried));
-    return again && !new Extras(context).waitsAfterRefusal() ? tried.asUnseen() : tried;
+    return again && !new Extras(context).waitsAfterRefusal() && tried.unseenTry().isEmpty()
+        ? tried.withUnseenTry(Optional.of(tried.number()))
+        : tried;
   }
 
   /** Follows a try that has succeeded. Empty if its directory may be used. */
@@ -52,10 +54,10 @@ record EarlierDirectory(RebuildContext context) {
 
   /** A try cannot succeed in a directory that is there, so its own first pod has made none. */
   private Optional<String> ofUnseenTry(RestoreTry result) {
-    return result.unseenTry().stream()
+    return result
+        .unseenTry()
         .filter(number -> number < result.number())
-        .mapToObj(context.incident::newDirectory)
-        .findAny();
+        .map(context.incident::newDirectory);
   }
 
   private Optional<Decision> awaitApproval(RestoreView pod, String directory, long revision) {

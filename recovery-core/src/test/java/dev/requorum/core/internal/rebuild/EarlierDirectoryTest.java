@@ -23,7 +23,6 @@ import dev.requorum.ports.record.Step;
 import dev.requorum.ports.record.Strategy;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -71,7 +70,7 @@ class EarlierDirectoryTest {
     Look look = restored("");
     look.restore = look.restore.map(found -> found.map(pod -> with(pod, "directory", "i-1-2")));
     RestoreTry tried =
-        with(new RestoreTry(2, OptionalLong.empty(), false), "unseenTry", OptionalInt.of(unseen));
+        new RestoreTry(2, OptionalLong.empty(), false).withUnseenTry(Optional.of(unseen));
 
     assertStep(
         (gap ? withGap(look) : look).decide(trying(tried, Reason.RESTORING)), act, reason, message);
@@ -95,7 +94,20 @@ class EarlierDirectoryTest {
 
     assertThat(ordered.action()).isInstanceOf(Action.Restore.class);
     assertThat(ordered.next().incident().flatMap(Incident::restore).orElseThrow().unseenTry())
-        .isEqualTo(unseen ? OptionalInt.of(1) : OptionalInt.empty());
+        .isEqualTo(unseen ? Optional.of(1) : Optional.empty());
+  }
+
+  @Test
+  @DisplayName("the first such try stays on record if a later pod is gone, too")
+  void firstUnseenTry() {
+    Look look = restored("");
+    look.restore = Fact.known(Optional.empty());
+    RestoreTry second =
+        new RestoreTry(2, OptionalLong.empty(), false).withUnseenTry(Optional.of(1));
+
+    Decision ordered = look.decide(trying(second, Reason.RESTORING));
+
+    assertThat(ordered.next().incident().flatMap(Incident::restore)).contains(second);
   }
 
   @Test
