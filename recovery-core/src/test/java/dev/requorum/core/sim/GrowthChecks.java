@@ -86,12 +86,18 @@ record GrowthChecks(World world) {
             .isPresent();
   }
 
-  /** etcd removes a member in any role, so also a learner that was promoted since the look. */
   private boolean isNeeded(Member member, DataDir led, OperatorProcess operator) {
     return !member.learner()
-        && !operator.learners.contains(member.id())
+        && !seemedALostLearner(member, operator)
         && World.ordinal(member.podName()) < Math.min(world.size, operator.sizeOfTurn)
         && world.dataOf(member).filter(data -> data.cluster.equals(led.cluster)).isPresent();
+  }
+
+  /**
+   * On a stale look a sound learner can seem lost, and etcd removes it even if it votes by then.
+   */
+  private static boolean seemedALostLearner(Member member, OperatorProcess operator) {
+    return operator.staleView.isPresent() && operator.learners.contains(member.id());
   }
 
   void setsAside(String member, Claim claim) {
