@@ -84,9 +84,10 @@ record HoldChecks(World world) {
   /** This includes the data of a learner that was removed, which nobody may delete. */
   private boolean hasUnusableMember(Etcd leader) {
     Set<MemberId> removed = leader.data.removed;
-    return world
+    return world.reachableData().stream().anyMatch(one -> one.foreign)
+        || world
             .claimedData()
-            .anyMatch(one -> one.foreign || one.crashes || one.wentBack || removed.contains(one.id))
+            .anyMatch(one -> one.crashes || one.wentBack || removed.contains(one.id))
         || (world.readsDisks ? hasDoomedClaimWithoutData() : hasLostFiles());
   }
 
