@@ -43,7 +43,7 @@ class Pod {
   /** Its kubelet knows of it. */
   boolean taken;
 
-  /** A look of an operator has shown it on its node. */
+  /** A look of an operator has shown it on its node, and its volume on no other. */
   boolean shown;
 
   boolean terminating;

@@ -2,7 +2,9 @@ package dev.requorum.core.sim;
 
 import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.ports.kubernetes.OrdinalWindow;
+import dev.requorum.ports.kubernetes.PersistentVolumeView;
 import dev.requorum.ports.kubernetes.PodView;
+import dev.requorum.ports.kubernetes.VolumeView;
 import dev.requorum.ports.kubernetes.WorkloadView;
 import dev.requorum.ports.record.Incident;
 import java.util.Comparator;
@@ -34,13 +36,22 @@ final class RebuildChecks {
       world
           .kube
           .pod(view.name())
-          .filter(pod -> pod.uid.equals(view.uid()) && view.node().isPresent())
+          .filter(pod -> pod.uid.equals(view.uid()) && couldStart(view, shown))
           .ifPresent(pod -> pod.shown = true);
     }
     shownAtLook.put(operator, shown);
     GroundTruth now = GroundTruth.of(world, operator);
     truthAtLook.put(operator, former.map(now::shownAs).orElse(now));
     runnableAtLook.put(operator, runnable());
+  }
+
+  private static boolean couldStart(PodView pod, WorkloadView shown) {
+    Optional<String> attached =
+        shown
+            .volume(pod.name())
+            .flatMap(VolumeView::persistentVolume)
+            .flatMap(PersistentVolumeView::attachedTo);
+    return pod.node().isPresent() && (attached.isEmpty() || attached.equals(pod.node()));
   }
 
   void resizes(OperatorProcess operator, OrdinalWindow to) {
