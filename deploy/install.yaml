@@ -4596,6 +4596,10 @@ spec:
                             since:
                               description: When the rebuild began. For older releases.
                               type: string
+                            statefulSet:
+                              description: The uid and generation of the StatefulSet
+                                when this try was ordered.
+                              type: string
                             topUp:
                               description: The continuous log from which the survivor's
                                 data can be topped up.
@@ -4613,8 +4617,8 @@ spec:
                                   type: string
                               type: object
                             unseenTry:
-                              description: The first try whose pod was gone before
-                                its end was seen.
+                              description: The first try whose pod or claim was gone
+                                before its directory could be used.
                               type: integer
                             unusable:
                               description: Whether the directory must not be used,
@@ -5005,6 +5009,10 @@ spec:
                       since:
                         description: When the rebuild began. For older releases.
                         type: string
+                      statefulSet:
+                        description: The uid and generation of the StatefulSet when
+                          this try was ordered.
+                        type: string
                       topUp:
                         description: The continuous log from which the survivor's
                           data can be topped up.
@@ -5021,8 +5029,8 @@ spec:
                             type: string
                         type: object
                       unseenTry:
-                        description: The first try whose pod was gone before its end
-                          was seen.
+                        description: The first try whose pod or claim was gone before
+                          its directory could be used.
                         type: integer
                       unusable:
                         description: Whether the directory must not be used, since

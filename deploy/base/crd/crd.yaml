@@ -4433,6 +4433,9 @@ spec:
                             since:
                               description: "When the rebuild began. For older releases."
                               type: "string"
+                            statefulSet:
+                              description: "The uid and generation of the StatefulSet when this try was ordered."
+                              type: "string"
                             topUp:
                               description: "The continuous log from which the survivor's\
                                 \ data can be topped up."
@@ -4450,7 +4453,7 @@ spec:
                                   type: "string"
                               type: "object"
                             unseenTry:
-                              description: "The first try whose pod was gone before its end was seen."
+                              description: "The first try whose pod or claim was gone before its directory could be used."
                               type: "integer"
                             unusable:
                               description: "Whether the directory must not be used,\
@@ -4842,6 +4845,9 @@ spec:
                       since:
                         description: "When the rebuild began. For older releases."
                         type: "string"
+                      statefulSet:
+                        description: "The uid and generation of the StatefulSet when this try was ordered."
+                        type: "string"
                       topUp:
                         description: "The continuous log from which the survivor's\
                           \ data can be topped up."
@@ -4858,7 +4864,7 @@ spec:
                             type: "string"
                         type: "object"
                       unseenTry:
-                        description: "The first try whose pod was gone before its end was seen."
+                        description: "The first try whose pod or claim was gone before its directory could be used."
                         type: "integer"
                       unusable:
                         description: "Whether the directory must not be used, since\

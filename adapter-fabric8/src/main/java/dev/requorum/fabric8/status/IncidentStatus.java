@@ -130,8 +130,12 @@ public class IncidentStatus {
     @JsonPropertyDescription("The continuous log from which the survivor's data can be topped up.")
     public TopUp topUp;
 
-    @JsonPropertyDescription("The first try whose pod was gone before its end was seen.")
+    @JsonPropertyDescription(
+        "The first try whose pod or claim was gone before its directory could be used.")
     public Integer unseenTry;
+
+    @JsonPropertyDescription("The uid and generation of the StatefulSet when this try was ordered.")
+    public String statefulSet;
 
     @JsonPropertyDescription("When the rebuild began. For older releases.")
     public String since;

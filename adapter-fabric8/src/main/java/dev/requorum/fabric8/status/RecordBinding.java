@@ -6,25 +6,32 @@ import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.PropertyNamingStrategy;
 import com.fasterxml.jackson.databind.cfg.MapperConfig;
+import com.fasterxml.jackson.databind.deser.std.StdDelegatingDeserializer;
 import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
 import com.fasterxml.jackson.databind.introspect.AnnotatedMethod;
 import com.fasterxml.jackson.databind.introspect.AnnotatedParameter;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.ser.std.StdDelegatingSerializer;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializerBase;
+import com.fasterxml.jackson.databind.type.TypeFactory;
+import com.fasterxml.jackson.databind.util.Converter;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.Worded;
 import dev.requorum.ports.etcd.ClusterId;
 import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.ports.record.Kept;
+import dev.requorum.ports.record.LastKnown;
 import dev.requorum.ports.record.Missing;
 import dev.requorum.ports.record.Phase;
+import dev.requorum.ports.record.RestoreTry;
 import dev.requorum.ports.record.Step;
 import dev.requorum.ports.record.Strategy;
 import dev.requorum.ports.record.Survivor;
@@ -43,8 +50,7 @@ final class RecordBinding {
 
   static final ObjectMapper JSON =
       JsonMapper.builder()
-          .addModules(
-              new Jdk8Module(), textTypes(), StoredLastKnown.binding(), StoredRestoreTry.binding())
+          .addModules(new Jdk8Module(), textTypes(), storedForms())
           .propertyNamingStrategy(new StoredNames())
           .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
           .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
@@ -56,6 +62,45 @@ final class RecordBinding {
           .setDefaultPropertyInclusion(JsonInclude.Include.NON_ABSENT);
 
   private RecordBinding() {}
+
+  private static SimpleModule storedForms() {
+    SimpleModule types = new SimpleModule();
+    addForm(
+        types, LastKnown.class, StoredLastKnown.class, StoredLastKnown::of, StoredLastKnown::read);
+    addForm(
+        types,
+        RestoreTry.class,
+        StoredRestoreTry.class,
+        StoredRestoreTry::of,
+        StoredRestoreTry::read);
+    return types;
+  }
+
+  private static <T, S> void addForm(
+      SimpleModule types, Class<T> type, Class<S> form, Function<T, S> write, Function<S, T> read) {
+    types.addSerializer(type, new StdDelegatingSerializer(new Conversion<>(type, form, write)));
+    types.addDeserializer(
+        type, new StdDelegatingDeserializer<>(new Conversion<>(form, type, read)));
+  }
+
+  private record Conversion<I, O>(Class<I> from, Class<O> to, Function<I, O> function)
+      implements Converter<I, O> {
+
+    @Override
+    public O convert(I value) {
+      return function.apply(value);
+    }
+
+    @Override
+    public JavaType getInputType(TypeFactory types) {
+      return types.constructType(from);
+    }
+
+    @Override
+    public JavaType getOutputType(TypeFactory types) {
+      return types.constructType(to);
+    }
+  }
 
   private static SimpleModule textTypes() {
     SimpleModule types = new SimpleModule();

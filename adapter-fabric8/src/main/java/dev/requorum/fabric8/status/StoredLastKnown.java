@@ -1,9 +1,5 @@
 package dev.requorum.fabric8.status;
 
-import com.fasterxml.jackson.databind.deser.std.StdDelegatingDeserializer;
-import com.fasterxml.jackson.databind.module.SimpleModule;
-import com.fasterxml.jackson.databind.ser.std.StdDelegatingSerializer;
-import com.fasterxml.jackson.databind.util.StdConverter;
 import dev.requorum.ports.etcd.ClusterId;
 import dev.requorum.ports.record.KnownMember;
 import dev.requorum.ports.record.LastKnown;
@@ -22,35 +18,18 @@ record StoredLastKnown(
     Optional<Boolean> diverged,
     List<RemovedMember> removed) {
 
-  static SimpleModule binding() {
-    return new SimpleModule()
-        .addSerializer(LastKnown.class, new StdDelegatingSerializer(new Writing()))
-        .addDeserializer(LastKnown.class, new StdDelegatingDeserializer<>(new Reading()));
+  static StoredLastKnown of(LastKnown known) {
+    return new StoredLastKnown(
+        known.bootstrapped(),
+        known.clusterId(),
+        known.members(),
+        known.dataDirectory(),
+        known.diverged() ? Optional.of(true) : Optional.empty(),
+        known.removed());
   }
 
-  private static final class Writing extends StdConverter<LastKnown, StoredLastKnown> {
-    @Override
-    public StoredLastKnown convert(LastKnown known) {
-      return new StoredLastKnown(
-          known.bootstrapped(),
-          known.clusterId(),
-          known.members(),
-          known.dataDirectory(),
-          known.diverged() ? Optional.of(true) : Optional.empty(),
-          known.removed());
-    }
-  }
-
-  private static final class Reading extends StdConverter<StoredLastKnown, LastKnown> {
-    @Override
-    public LastKnown convert(StoredLastKnown stored) {
-      return new LastKnown(
-              stored.bootstrapped(),
-              stored.clusterId(),
-              stored.members(),
-              stored.directory(),
-              stored.diverged().orElse(false))
-          .withRemoved(stored.removed());
-    }
+  LastKnown read() {
+    return new LastKnown(bootstrapped, clusterId, members, directory, diverged.orElse(false))
+        .withRemoved(removed);
   }
 }

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 /** The operator as it is shipped, unless its environment takes rules away or names a gate. */
 public final class SafetyOperator {
   private static final String GATE = "GATE_AFTER_COMMITMENT";
+  private static final String RESTORE_GATE = "GATE_AT_RESTORE_POD";
   private static final String LATE_GATE = "GATE_AT_NO_RETURN";
 
   private SafetyOperator() {}
@@ -33,6 +34,11 @@ public final class SafetyOperator {
     Map<String, String> settings = new HashMap<>(without(without));
     settings.put(GATE, gate.toString());
     return settings;
+  }
+
+  /** The settings of an operator that waits for a file when it sees the restore pod. */
+  public static Map<String, String> waitingAtRestorePod(Path gate) {
+    return Map.of(RESTORE_GATE, gate.toString());
   }
 
   /** The settings of an operator that waits for a file at the point of no return. */
@@ -59,6 +65,9 @@ public final class SafetyOperator {
     public void recorded(Observation observation, RecoveryRecord before, Decision decision) {
       if (decision.next().attempts() > before.attempts()) {
         await(GATE);
+      }
+      if (observation.restore().value().flatMap(pod -> pod).isPresent()) {
+        await(RESTORE_GATE);
       }
       if (decision.next().ongoing().flatMap(Incident::noReturnAt).isPresent()) {
         await(LATE_GATE);

@@ -90,7 +90,7 @@ public final class RecoveryEngine {
   /**
    * The turn that follows at once. It takes no new look if the last act wrote only what no other
    * process changes, because then the effect of that act is known. After it promoted a member it
-   * asks only the members. A member is removed, or a claim deleted, only on a new look.
+   * asks only the members. A member is removed, or a volume discarded, only on a new look.
    *
    * @return as {@link #turn(ClusterGoal, RecoveryPolicy)}
    * @throws PortFailure as {@link #turn(ClusterGoal, RecoveryPolicy)}

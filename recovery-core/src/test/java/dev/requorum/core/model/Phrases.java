@@ -111,6 +111,7 @@ final class Phrases {
           look.set(
               "window",
               new OrdinalWindow(phrase.number(), phrase.numbers().get(1) + 1 - phrase.number()));
+      case "new StatefulSet" -> look.set("uid", "another-uid");
       case "generation #" -> look.set("generation", phrase.number());
       case "data in the pods" -> look.set("storage", Storage.EPHEMERAL);
       case "one claim for all" -> look.set("storage", Storage.SHARED_CLAIM);

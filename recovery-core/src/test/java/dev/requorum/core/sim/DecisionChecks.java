@@ -273,7 +273,7 @@ final class DecisionChecks {
 
   /**
    * Nothing shows that a log has lost its last segments, if no record had them yet. An earlier
-   * restore whose end nobody saw may then have more, and its directory is only kept.
+   * restore that lost its pod may then have more, and its directory is only kept.
    */
   private boolean logSeemsWhole(Backup planned) {
     return world

@@ -26,7 +26,7 @@ import java.util.function.Consumer;
  * @param replayed how far a continuous log was replayed; empty if none was, and before the point of
  *     no return
  * @param topUp empty if the survivor's timeline has no log, or a backup is restored
- * @param additions holds {@link #unseenTry}
+ * @param additions holds {@link #unseenTry} and {@link #statefulSet}
  */
 public record RestoreTry(
     int number,
@@ -43,6 +43,8 @@ public record RestoreTry(
 
   private static final Additions.Key<Integer> UNSEEN_TRY =
       new Additions.Key<>("unseenTry", Integer.class);
+  private static final Additions.Key<String> STATEFUL_SET =
+      new Additions.Key<>("statefulSet", String.class);
 
   /** Creates a try without additions. */
   public RestoreTry(
@@ -203,8 +205,8 @@ public record RestoreTry(
   }
 
   /**
-   * The first try to restore a backup whose pod was gone before its end was seen, so that its
-   * directory may be complete.
+   * The first try to restore a backup whose pod or claim was gone before its directory could be
+   * used. That directory may be complete.
    */
   public Optional<Integer> unseenTry() {
     return additions.get(UNSEEN_TRY);
@@ -212,6 +214,18 @@ public record RestoreTry(
 
   public RestoreTry withUnseenTry(Optional<Integer> first) {
     return changed(copy -> copy.additions = additions.with(UNSEEN_TRY, first));
+  }
+
+  /**
+   * The uid and generation of the StatefulSet when this try was ordered, as {@code uid/generation}.
+   * Empty if a backup is restored, or an earlier release has ordered it.
+   */
+  public Optional<String> statefulSet() {
+    return additions.get(STATEFUL_SET);
+  }
+
+  public RestoreTry withStatefulSet(Optional<String> then) {
+    return changed(copy -> copy.additions = additions.with(STATEFUL_SET, then));
   }
 
   private RestoreTry changed(Consumer<Draft> change) {

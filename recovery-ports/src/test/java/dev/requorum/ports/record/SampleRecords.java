@@ -60,6 +60,7 @@ public final class SampleRecords {
     RestoreTry tried =
         new RestoreTry(1, OptionalLong.empty(), false)
             .withUnseenTry(Optional.of(1))
+            .withStatefulSet(Optional.of("set-uid/4"))
             .replaying(
                 Optional.of(
                     new Replayed(47, Optional.of(T0), Optional.of("a gap"), OptionalLong.of(42))))

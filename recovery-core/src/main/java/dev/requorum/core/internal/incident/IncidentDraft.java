@@ -84,7 +84,10 @@ public final class IncidentDraft {
     return this;
   }
 
-  /** Marks the new directory as unusable: the survivor runs and may have newer data. */
+  /**
+   * The survivor may have newer data than the new directory. Before the point of no return, that
+   * becomes unusable. After it, nothing is certain of it.
+   */
   public IncidentDraft outdatingDirectory() {
     Commitment now = commitment.orElseThrow();
     return now.restore()

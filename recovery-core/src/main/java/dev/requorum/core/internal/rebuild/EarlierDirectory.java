@@ -14,17 +14,29 @@ import java.util.Optional;
 
 /**
  * Holds a restore that may have fewer writes than an earlier one of the same loss, which was
- * abandoned or whose end nobody saw. If the bucket has lost files in between, the directory of that
- * restore is their last copy, so only a human gives it up.
+ * abandoned or lost its pod or its claim. If the bucket has lost files in between, the directory of
+ * that restore is their last copy, so only a human gives it up.
  */
 record EarlierDirectory(RebuildContext context) {
 
   /** A try that is ordered again has lost its pod, unless that pod was refused. */
   RestoreTry noteIfUnseen(RestoreTry tried) {
     boolean again = context.incident.restore().equals(Optional.of(tried));
-    return again && !new Extras(context).waitsAfterRefusal() && tried.unseenTry().isEmpty()
-        ? tried.withUnseenTry(Optional.of(tried.number()))
-        : tried;
+    return again && !new Extras(context).waitsAfterRefusal() ? unseen(tried) : tried;
+  }
+
+  /** Gives up the try whose claim is lost. Its volume may be left, with a complete directory. */
+  RebuildContext leftOnLostVolume() {
+    return context
+        .incident
+        .restore()
+        .filter(tried -> !tried.unusable())
+        .map(tried -> context.noting(draft -> draft.restoring(unseen(tried).asUnusable())))
+        .orElse(context);
+  }
+
+  private static RestoreTry unseen(RestoreTry tried) {
+    return tried.withUnseenTry(tried.unseenTry().or(() -> Optional.of(tried.number())));
   }
 
   /** Follows a try that has succeeded. Empty if its directory may be used. */

@@ -43,7 +43,7 @@ record Fence(RebuildContext context) {
     if (!context.runsSurvivorAlone()) {
       return first(
           () -> fencing.mustBeLost("cutting the StatefulSet to"),
-          () -> fencing.afterStartByHand().cutToSurvivor(Reason.FENCING));
+          () -> fencing.cutToSurvivor(Reason.FENCING));
     }
     if (context.isStarted()) {
       return Optional.empty();

@@ -6,7 +6,6 @@ import dev.requorum.core.Action;
 import dev.requorum.core.Decision;
 import dev.requorum.core.internal.MemberVolume;
 import dev.requorum.core.internal.NextStep;
-import dev.requorum.core.internal.incident.IncidentDraft;
 import dev.requorum.core.internal.plan.LastBackup;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.kubernetes.RestoreOrder;
@@ -86,8 +85,8 @@ record FromBackup(RebuildContext context) implements Source {
     if (context.restorePod().isPresent()) {
       return claim.filter(found -> !found.isStranded() && !found.terminating()).isPresent()
           ? Optional.empty()
-          : context
-              .noting(IncidentDraft::outdatingDirectory)
+          : new EarlierDirectory(context)
+              .leftOnLostVolume()
               .mustHaveNoRestorePod("its volume is lost");
     }
     String message = "Waiting for the claim of %s to be deleted".formatted(context.survivor.name());

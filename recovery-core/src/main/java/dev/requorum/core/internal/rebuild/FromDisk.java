@@ -98,7 +98,7 @@ record FromDisk(RebuildContext context) implements Source {
 
   @Override
   public RestoreTry prepared(RestoreTry tried) {
-    return topUp().withLog(tried);
+    return new OutdatedCopy(context).withStatefulSet(topUp().withLog(tried));
   }
 
   @Override
@@ -114,7 +114,7 @@ record FromDisk(RebuildContext context) implements Source {
 
   @Override
   public String whyUnusable() {
-    return "the survivor ran since";
+    return "the survivor may have run since";
   }
 
   @Override

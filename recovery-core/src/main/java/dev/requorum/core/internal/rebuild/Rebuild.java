@@ -41,7 +41,8 @@ public record Rebuild(RebuildContext context) {
               .formatted(survivor.ordinal(), survivor.name());
       return now.within(NextStep.block(Reason.WORKLOAD_MISSING, message));
     }
-    return new Rebuild(unlessForced(new RebuildContext(now, health, rehearsals))).next();
+    RebuildContext context = unlessForced(new RebuildContext(now, health, rehearsals));
+    return new Rebuild(new OutdatedCopy(context).noted()).next();
   }
 
   /**

@@ -236,14 +236,6 @@ final class RebuildContext {
     return noting(draft -> draft.entering(step, now.seen().at()));
   }
 
-  /**
-   * Members may have had a quorum on the original data since it was copied, so nothing is certain
-   * of the copy. Before the point of no return, stopping them has it made again.
-   */
-  RebuildContext afterStartByHand() {
-    return isPastNoReturn() ? noting(IncidentDraft::outdatingDirectory) : this;
-  }
-
   RebuildContext knowingSurvivor(UnaryOperator<KnownMember> change) {
     List<KnownMember> members =
         known.members().stream()

@@ -4,6 +4,7 @@ import static dev.requorum.core.internal.NextStep.first;
 
 import dev.requorum.core.Action;
 import dev.requorum.core.Decision;
+import dev.requorum.core.internal.incident.IncidentDraft;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.etcd.ClusterId;
 import dev.requorum.ports.etcd.MemberStatus;
@@ -41,7 +42,7 @@ record Restore(RebuildContext context) {
     return former.isPresent() && original
         ? context
             .at(Step.VERIFY)
-            .afterStartByHand()
+            .noting(IncidentDraft::outdatingDirectory)
             .restart(Reason.VERIFYING, "since it runs on its original data")
         : Optional.empty();
   }

@@ -65,7 +65,7 @@ class EarlierDirectoryTest {
       1 | false | MarkVolumes | ADOPTING
       2 | true  | MarkVolumes | ADOPTING
       """)
-  @DisplayName("a second try waits likewise if nobody saw the end of the first")
+  @DisplayName("a second try waits likewise if the pod of the first was deleted")
   void afterUnseenTry(int unseen, boolean gap, String act, Reason reason, String message) {
     Look look = restored("");
     look.restore = look.restore.map(found -> found.map(pod -> with(pod, "directory", "i-1-2")));
@@ -95,6 +95,22 @@ class EarlierDirectoryTest {
     assertThat(ordered.action()).isInstanceOf(Action.Restore.class);
     assertThat(ordered.next().incident().flatMap(Incident::restore).orElseThrow().unseenTry())
         .isEqualTo(unseen ? Optional.of(1) : Optional.empty());
+  }
+
+  @Table(
+      """
+      false | true
+      true  | false
+      """)
+  @DisplayName("so does that of a try whose claim is lost, unless it has failed")
+  void claimIsLost(boolean unusable, boolean unseen) {
+    RestoreTry first = new RestoreTry(1, OptionalLong.empty(), unusable);
+
+    Decision discard = restored("0 no volume").decide(trying(first, Reason.RESTORING));
+
+    assertStep(discard, "DiscardRestore", Reason.RESTORING, "...its volume is lost");
+    assertThat(discard.next().incident().flatMap(Incident::restore))
+        .contains(first.asUnusable().withUnseenTry(unseen ? Optional.of(1) : Optional.empty()));
   }
 
   @Test

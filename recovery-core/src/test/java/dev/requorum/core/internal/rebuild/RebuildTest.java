@@ -250,11 +250,11 @@ class RebuildTest {
 
   @Table(
       """
-      serves; pods 0 to 2            | Resize [2, 3) | FENCING   | false
       started; 2 a member; no leader | RestartPod    | VERIFYING | false
       started                        | wait          | VERIFYING | true
       """)
-  @DisplayName("nothing is certain of an adopted directory once members were started by hand")
+  @DisplayName(
+      "nothing is certain of an adopted directory if the survivor runs on its original data")
   void startedByHand(String given, String act, Reason reason, boolean certain) {
     RecoveryRecord before =
         Recorded.trying(

@@ -75,7 +75,7 @@ class RestoringTest {
     Decision discard = stopped("restored").decide(stop.next());
 
     assertStep(stop, "Resize", Reason.STOPPING, null);
-    assertStep(discard, "DiscardRestore", Reason.RESTORING, "...the survivor ran since");
+    assertStep(discard, "DiscardRestore", Reason.RESTORING, "...the survivor may have run since");
     assertStep(stopped("").decide(discard.next()), "Restore i-1-2", Reason.RESTORING, null);
   }
 

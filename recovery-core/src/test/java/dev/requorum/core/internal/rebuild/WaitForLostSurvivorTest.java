@@ -66,7 +66,7 @@ class WaitForLostSurvivorTest {
   }
 
   @Test
-  @DisplayName("nobody waits for one that crashed on a damaged directory")
+  @DisplayName("one that crashed on a damaged directory is not waited for")
   void damaged() {
     RecoveryRecord record = Recorded.trying(lostFor(0, 1), RestoreTry::asUnusable);
 

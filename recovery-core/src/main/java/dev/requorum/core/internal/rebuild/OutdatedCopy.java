@@ -1,0 +1,39 @@
+package dev.requorum.core.internal.rebuild;
+
+import dev.requorum.core.internal.incident.IncidentDraft;
+import dev.requorum.ports.record.RestoreTry;
+import java.util.Optional;
+
+/**
+ * Notices that the survivor's original data may have changed since it was copied. Somebody can
+ * scale the StatefulSet up and down again between two observations, and only its generation shows
+ * that.
+ */
+record OutdatedCopy(RebuildContext context) {
+
+  RestoreTry withStatefulSet(RestoreTry tried) {
+    return tried.withStatefulSet(Optional.of(statefulSetBefore(0)));
+  }
+
+  /** The context, in which the copy counts as outdated if the StatefulSet has changed. */
+  RebuildContext noted() {
+    boolean changed =
+        context.incident.dataLoss().isEmpty()
+            && context
+                .incident
+                .restore()
+                .flatMap(RestoreTry::statefulSet)
+                .filter(then -> !then.equals(statefulSetBefore(ownChanges())))
+                .isPresent();
+    return changed ? context.noting(IncidentDraft::outdatingDirectory) : context;
+  }
+
+  /** One change starts the survivor. */
+  private int ownChanges() {
+    return context.runsSurvivorAlone() ? 1 : 0;
+  }
+
+  private String statefulSetBefore(int changes) {
+    return context.statefulSet.uid() + "/" + (context.statefulSet.generation() - changes);
+  }
+}
