@@ -103,7 +103,10 @@ public record WhyMissing(Missing kind, boolean awaitsLeader, String detail) {
   /** The silent node that the member may still run on; empty if there is none. */
   public static Optional<String> silentNode(
       String podName, Optional<KnownMember> known, WorkloadView workload) {
-    return Stream.of(known.flatMap(KnownMember::node), workload.pod(podName).flatMap(PodView::node))
+    return Stream.of(
+            known.flatMap(KnownMember::node),
+            workload.pod(podName).flatMap(PodView::node),
+            MemberVolume.persistent(podName, workload).flatMap(PersistentVolumeView::attachedTo))
         .flatMap(Optional::stream)
         .flatMap(name -> workload.node(name).stream())
         .filter(NodeView::isSilent)

@@ -49,6 +49,7 @@ class WhyMissingTest {
       1 unreachable                            | UNREACHABLE | node-1
       1 no pod; 1 node silent                  | UNREACHABLE | does not report
       1 gone; 1 node silent                    | UNREACHABLE | does not report
+      1 no pod; 1 attached to node-0; 0 node silent | UNREACHABLE | node-0 does not report
       1 pod Ready                              | UNREACHABLE | Ready
       1 pod Ready; 1 no volume                 | UNREACHABLE | Ready
       1 pod Ready; 1 new volume                | UNREACHABLE | Ready

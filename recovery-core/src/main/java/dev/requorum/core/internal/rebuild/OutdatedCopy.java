@@ -18,7 +18,7 @@ record OutdatedCopy(RebuildContext context) {
   /** The context, in which the copy counts as outdated if the StatefulSet has changed. */
   RebuildContext noted() {
     boolean changed =
-        context.incident.dataLoss().isEmpty()
+        hasUnreportedCopy()
             && context
                 .incident
                 .restore()
@@ -26,6 +26,13 @@ record OutdatedCopy(RebuildContext context) {
                 .filter(then -> !then.equals(statefulSetBefore(ownChanges())))
                 .isPresent();
     return changed ? context.noting(IncidentDraft::outdatingDirectory) : context;
+  }
+
+  /** A try without a pod is ordered again, with the StatefulSet as it is then. */
+  private boolean hasUnreportedCopy() {
+    return context.isPastNoReturn()
+        ? context.incident.dataLoss().isEmpty()
+        : context.restorePod().isPresent();
   }
 
   /** One change starts the survivor. */

@@ -30,8 +30,9 @@ class OutdatedCopyTest {
       made; generation 4                  | MarkVolumes    | ADOPTING
       made; generation 6                  | DiscardRestore | RESTORING
       made; generation 4; new StatefulSet | DiscardRestore | RESTORING
+      stopped; generation 6               | Restore i-1-1  | RESTORING
       """)
-  @DisplayName("the copy is made again if the StatefulSet has changed")
+  @DisplayName("a copy that has begun is made again if the StatefulSet has changed")
   void changed(String given, String act, Reason reason) {
     assertStep(look(given, RESTORE).decide(ordered()), act, reason, null);
   }

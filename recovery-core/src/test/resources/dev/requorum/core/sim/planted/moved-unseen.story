@@ -8,5 +8,7 @@ WAIT 10              # 10 seconds pass, and no operator looks
 FORCE_DELETE_POD     # the pod of member 0 is deleted by force
 FORCE_DELETE_POD 2   # the pod of member 2 is deleted by force
 TURN 1               # operator B takes a turn
+LOSE_VOLUME          # pod and claim of member 0 are deleted by force
+LOSE_VOLUME 2        # pod and claim of member 2 are deleted by force
 TURN x 12            # operator A takes a turn
 TURN 1 x 11          # operator B takes a turn
