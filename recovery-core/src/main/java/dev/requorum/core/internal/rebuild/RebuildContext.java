@@ -12,6 +12,7 @@ import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.internal.plan.Plan;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.core.quorum.Verdict;
+import dev.requorum.core.quorum.Voter;
 import dev.requorum.core.rebuild.SurvivorHealth;
 import dev.requorum.ports.Fact;
 import dev.requorum.ports.Reason;
@@ -186,8 +187,8 @@ final class RebuildContext {
 
   /**
    * Requires a certain loss and that no other voter may be alive, unless the survivor was already
-   * started. A live voter and the survivor could be a majority if the survivor missed a member's
-   * removal.
+   * started. A live voter and the survivor could be a majority if the one that answers has missed a
+   * member's removal.
    *
    * @param act what is not done otherwise, such as {@code stopping}
    */
@@ -199,11 +200,16 @@ final class RebuildContext {
       String message = "Not %s %s: %s".formatted(act, survivor.name(), assessment.why());
       return block(Reason.QUORUM_UNDETERMINED, message);
     }
-    return mustHaveNoOtherAlive();
+    boolean anotherAnswers = assessment.up().stream().anyMatch(this::isOther);
+    return Plan.unreachable(now, voter -> isOther(voter) || anotherAnswers).map(now::within);
   }
 
   Optional<Decision> mustHaveNoOtherAlive() {
-    return Plan.unreachable(now, voter -> !voter.id().equals(survivor.id())).map(now::within);
+    return Plan.unreachable(now, this::isOther).map(now::within);
+  }
+
+  private boolean isOther(Voter voter) {
+    return !voter.id().equals(survivor.id());
   }
 
   /** Requires that the survivor can start again with its data when its pod stops. */

@@ -78,6 +78,16 @@ class LostSurvivorTest {
   }
 
   @Test
+  @DisplayName("demo-4 is not cut off while demo-3 may be alive, and may know of fewer voters")
+  void mayBeAliveBesideAnother() {
+    Look look = Look.of("5 voters; lost; 2 gone; 3 pod runs; 3 silent");
+    RecoveryRecord before = Recorded.rebuilding(look, Step.FENCE, 3);
+
+    Rebuilds.assertNext(
+        look, before, "block", Step.FENCE, Reason.MEMBER_UNREACHABLE, "...demo-3 may be alive...");
+  }
+
+  @Test
   @Tag("S22")
   @DisplayName("S22: the loss is observed anew; what was given up is kept, and stays counted")
   void chosenAnew() {
