@@ -221,14 +221,20 @@ record Owner(World world) {
         .anyMatch(claim -> claim.data(world.directory()).filter(world::isUsable).isPresent());
   }
 
-  /** A member that runs is the last choice: nobody can see that its data is corrupt. */
+  /**
+   * A member that runs is the last choice: nobody can see that its data is corrupt, or that it has
+   * not heard of its promotion.
+   */
   private boolean chooseSurvivor() {
     Predicate<KnownMember> usable =
         one -> world.dataOf(one.asMember()).filter(world::isUsable).isPresent();
     return choose(
         world.record().lastKnown().voters().stream().anyMatch(usable)
             ? usable
-            : one -> world.running(one.id()).anyMatch(etcd -> etcd.data.corrupt));
+            : one ->
+                world
+                    .running(one.id())
+                    .anyMatch(etcd -> etcd.data.corrupt || !etcd.data.isVoter()));
   }
 
   private boolean choose(Predicate<KnownMember> among) {
