@@ -120,7 +120,14 @@ record LostDirectory(RebuildContext context) {
     boolean damaged = context.incident.restore().filter(RestoreTry::unusable).isPresent();
     return first(
         () -> damaged ? Optional.empty() : new LostSurvivor(context).mustHaveEnded(),
-        () -> context.knownVolumeIsLost() ? Optional.empty() : stop());
+        () -> context.knownVolumeIsLost() ? deletePodWithFlag() : stop());
+  }
+
+  /** It would force whatever data it finds if its disk or its node comes back. */
+  private Optional<Decision> deletePodWithFlag() {
+    return context.pod().filter(PodView::forceFlag).isPresent()
+        ? context.restart(Reason.DISARMING, "without --force-new-cluster")
+        : Optional.empty();
   }
 
   /** Its pod may have the flag, or start in the new directory after all. */
@@ -152,16 +159,12 @@ record LostDirectory(RebuildContext context) {
   /**
    * The survivor has served as a cluster of one, so the former directory is out of date for good,
    * even if a disk with it comes back. The rebuild is over, and the loss of the only member is a
-   * new incident. No pod may keep the flag, which would force that disk again.
+   * new incident.
    */
   private Optional<Decision> lostAfterServing(String lost) {
-    boolean hasFlag = context.pod().filter(PodView::forceFlag).isPresent();
     return first(
         new Adoption(context)::pointMembers,
-        () ->
-            hasFlag
-                ? context.restart(Reason.DISARMING, "without --force-new-cluster")
-                : Optional.empty(),
+        this::deletePodWithFlag,
         () -> Optional.of(observeLossOfOnlyMember(lost)));
   }
 

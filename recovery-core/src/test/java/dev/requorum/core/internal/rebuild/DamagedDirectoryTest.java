@@ -57,6 +57,9 @@ class DamagedDirectoryTest {
       pods 2 to 1             | wait                     | STOPPING | Stopping demo-2, whose new directory was given up
       pods 2 to 1; 2 no pod   | WriteInitialCluster seal | SURVIVOR_LOST
       pods 2 to 1; 2 node off | WriteInitialCluster seal | SURVIVOR_LOST
+      # if its volume is lost, only a pod with the flag has to go first
+      2 stranded               | WriteInitialCluster seal | SURVIVOR_LOST
+      2 stranded; 2 pod forced | RestartPod               | DISARMING
       """)
   @DisplayName("demo-2 is stopped before it is pointed to its former directory")
   void left(String given, String act, Reason reason, String message) {
