@@ -9,6 +9,7 @@ import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.etcd.DataHash;
 import dev.requorum.ports.etcd.MemberEndpoint;
 import dev.requorum.ports.etcd.MemberId;
+import io.etcd.jetcd.api.ClusterGrpc;
 import io.etcd.jetcd.api.HashKVRequest;
 import io.etcd.jetcd.api.HashKVResponse;
 import io.etcd.jetcd.api.MaintenanceGrpc;
@@ -34,6 +35,7 @@ public record MemberContent(EtcdChannels channels) {
 
   private static final Duration SNAPSHOT_BOUND = Duration.ofMinutes(30);
   private static final Duration STATUS_BOUND = Duration.ofSeconds(3);
+  private static final Duration CATCH_UP_BOUND = Duration.ofSeconds(10);
   private static final long NEWEST = 0;
 
   /** The last revision that the member has. */
@@ -62,6 +64,14 @@ public record MemberContent(EtcdChannels channels) {
   public DataHash hash(MemberEndpoint member, long revision) {
     revision(member); // fails within seconds if the member does not answer
     return EtcdErrors.orFail("ask " + member.name(), startHash(member, revision).join()).hash();
+  }
+
+  /**
+   * Waits until the member has applied all that was committed before. A snapshot does not wait for
+   * that, but a linearizable request does.
+   */
+  public void catchUp(MemberEndpoint member) {
+    ask(member, ClusterGrpc.getMemberListMethod(), MemberChannel.LINEARIZABLE, CATCH_UP_BOUND);
   }
 
   /** Learns how far a snapshot is. */

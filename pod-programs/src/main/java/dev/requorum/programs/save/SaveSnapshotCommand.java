@@ -51,6 +51,7 @@ public record SaveSnapshotCommand(SaveOrder order) {
     while (!usable.isEmpty()) {
       MemberEndpoint source = usable.remove();
       try {
+        voters.content().catchUp(source);
         voters
             .content()
             .saveSnapshot(source, snapshot, (bytes, of) -> progress.at(Work.SAVING, bytes, of));

@@ -149,6 +149,13 @@ final class BackupTries implements BackupPods {
     }
   }
 
+  /** A new leader knows what is committed once it has committed an entry of its own. */
+  private static boolean answersLinearizably(Etcd leader) {
+    DataDir data = leader.data;
+    return data.commit == data.log.size()
+        || (data.commit > 0 && data.log.get(data.commit - 1).term() == data.term);
+  }
+
   /** Each try on another machine. */
   private Optional<Machine> schedule() {
     List<Machine> suitable = world.kube.machines.stream().filter(Machine::takesPods).toList();
@@ -167,6 +174,7 @@ final class BackupTries implements BackupPods {
       pod.snapshot =
           world.leaders().stream()
               .filter(one -> world.net.talk(machine.place, one.machine.place))
+              .filter(BackupTries::answersLinearizably)
               .findFirst()
               .map(Buckets::snapshot);
       if (pod.snapshot.isEmpty()) {
