@@ -140,6 +140,19 @@ class ProofTest {
     }
 
     @Test
+    @DisplayName("does not come from a member that cannot tell whether it is behind")
+    void mayBeBehind() {
+      List<String> others = List.of("demo-1", "demo-2");
+      others.forEach(cluster::stop);
+      try {
+        assertThatThrownBy(() -> backups.save(List.of("demo-0")))
+            .hasMessageContaining("no member gave a usable snapshot");
+      } finally {
+        others.forEach(cluster::start);
+      }
+    }
+
+    @Test
     @DisplayName("has the data of the majority, and is marked if there is no majority")
     void corruptMembers() throws IOException {
       cluster.makeLeader("demo-0");
