@@ -30,12 +30,14 @@ import java.util.concurrent.CompletionException;
  */
 public record MemberContent(EtcdChannels channels) {
 
-  /** etcd reads its whole database for a hash, about a gigabyte a second. */
+  /**
+   * etcd reads its whole database for a hash, about a gigabyte a second. A pod that gets little CPU
+   * also takes long to make its first connection.
+   */
   private static final Duration BOUND = Duration.ofMinutes(2);
 
   private static final Duration SNAPSHOT_BOUND = Duration.ofMinutes(30);
   private static final Duration STATUS_BOUND = Duration.ofSeconds(3);
-  private static final Duration CATCH_UP_BOUND = Duration.ofSeconds(10);
   private static final long NEWEST = 0;
 
   /** The last revision that the member has. */
@@ -68,10 +70,10 @@ public record MemberContent(EtcdChannels channels) {
 
   /**
    * Waits until the member has applied all that was committed before. A snapshot does not wait for
-   * that, but a linearizable request does.
+   * that, but a linearizable request does. A member without a quorum refuses it within seconds.
    */
   public void catchUp(MemberEndpoint member) {
-    ask(member, ClusterGrpc.getMemberListMethod(), MemberChannel.LINEARIZABLE, CATCH_UP_BOUND);
+    ask(member, ClusterGrpc.getMemberListMethod(), MemberChannel.LINEARIZABLE, BOUND);
   }
 
   /** Learns how far a snapshot is. */
