@@ -23,8 +23,8 @@ record OutdatedCopy(RebuildContext context) {
                 .incident
                 .restore()
                 .flatMap(RestoreTry::statefulSet)
-                .filter(then -> !then.equals(statefulSetBefore(ownChanges())))
-                .isPresent();
+                .map(then -> !then.equals(statefulSetBefore(ownChanges())))
+                .orElseGet(this::showsStartByHand);
     return changed ? context.noting(IncidentDraft::outdatingDirectory) : context;
   }
 
@@ -33,6 +33,13 @@ record OutdatedCopy(RebuildContext context) {
     return context.isPastNoReturn()
         ? context.incident.dataLoss().isEmpty()
         : context.restorePod().isPresent();
+  }
+
+  /** All that can be seen if an earlier release ordered the try, without the generation. */
+  private boolean showsStartByHand() {
+    return context.isPastNoReturn()
+        && context.statefulSet.window().replicas() > 0
+        && !context.runsSurvivorAlone();
   }
 
   /** One change starts the survivor. */

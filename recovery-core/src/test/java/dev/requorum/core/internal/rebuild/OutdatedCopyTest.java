@@ -52,6 +52,22 @@ class OutdatedCopyTest {
     assertThat(isCertain(Rebuilds.next(look(given, RESTORE), before))).isEqualTo(certain);
   }
 
+  @Table(
+      """
+      ready               | true
+      started             | true
+      serves; pods 0 to 2 | false
+      """)
+  @DisplayName("a copy of an earlier release is certain unless other members run")
+  void withoutGeneration(String given, boolean certain) {
+    RecoveryRecord before =
+        Recorded.trying(
+            certain(Rebuilds.at(Step.VERIFY, RESTORE)),
+            tried -> tried.withStatefulSet(Optional.empty()));
+
+    assertThat(isCertain(Rebuilds.next(look(given, RESTORE), before))).isEqualTo(certain);
+  }
+
   @Test
   @DisplayName("a change after the report does not matter")
   void reported() {
