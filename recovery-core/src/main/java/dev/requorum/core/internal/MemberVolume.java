@@ -73,6 +73,11 @@ public final class MemberVolume {
     return workload.volume(podName).flatMap(VolumeView::persistentVolume);
   }
 
+  /** The node to which the pod's volume is attached; empty if there is none, or it is unknown. */
+  public static Optional<String> attachedTo(String podName, WorkloadView workload) {
+    return persistent(podName, workload).flatMap(PersistentVolumeView::attachedTo);
+  }
+
   /** Whether a new pod in the place of this one is known to get its data. */
   public static boolean outlastsRestart(PodView pod, WorkloadView workload) {
     return workload

@@ -106,7 +106,7 @@ public record WhyMissing(Missing kind, boolean awaitsLeader, String detail) {
     return Stream.of(
             known.flatMap(KnownMember::node),
             workload.pod(podName).flatMap(PodView::node),
-            MemberVolume.persistent(podName, workload).flatMap(PersistentVolumeView::attachedTo))
+            MemberVolume.attachedTo(podName, workload))
         .flatMap(Optional::stream)
         .flatMap(name -> workload.node(name).stream())
         .filter(NodeView::isSilent)

@@ -221,10 +221,7 @@ record Owner(World world) {
         .anyMatch(claim -> claim.data(world.directory()).filter(world::isUsable).isPresent());
   }
 
-  /**
-   * A member that runs is the last choice: nobody can see that its data is corrupt, or that it has
-   * not heard of its promotion.
-   */
+  /** A member that runs is the last choice: the owner cannot see what is wrong with its data. */
   private boolean chooseSurvivor() {
     Predicate<KnownMember> usable =
         one -> world.dataOf(one.asMember()).filter(world::isUsable).isPresent();

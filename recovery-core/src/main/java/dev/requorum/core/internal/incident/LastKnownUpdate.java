@@ -143,8 +143,7 @@ public final class LastKnownUpdate {
   private static Optional<String> node(
       String pod, Optional<KnownMember> member, WorkloadView workload) {
     Optional<String> last = member.flatMap(KnownMember::node);
-    Optional<String> attached =
-        MemberVolume.persistent(pod, workload).flatMap(PersistentVolumeView::attachedTo);
+    Optional<String> attached = MemberVolume.attachedTo(pod, workload);
     boolean mayLiveOn =
         !workload.nodes().isKnown()
             || last.filter(node -> isSilent(node, workload) || attached.equals(last)).isPresent();
