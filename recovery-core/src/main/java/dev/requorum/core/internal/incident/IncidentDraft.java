@@ -86,13 +86,13 @@ public final class IncidentDraft {
 
   /**
    * The survivor may have newer data than the new directory. Before the point of no return, that
-   * becomes unusable. After it, nothing is certain of it.
+   * becomes unusable. After it, nothing is certain of it, also if it was reported lost since.
    */
   public IncidentDraft outdatingDirectory() {
     Commitment now = commitment.orElseThrow();
+    boolean mayHaveServed = now.noReturnAt().isPresent() || dataLoss.isPresent();
     return now.restore()
-        .map(
-            last -> now.noReturnAt().isEmpty() ? last.asUnusable() : last.keeping(Optional.empty()))
+        .map(last -> mayHaveServed ? last.keeping(Optional.empty()) : last.asUnusable())
         .map(this::restoring)
         .orElse(this);
   }

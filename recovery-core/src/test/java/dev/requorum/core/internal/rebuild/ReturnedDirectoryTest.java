@@ -69,6 +69,19 @@ class ReturnedDirectoryTest {
   }
 
   @Test
+  @DisplayName(
+      "the rebuild also goes on if its restore pod is left and the StatefulSet has changed")
+  void restorePodIsLeft() {
+    RecoveryRecord before =
+        Recorded.trying(
+            lostDirectory("0 1 gone"), tried -> tried.withStatefulSet(Optional.of("other/1")));
+
+    Decision decision = Look.of(OTHERS_GONE + "; members use: i-1-1; restored").decide(before);
+
+    assertStep(decision, "CallOff", Reason.ADOPTING, GOES_ON + "i-1-1");
+  }
+
+  @Test
   @DisplayName("the report is withdrawn once the StatefulSet refuses acts of the abandoned rebuild")
   void reportIsWithdrawn() {
     Look look = Look.of(OTHERS_GONE + "; members use: i-1-1; called off");
