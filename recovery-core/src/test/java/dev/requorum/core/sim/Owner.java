@@ -53,7 +53,12 @@ record Owner(World world) {
     if (last.message().endsWith("take the choice back")) {
       world.chosen =
           world.chosen.filter(
-              ordinal -> world.member(ordinal).data().filter(world::isUsable).isPresent());
+              ordinal ->
+                  world
+                      .member(ordinal)
+                      .data()
+                      .filter(data -> world.isUsable(data) && !data.crashes)
+                      .isPresent());
     }
 
     if (last.reason() == Reason.MEMBER_CORRUPT
