@@ -121,7 +121,8 @@ record GrowthChecks(World world) {
         member);
   }
 
-  void discards(String member, Claim claim) {
+  /** No operator can know that the leader ends while it stands still before it acts. */
+  void discards(String member, Claim claim, OperatorProcess operator) {
     world.report.count("volumes discarded");
     boolean inUse =
         world.leaders().stream()
@@ -145,8 +146,8 @@ record GrowthChecks(World world) {
                         data -> data.epoch.isOf(incident) && world.records.toldLossOf(data.epoch)));
     String act = "discarded the volume of " + member;
     world.forbid(inUse, "%s, which is a member", act);
-    world.forbid(
-        world.leaders().isEmpty() && !claim.directories.isEmpty(), "%s while nobody leads", act);
+    boolean led = !world.leaders().isEmpty() || operator.decidedUnderLeader;
+    world.forbid(!led && !claim.directories.isEmpty(), "%s while nobody leads", act);
     world.forbid(toKeep || hasLostLife, "%s, which was to be kept", act);
   }
 }

@@ -188,7 +188,7 @@ record KubePorts(World world, ControlPlane kube, OperatorProcess operator)
     if (versions.claimChanged(uid, claim.version())) {
       return refused("the claim of " + member + " was changed meanwhile");
     }
-    world.growthChecks.discards(member, claim);
+    world.growthChecks.discards(member, claim, operator);
     kube.claims.remove(member);
     return done();
   }

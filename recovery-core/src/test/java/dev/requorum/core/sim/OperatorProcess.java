@@ -65,6 +65,9 @@ final class OperatorProcess implements TurnListener, Interceptor {
   /** What it decided at its last turn. */
   Decision last;
 
+  /** Whether a member led then. */
+  boolean decidedUnderLeader;
+
   private final World world;
   private final int number;
   private final String name;
@@ -224,6 +227,7 @@ final class OperatorProcess implements TurnListener, Interceptor {
   @Override
   public void decided(Observation observation, RecoveryRecord before, Decision decision) {
     last = decision;
+    decidedUnderLeader = !world.leaders().isEmpty();
     sizeOfTurn = observation.goal().size();
     world.lastDecision = decision;
     world.decisionChecks.decided(observation, before, decision);
