@@ -146,6 +146,8 @@ record Owner(World world) {
               || chooseSurvivor()
               || putAsideUnstartable()
               || makeWayForBackup();
+      case SURVIVOR_VOLUME_DOOMED ->
+          world.operator(0).last.message().endsWith("delete the pod") && putAsideNamed();
       case TEMPLATE_CHANGED -> revertTemplate();
       default -> false;
     };

@@ -11,7 +11,6 @@ import dev.requorum.core.internal.plan.LastBackup;
 import dev.requorum.core.internal.plan.Plan;
 import dev.requorum.core.internal.plan.SilentNodes;
 import dev.requorum.ports.Reason;
-import dev.requorum.ports.kubernetes.PodView;
 import dev.requorum.ports.record.DataLoss;
 import dev.requorum.ports.record.KnownMember;
 import dev.requorum.ports.record.LastKnown;
@@ -120,14 +119,8 @@ record LostDirectory(RebuildContext context) {
     boolean damaged = context.incident.restore().filter(RestoreTry::unusable).isPresent();
     return first(
         () -> damaged ? Optional.empty() : new LostSurvivor(context).mustHaveEnded(),
-        () -> context.knownVolumeIsLost() ? deletePodWithFlag() : stop());
-  }
-
-  /** It would force whatever data it finds if its disk or its node comes back. */
-  private Optional<Decision> deletePodWithFlag() {
-    return context.pod().filter(PodView::forceFlag).isPresent()
-        ? context.restart(Reason.DISARMING, "without --force-new-cluster")
-        : Optional.empty();
+        () -> context.knownVolumeIsLost() ? Optional.empty() : stop(),
+        new PodsWithFlag(context)::mustBeGone);
   }
 
   /** Its pod may have the flag, or start in the new directory after all. */
@@ -164,7 +157,7 @@ record LostDirectory(RebuildContext context) {
   private Optional<Decision> lostAfterServing(String lost) {
     return first(
         new Adoption(context)::pointMembers,
-        this::deletePodWithFlag,
+        new PodsWithFlag(context)::mustBeGone,
         () -> Optional.of(observeLossOfOnlyMember(lost)));
   }
 

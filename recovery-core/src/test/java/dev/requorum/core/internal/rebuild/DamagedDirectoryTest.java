@@ -60,6 +60,11 @@ class DamagedDirectoryTest {
       # if its volume is lost, only a pod with the flag has to go first
       2 stranded               | WriteInitialCluster seal | SURVIVOR_LOST
       2 stranded; 2 pod forced | RestartPod               | DISARMING
+      # another member gets such a pod if somebody scales the StatefulSet
+      2 stranded; 1 own volume; 1 down; 1 pod forced    | RestartPod | DISARMING | Restarting demo-1 without --force-new-cluster
+      pods 2 to 1; 2 no pod; 1 own volume; 1 down; 1 pod forced | RestartPod | DISARMING
+      2 stranded; 1 own volume; 1 down; 1 pod forced; 1 claim doomed | block | SURVIVOR_VOLUME_DOOMED | ...Retain, and delete the pod
+      2 stranded; 1 new volume; 1 down; 1 pod forced; 1 claim doomed | RestartPod | DISARMING
       """)
   @DisplayName("demo-2 is stopped before it is pointed to its former directory")
   void left(String given, String act, Reason reason, String message) {
