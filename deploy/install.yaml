@@ -4598,7 +4598,7 @@ spec:
                               type: string
                             statefulSet:
                               description: The uid and generation of the StatefulSet
-                                when this try was ordered.
+                                when this try was ordered or taken up again.
                               type: string
                             topUp:
                               description: The continuous log from which the survivor's
@@ -5011,7 +5011,7 @@ spec:
                         type: string
                       statefulSet:
                         description: The uid and generation of the StatefulSet when
-                          this try was ordered.
+                          this try was ordered or taken up again.
                         type: string
                       topUp:
                         description: The continuous log from which the survivor's

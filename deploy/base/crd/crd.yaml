@@ -4434,7 +4434,7 @@ spec:
                               description: "When the rebuild began. For older releases."
                               type: "string"
                             statefulSet:
-                              description: "The uid and generation of the StatefulSet when this try was ordered."
+                              description: "The uid and generation of the StatefulSet when this try was ordered or taken up again."
                               type: "string"
                             topUp:
                               description: "The continuous log from which the survivor's\
@@ -4846,7 +4846,7 @@ spec:
                         description: "When the rebuild began. For older releases."
                         type: "string"
                       statefulSet:
-                        description: "The uid and generation of the StatefulSet when this try was ordered."
+                        description: "The uid and generation of the StatefulSet when this try was ordered or taken up again."
                         type: "string"
                       topUp:
                         description: "The continuous log from which the survivor's\

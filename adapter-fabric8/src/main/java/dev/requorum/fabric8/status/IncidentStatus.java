@@ -134,7 +134,8 @@ public class IncidentStatus {
         "The first try whose pod or claim was gone before its directory could be used.")
     public Integer unseenTry;
 
-    @JsonPropertyDescription("The uid and generation of the StatefulSet when this try was ordered.")
+    @JsonPropertyDescription(
+        "The uid and generation of the StatefulSet when this try was ordered or taken up again.")
     public String statefulSet;
 
     @JsonPropertyDescription("When the rebuild began. For older releases.")

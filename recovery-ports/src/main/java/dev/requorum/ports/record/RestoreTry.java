@@ -218,7 +218,8 @@ public record RestoreTry(
 
   /**
    * The uid and generation of the StatefulSet when this try was ordered, as {@code uid/generation}.
-   * Empty if a backup is restored, or an earlier release has ordered it.
+   * Empty if a backup is restored, or an earlier release has ordered it. If its directory is lost
+   * and comes back, they are noted anew when members are pointed to it.
    */
   public Optional<String> statefulSet() {
     return additions.get(STATEFUL_SET);

@@ -15,6 +15,14 @@ record OutdatedCopy(RebuildContext context) {
     return tried.withStatefulSet(Optional.of(statefulSetBefore(0)));
   }
 
+  boolean statefulSetIsAsRecorded() {
+    return context
+        .incident
+        .restore()
+        .flatMap(RestoreTry::statefulSet)
+        .equals(Optional.of(statefulSetBefore(0)));
+  }
+
   /** The context, in which the copy counts as outdated if the StatefulSet has changed. */
   RebuildContext noted() {
     boolean changed =

@@ -19,6 +19,7 @@ import dev.requorum.ports.kubernetes.InitialCluster;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.KnownMember;
 import dev.requorum.ports.record.Missing;
+import dev.requorum.ports.record.RestoreTry;
 import dev.requorum.ports.record.Step;
 import java.time.Instant;
 import java.util.Comparator;
@@ -84,12 +85,23 @@ public record ReturnedDirectory(RebuildContext context) {
 
   /** Empty if the rebuild stays abandoned. */
   Optional<Decision> resume() {
-    if (!latestReturned(context.now).equals(Optional.of(context.incident))) {
+    if (!mayHaveServedAgain()
+        && !latestReturned(context.now).equals(Optional.of(context.incident))) {
       return Optional.empty();
     }
     return first(
         () -> context.mustBeKnown("The initial cluster", context.workload.initialCluster()),
         () -> context.pointsToNewDirectory() ? withdrawReport() : leaveFormerData());
+  }
+
+  /**
+   * Somebody may have started members since they were pointed to it again. It then has the latest
+   * writes, whichever other directory comes back.
+   */
+  private boolean mayHaveServedAgain() {
+    return context.pointsToNewDirectory()
+        && hasReturned(context.incident, context.now)
+        && !new OutdatedCopy(context).statefulSetIsAsRecorded();
   }
 
   private Optional<Decision> leaveFormerData() {
@@ -108,10 +120,13 @@ public record ReturnedDirectory(RebuildContext context) {
     Action point =
         new Action.WriteInitialCluster(
             context.workload.told(), InitialCluster.sealed().in(context.newDirectory()));
+    RestoreTry stopped =
+        new OutdatedCopy(context).withStatefulSet(context.incident.restore().orElseThrow());
     return first(
         fence::mustHaveStopped,
         this::askIfFormerDataMayHaveServed,
-        () -> context.act(point, Reason.ADOPTING, message));
+        () ->
+            context.noting(draft -> draft.restoring(stopped)).act(point, Reason.ADOPTING, message));
   }
 
   /** The cluster would then have two histories, and only a human can choose between them. */

@@ -138,6 +138,28 @@ class ReturnedDirectoryTest {
     assertThat(decision.next().history()).containsExactly(first);
   }
 
+  @Table(
+      """
+      4 | SURVIVOR_LOST
+      6 | ADOPTING
+      """)
+  @DisplayName("one that was given up later takes its place, unless members may have started in it")
+  void anotherComesBack(int generation, Reason reason) {
+    String stopped =
+        "3 voters; no leader; 0 1 new volume; 0 1 claim marked for: i-1-1; 0 1 2 no pod; pods 2 to 1";
+    RecoveryRecord pointed =
+        Look.of(stopped + "; generation 4").decide(lostDirectory("0 1 gone")).next();
+    Incident lost = lostIncident();
+    Progress later = with(lost.progress(), "since", Look.AT.plusSeconds(30));
+    Incident other = with(with(lost, "id", "i-2"), "progress", later);
+
+    Decision decision =
+        Look.of(stopped + "; members use: i-1-1; generation " + generation)
+            .decide(pointed.withHistory(List.of(other)));
+
+    assertThat(decision.reason()).isEqualTo(reason);
+  }
+
   @Test
   @DisplayName("a later rebuild of the same loss is abandoned for it")
   void laterRebuild() {
