@@ -73,6 +73,9 @@ final class ControlPlane {
   Optional<DowngradeMark> downgrade = Optional.empty();
   long generation = 1;
 
+  /** That generation when the initial cluster was last written. */
+  long generationWhenTold = 1;
+
   /** The resource version of the initial cluster. */
   long initialClusterVersion;
 

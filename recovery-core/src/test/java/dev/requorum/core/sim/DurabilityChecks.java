@@ -89,6 +89,7 @@ final class DurabilityChecks {
     boolean canBeStored = before.equals(world.record());
     boolean adoptsOther =
         canBeStored
+            && !mayHaveBeenStartedByHand(before)
             && before.ongoing().flatMap(Incident::noReturnAt).isEmpty()
             && decision
                 .next()
@@ -98,6 +99,15 @@ final class DurabilityChecks {
                 .filter(one -> !world.records.toldLossAfter(one.id(), newest))
                 .isPresent();
     world.forbid(pointsAway || adoptsOther, "turned to other data although %s is back", newest);
+  }
+
+  /** No look shows whether a directory that came back has then served, and is the newest itself. */
+  private boolean mayHaveBeenStartedByHand(RecoveryRecord record) {
+    Optional<String> returned =
+        record.ongoing().filter(Incident::hasLostDirectory).flatMap(Incident::newDirectory);
+    return returned.isPresent()
+        && returned.equals(world.kube.initialCluster.flatMap(InitialCluster::directory))
+        && world.kube.generation != world.kube.generationWhenTold;
   }
 
   private boolean isShown(Epoch life, WorkloadView shown) {

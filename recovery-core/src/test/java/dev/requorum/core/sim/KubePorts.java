@@ -152,6 +152,7 @@ record KubePorts(World world, ControlPlane kube, OperatorProcess operator)
     }
     world.growthChecks.tells(content);
     kube.initialCluster = Optional.of(content);
+    kube.generationWhenTold = kube.generation;
     kube.initialClusterVersion++;
     return done();
   }

@@ -140,11 +140,11 @@ class ReturnedDirectoryTest {
 
   @Table(
       """
-      4 | SURVIVOR_LOST
-      6 | ADOPTING
+      4 | false
+      6 | true
       """)
   @DisplayName("one that was given up later takes its place, unless members may have started in it")
-  void anotherComesBack(int generation, Reason reason) {
+  void anotherComesBack(int generation, boolean goesOn) {
     String stopped =
         "3 voters; no leader; 0 1 new volume; 0 1 claim marked for: i-1-1; 0 1 2 no pod; pods 2 to 1";
     RecoveryRecord pointed =
@@ -157,7 +157,7 @@ class ReturnedDirectoryTest {
         Look.of(stopped + "; members use: i-1-1; generation " + generation)
             .decide(pointed.withHistory(List.of(other)));
 
-    assertThat(decision.reason()).isEqualTo(reason);
+    assertThat(decision.message().equals(GOES_ON + "i-1-1")).isEqualTo(goesOn);
   }
 
   @Test
