@@ -143,7 +143,7 @@ public final class SurvivorChoice {
                     "%s may have usable data, but its disk cannot be read: "
                         .formatted(voter.name()),
                     voter.detail(),
-                    ". Make its pod run"));
+                    ". Make its pod run. If its log blames the data, put its volume aside"));
   }
 
   private static Optional<Survivor> onlyWaiting(Situation now) {

@@ -49,7 +49,7 @@ class PlanTest {
       lost; one claim for all      | STORAGE_NOT_RECOVERABLE
       lost; 2 gone                 | NO_SURVIVOR
       lost; 2 new volume           | NO_SURVIVOR
-      lost; 2 down                 | NO_SURVIVOR | demo-2 may have usable data, but its disk cannot be read...
+      lost; 2 down                 | NO_SURVIVOR | demo-2 may have usable data, but its disk cannot be read...put its volume aside
       lost; 2 pod ends             | SURVIVOR_POD_MISSING
       lost; 2 claim doomed         | SURVIVOR_VOLUME_DOOMED
       lost; 2 cordoned             | SURVIVOR_CORDONED
