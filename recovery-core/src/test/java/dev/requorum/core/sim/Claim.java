@@ -58,7 +58,7 @@ final class Claim {
 
   /** Whether a member or a restore has written to its volume. */
   boolean wasUsed() {
-    return volume.hadMember || !directories.isEmpty();
+    return volume.hadMember || volume.lostFiles || !directories.isEmpty();
   }
 
   boolean holds(Predicate<DataDir> wanted) {

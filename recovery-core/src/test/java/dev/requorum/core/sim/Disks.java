@@ -53,7 +53,7 @@ final class Disks {
 
   void empty(Claim claim, Optional<String> directory) {
     claim.data(directory).ifPresent(lost::add);
-    claim.directories.remove(directory.orElse(""));
+    claim.volume.lostFiles |= claim.directories.remove(directory.orElse("")) != null;
   }
 
   /** Makes a new directory of a backup or of another directory. Returns the error if that fails. */

@@ -145,7 +145,6 @@ record Owner(World world) {
               || chooseFormerData()
               || chooseSurvivor()
               || putAsideUnstartable()
-              || putAsideUnread()
               || makeWayForBackup();
       case SURVIVOR_VOLUME_DOOMED ->
           world.operator(0).last.message().endsWith("delete the pod") && putAsideNamed();
@@ -165,15 +164,6 @@ record Owner(World world) {
             data ->
                 data.isDamaged() || data.wentBack || data.isRemoved() || removed.contains(data.id))
         || forEach(members().filter(one -> one.data().isEmpty() && hadData(one)), Owner::putAside);
-  }
-
-  /** Its log shows an empty disk. */
-  private boolean putAsideUnread() {
-    String message = world.operator(0).last.message();
-    return message.endsWith("put its volume aside")
-        && forEach(
-            members().filter(one -> message.startsWith(one.name()) && one.data().isEmpty()),
-            Owner::putAside);
   }
 
   private boolean hadData(Replica member) {

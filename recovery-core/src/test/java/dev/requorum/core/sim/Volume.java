@@ -35,6 +35,9 @@ final class Volume {
   /** An etcd was started on it. */
   boolean hadMember;
 
+  /** Somebody has deleted a data directory on it. */
+  boolean lostFiles;
+
   /** The PersistentVolume outlives its claim. */
   boolean kept;
 
