@@ -148,7 +148,8 @@ public record WhyMissing(Missing kind, boolean awaitsLeader, String detail) {
 
   private static WhyMissing ofPod(
       PodView pod, String why, boolean awaitsLeader, boolean peersOnly) {
-    if (pod.running() && !pod.terminating()) {
+    // The kubelet may not have reported the start yet.
+    if ((pod.running() || peersOnly) && !pod.terminating()) {
       if (awaitsLeader) {
         return new WhyMissing(
             Missing.DOWN, true, "its etcd runs but serves no clients until it has seen a leader");

@@ -74,8 +74,9 @@ class WhyMissingTest {
       NODES hidden         | UNREACHABLE | false
       1 no node            | DOWN        | false
       1 new volume         | GONE        | false
-      1 pod waits          | DOWN        | false
       1 pod ends           | DOWN        | false
+      # its answer is newer than what the kubelet has reported
+      1 pod waits          | DOWN        | true
       """)
   @DisplayName("a voter that answers only its peers awaits a leader only if it runs with its data")
   void peersOnly(String given, Missing missing, boolean awaitsLeader) {

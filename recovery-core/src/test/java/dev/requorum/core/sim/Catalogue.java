@@ -61,8 +61,8 @@ final class Catalogue {
             "unreachable is down",
             "a voter that does not answer is taken for lost, although its container runs",
             "quorum.WhyMissing",
-            "if (pod.running() && !pod.terminating()) {",
-            "if (pod.running() && pod.terminating()) {"),
+            "if ((pod.running() || peersOnly) && !pod.terminating()) {",
+            "if ((pod.running() || peersOnly) && pod.terminating()) {"),
         new PlantedBug(
             "silent is gone",
             "a node that fell silent is taken for dead",
