@@ -88,14 +88,16 @@ record GrowthChecks(World world) {
 
   private boolean isNeeded(Member member, DataDir led, OperatorProcess operator) {
     return !member.learner()
-        && !wasLearnerWhenAsked(member, operator)
+        && !seemedALostLearner(member, operator)
         && World.ordinal(member.podName()) < Math.min(world.size, operator.sizeOfTurn)
         && world.dataOf(member).filter(data -> data.cluster.equals(led.cluster)).isPresent();
   }
 
-  /** etcd cannot refuse to remove a learner that was promoted since the operator asked. */
-  private static boolean wasLearnerWhenAsked(Member member, OperatorProcess operator) {
-    return operator.learners.contains(member.id());
+  /**
+   * On a stale look a sound learner can seem lost, and etcd removes it even if it votes by then.
+   */
+  private static boolean seemedALostLearner(Member member, OperatorProcess operator) {
+    return operator.staleView.isPresent() && operator.learners.contains(member.id());
   }
 
   void setsAside(String member, Claim claim) {

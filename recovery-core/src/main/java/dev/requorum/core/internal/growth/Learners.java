@@ -55,8 +55,10 @@ record Learners(GrowthContext context, Seal seal, LostVolumes lostVolumes) {
     if (!context.mayHaveStarted(learner.id())) {
       return start(learner);
     }
+    // With its ticket it could join on a new volume, and vote by the time that it is removed.
     return lostVolumes
         .replace(learner)
+        .map(removal -> seal.close().orElse(removal))
         .orElseGet(() -> context.wasSeen(learner.id()) ? runAgain(learner) : resume(learner));
   }
 

@@ -118,7 +118,9 @@ class GrowthTest {
       1 new volume; on record; 1 pod waits                                 | wait                      | STARTING_LEARNER
       1 new volume; on record; 1 pod waits; 1 claim younger; never healthy | wait                      | STARTING_LEARNER
       1 new volume; on record; pods 2 to 2                                 | Resize [1, 3)             | RESIZING
-      1 new volume; on record; pods 2 to 2; 1 claim: another               | Remove 201 and demo-1 new | MEMBER_REPLACED
+      # its ticket is taken back before that
+      1 new volume; on record; pods 2 to 2; 1 claim: another               | WriteInitialCluster seal  | SEALING
+      1 new volume; on record; pods 2 to 2; 1 claim: another; sealed       | Remove 201 and demo-1 new | MEMBER_REPLACED
       """)
   @DisplayName("demo-1 was added to demo-2 and is to start:")
   void starts(String given, String act, Reason reason, String message) {

@@ -22,5 +22,5 @@ TURN x 4             # operator A takes a turn
 DRAIN                # machine 0 is drained: its pods are to run elsewhere
 WAIT 3               # 3 seconds pass, and no operator looks
 LOSE_VOLUME          # pod and claim of member 0 are deleted by force
-TURN                 # operator A takes a turn
+TURN x 20            # operator A takes a turn
 BRING_BACK           # the disk that member 0 had is found, and has a volume and a claim again
