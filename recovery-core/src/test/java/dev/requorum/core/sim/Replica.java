@@ -114,7 +114,12 @@ record Replica(World world, String name) {
     data.foreign = true;
     data.overwroteBadData =
         data()
-            .map(former -> former.corrupt || former.isDamaged() || former.overwroteBadData)
+            .map(
+                former ->
+                    former.corrupt
+                        || former.isDamaged()
+                        || former.wentBack
+                        || former.overwroteBadData)
             .orElse(true);
     claim().get().directories.put(world.directory().orElse(""), data);
   }
