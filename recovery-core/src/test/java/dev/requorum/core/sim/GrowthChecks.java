@@ -44,9 +44,11 @@ record GrowthChecks(World world) {
         .toList();
   }
 
+  /** Nobody has the address of a process whose pod was deleted by force. */
   List<MemberId> learnersBehind() {
     return world
         .running()
+        .filter(one -> world.kube.has(one.pod))
         .filter(one -> one.serves && !one.data.isVoter() && isBehind(one))
         .map(one -> one.data.id)
         .toList();
