@@ -16,23 +16,13 @@ record OutdatedCopy(RebuildContext context) {
   }
 
   boolean statefulSetIsAsRecorded() {
-    return context
-        .incident
-        .restore()
-        .flatMap(RestoreTry::statefulSet)
-        .equals(Optional.of(statefulSetBefore(0)));
+    return !changedBeyond(0).orElse(true);
   }
 
   /** The context, in which the copy counts as outdated if the StatefulSet has changed. */
   RebuildContext noted() {
     boolean changed =
-        hasUnreportedCopy()
-            && context
-                .incident
-                .restore()
-                .flatMap(RestoreTry::statefulSet)
-                .map(then -> !then.equals(statefulSetBefore(ownChanges())))
-                .orElseGet(this::showsStartByHand);
+        hasUnreportedCopy() && changedBeyond(ownChanges()).orElseGet(this::showsStartByHand);
     return changed ? context.noting(IncidentDraft::outdatingDirectory) : context;
   }
 
@@ -53,6 +43,15 @@ record OutdatedCopy(RebuildContext context) {
   /** One change starts the survivor. */
   private int ownChanges() {
     return context.runsSurvivorAlone() ? 1 : 0;
+  }
+
+  /** Empty if the try does not record the StatefulSet. */
+  private Optional<Boolean> changedBeyond(int changes) {
+    return context
+        .incident
+        .restore()
+        .flatMap(RestoreTry::statefulSet)
+        .map(then -> !then.equals(statefulSetBefore(changes)));
   }
 
   private String statefulSetBefore(int changes) {

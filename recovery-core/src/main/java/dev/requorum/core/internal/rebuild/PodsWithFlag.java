@@ -1,6 +1,5 @@
 package dev.requorum.core.internal.rebuild;
 
-import dev.requorum.core.Action;
 import dev.requorum.core.Decision;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.kubernetes.PodView;
@@ -42,9 +41,6 @@ record PodsWithFlag(RebuildContext context) {
   }
 
   private Optional<Decision> delete(PodView pod) {
-    return context.act(
-        new Action.RestartPod(pod.name(), pod.uid()),
-        Reason.DISARMING,
-        "Restarting %s without --force-new-cluster".formatted(pod.name()));
+    return context.restart(pod, Reason.DISARMING, "without --force-new-cluster");
   }
 }

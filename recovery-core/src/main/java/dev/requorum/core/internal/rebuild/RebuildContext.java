@@ -273,10 +273,17 @@ final class RebuildContext {
 
   /** Restarts the survivor, or waits for its new pod. */
   Optional<Decision> restart(Reason reason, String how) {
-    String message = "Restarting %s %s".formatted(survivor.name(), how);
     return pod()
-        .flatMap(pod -> act(new Action.RestartPod(pod.name(), pod.uid()), reason, message))
-        .or(() -> holdBriefly(reason, message));
+        .flatMap(pod -> restart(pod, reason, how))
+        .or(() -> holdBriefly(reason, restarting(survivor.name(), how)));
+  }
+
+  Optional<Decision> restart(PodView pod, Reason reason, String how) {
+    return act(new Action.RestartPod(pod.name(), pod.uid()), reason, restarting(pod.name(), how));
+  }
+
+  private static String restarting(String pod, String how) {
+    return "Restarting %s %s".formatted(pod, how);
   }
 
   Optional<Decision> hold(Reason reason, String message) {
