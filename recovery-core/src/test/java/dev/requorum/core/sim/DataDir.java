@@ -187,6 +187,11 @@ final class DataDir {
     return walDamaged || databaseDamaged;
   }
 
+  /** Whether the operator may set its volume aside for what is in it, or has just been. */
+  boolean isBad() {
+    return corrupt || isDamaged() || wentBack || overwroteBadData;
+  }
+
   long lastTerm() {
     return log.isEmpty() ? 0 : log.get(log.size() - 1).term();
   }

@@ -107,13 +107,7 @@ record GrowthChecks(World world) {
     boolean sound =
         claim
             .data(world.directory())
-            .filter(
-                data ->
-                    !data.isDamaged()
-                        && !data.corrupt
-                        && !data.overwroteBadData
-                        && !data.wentBack
-                        && !world.removedMembers().contains(data.id))
+            .filter(data -> !data.isBad() && !world.removedMembers().contains(data.id))
             .isPresent();
     world.forbid(
         sound && !claim.terminating, "set the volume of %s aside, whose data is sound", member);

@@ -112,15 +112,7 @@ record Replica(World world, String name) {
     DataDir data = new DataDir(id, new ClusterId(0xf0), base, new Epoch(-1, Optional.empty()));
     data.term = 1000;
     data.foreign = true;
-    data.overwroteBadData =
-        data()
-            .map(
-                former ->
-                    former.corrupt
-                        || former.isDamaged()
-                        || former.wentBack
-                        || former.overwroteBadData)
-            .orElse(true);
+    data.overwroteBadData = data().map(DataDir::isBad).orElse(true);
     claim().get().directories.put(world.directory().orElse(""), data);
   }
 
