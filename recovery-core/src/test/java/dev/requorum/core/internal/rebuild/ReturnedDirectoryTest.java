@@ -140,11 +140,11 @@ class ReturnedDirectoryTest {
 
   @Table(
       """
-      4 | false
-      6 | true
+      4 | CallOff | QUORUM_LOST | Calling the rebuild off
+      6 | CallOff | ADOPTING    | ... goes on in directory i-1-1
       """)
   @DisplayName("one that was given up later takes its place, unless members may have started in it")
-  void anotherComesBack(int generation, boolean goesOn) {
+  void anotherComesBack(int generation, String act, Reason reason, String message) {
     String stopped =
         "3 voters; no leader; 0 1 new volume; 0 1 claim marked for: i-1-1; 0 1 2 no pod; pods 2 to 1";
     RecoveryRecord pointed =
@@ -157,7 +157,7 @@ class ReturnedDirectoryTest {
         Look.of(stopped + "; members use: i-1-1; generation " + generation)
             .decide(pointed.withHistory(List.of(other)));
 
-    assertThat(decision.message().equals(GOES_ON + "i-1-1")).isEqualTo(goesOn);
+    assertStep(decision, act, reason, message);
   }
 
   @Test
