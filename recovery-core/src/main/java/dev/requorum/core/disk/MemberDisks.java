@@ -226,7 +226,7 @@ public record MemberDisks(Observation seen, RecoveryRecord record) {
     return seen.workload()
         .volume(voter.name())
         .map(VolumeView::uid)
-        .filter(claim -> !voter.isUp() && !voter.awaitsLeader())
+        .filter(claim -> !voter.runs())
         .filter(
             claim ->
                 of(voter.id())

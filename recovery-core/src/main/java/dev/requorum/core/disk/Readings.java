@@ -4,6 +4,7 @@ import dev.requorum.core.internal.MemberVolume;
 import dev.requorum.core.internal.Origin;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.core.quorum.Verdict;
+import dev.requorum.core.quorum.Voter;
 import dev.requorum.core.quorum.WhyMissing;
 import dev.requorum.ports.Fact;
 import dev.requorum.ports.disk.DiskReading;
@@ -102,10 +103,7 @@ public record Readings(MemberDisks disks, Assessment assessment) {
     return assessment.verdict() == Verdict.LOST
         && disks.newDirectory(member.name()).isEmpty()
         && (disks.record().ongoing().isPresent() || assessment.voters().size() == 1)
-        && assessment
-            .voter(member.id())
-            .filter(voter -> voter.isUp() || voter.awaitsLeader())
-            .isPresent();
+        && assessment.voter(member.id()).filter(Voter::runs).isPresent();
   }
 
   /** The restore pod comes first: it may need the last room in a quota, and has chosen a node. */

@@ -42,6 +42,11 @@ public record Voter(
     return whyMissing.filter(WhyMissing::awaitsLeader).isPresent();
   }
 
+  /** Whether its etcd is known to run: it answers clients, or only its peers. */
+  public boolean runs() {
+    return isUp() || awaitsLeader();
+  }
+
   /** Whether it can vote. A voter that waits for a leader or is unreachable perhaps can. */
   public CanVote canVote() {
     if (isUp()) {

@@ -185,7 +185,7 @@ public record Plan(Optional<RecoveryPlan> plan, Optional<NextStep> hold) {
     if (now.known().diverged()) {
       return StrategyChoice.ofDifferentMoments(version);
     }
-    if (!voter.isUp() && !voter.awaitsLeader()) {
+    if (!voter.runs()) {
       return StrategyChoice.ofStoppedMember(version, goal.recovery().strategy());
     }
     return StrategyChoice.of(

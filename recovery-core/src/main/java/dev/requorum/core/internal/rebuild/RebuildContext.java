@@ -187,8 +187,7 @@ final class RebuildContext {
 
   /**
    * Requires a certain loss and that no other voter may be alive, unless the survivor was already
-   * started. A live voter and the survivor could be a majority if the one that answers has missed a
-   * member's removal.
+   * started. A live voter and the survivor could be a majority if a member was removed unseen.
    *
    * @param act what is not done otherwise, such as {@code stopping}
    */
@@ -200,8 +199,8 @@ final class RebuildContext {
       String message = "Not %s %s: %s".formatted(act, survivor.name(), assessment.why());
       return block(Reason.QUORUM_UNDETERMINED, message);
     }
-    boolean anotherAnswers = assessment.up().stream().anyMatch(this::isOther);
-    return Plan.unreachable(now, voter -> isOther(voter) || anotherAnswers).map(now::within);
+    boolean anotherRuns = assessment.voters().stream().filter(Voter::runs).anyMatch(this::isOther);
+    return Plan.unreachable(now, voter -> isOther(voter) || anotherRuns).map(now::within);
   }
 
   Optional<Decision> mustHaveNoOtherAlive() {

@@ -77,10 +77,14 @@ class LostSurvivorTest {
         .contains(at == Step.ABANDON ? Reason.QUORUM_LOST : reason);
   }
 
-  @Test
+  @Table(
+      """
+      3 silent
+      3 silent; 4 restarted
+      """)
   @DisplayName("demo-4 is not cut off while demo-3 may be alive, and may know of fewer voters")
-  void mayBeAliveBesideAnother() {
-    Look look = Look.of("5 voters; lost; 2 gone; 3 pod runs; 3 silent");
+  void mayBeAliveBesideAnother(String given) {
+    Look look = Look.of("5 voters; lost; 2 gone; 3 pod runs; " + given);
     RecoveryRecord before = Recorded.rebuilding(look, Step.FENCE, 3);
 
     Rebuilds.assertNext(
