@@ -11,6 +11,7 @@ import dev.requorum.core.RecoveryPolicy;
 import dev.requorum.core.internal.NextStep;
 import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.quorum.Assessment;
+import dev.requorum.core.quorum.Verdict;
 import dev.requorum.core.quorum.Voter;
 import dev.requorum.core.volumes.CopiedData;
 import dev.requorum.ports.Reason;
@@ -60,8 +61,14 @@ public final class Growth {
       Observation seen, Assessment assessment, RecoveryRecord record, RecoveryPolicy policy) {
     if (assessment.members().orElse(List.of()).isEmpty()) {
       String why =
-          seen.etcd().linearizableMembers().why().orElse("it is empty or another cluster's");
-      String message = "No quorum confirmed the member list: " + Words.quote(why);
+          assessment.verdict() == Verdict.UNDETERMINED
+              ? assessment.why()
+              : Words.quote(
+                  seen.etcd()
+                      .linearizableMembers()
+                      .why()
+                      .orElse("it is empty or another cluster's"));
+      String message = "No quorum confirmed the member list: " + why;
       return Optional.of(hold(Reason.MEMBER_LIST_UNUSABLE, message));
     }
     if (!seen.workload().statefulSet().isKnown() || !seen.workload().pods().isKnown()) {

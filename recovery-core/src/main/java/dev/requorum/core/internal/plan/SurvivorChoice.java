@@ -156,7 +156,7 @@ public final class SurvivorChoice {
     boolean allOthersAreGone =
         others > 0
             ? assessment.missing(Missing.GONE).size() + outsiders == others
-            : learnersAreGone(now.known(), now.workload());
+            : learnersAreGone(now);
     return voters(now)
         .filter(voter -> allOthersAreGone && isLastKnown(assessment, now.known()))
         .flatMap(voter -> lastSeen(voter, now).stream())
@@ -181,11 +181,15 @@ public final class SurvivorChoice {
    * The only voter would elect itself. If it waits instead, a learner was promoted after the last
    * look.
    */
-  private static boolean learnersAreGone(LastKnown known, WorkloadView workload) {
-    List<KnownMember> learners = known.members().stream().filter(KnownMember::learner).toList();
+  private static boolean learnersAreGone(Situation now) {
+    List<KnownMember> learners =
+        now.known().members().stream().filter(KnownMember::learner).toList();
     return !learners.isEmpty()
         && learners.stream()
-            .allMatch(one -> MemberVolume.isLost(one.name(), Optional.of(one), workload));
+            .allMatch(
+                one ->
+                    MemberVolume.isLost(one.name(), Optional.of(one), now.workload())
+                        || now.disks().isDamaged(one.id()));
   }
 
   /** Whether the voters match the record. No member answers that could report newer ones. */

@@ -139,7 +139,10 @@ public final class Recovery {
       return now.decide(hold(Reason.NEVER_BOOTSTRAPPED, neverBootstrapped()));
     }
     if (assessment.verdict() == Verdict.LOST) {
-      return isRecoverable() ? now.detect(policy.incidentInterval()) : now.decide(onlyMember());
+      return isRecoverable()
+          ? now.detect(policy.incidentInterval())
+          : now.decide(
+              awaitsLearner().map(wait -> wait.blockedIf(true)).orElseGet(this::onlyMember));
     }
     if (QuorumRule.majorityUp(assessment.voters().stream().map(Voter::canVote).toList())) {
       return now.decide(hold(Reason.QUORUM_UNDETERMINED, assessment.why()));
@@ -155,12 +158,27 @@ public final class Recovery {
 
   /**
    * A single voter is recovered only from a backup, from its database if its WAL is damaged, or if
-   * it waits for the vote of a learner that is gone or of a voter that was added by hand.
+   * it waits for the vote of a learner that is gone or damaged, or of a voter that was added by
+   * hand.
    */
   private boolean isRecoverable() {
     return assessment.voters().size() > 1
         || LastBackup.isThere(now)
         || SurvivorChoice.choose(now).isPresent();
+  }
+
+  /** The only voter on record would elect itself, unless its learner was promoted unseen. */
+  private Optional<NextStep> awaitsLearner() {
+    Voter only = assessment.voters().get(0);
+    return now.known().members().stream()
+        .filter(member -> member.learner() && only.awaitsLeader())
+        .findFirst()
+        .map(
+            learner ->
+                hold(
+                    Reason.SINGLE_MEMBER,
+                    "%s sees no leader, and needs the vote of %s if that was promoted. Make its pod run. If its log blames the data, put its volume aside"
+                        .formatted(only.name(), learner.name())));
   }
 
   /** No other member has its data, so there is nothing to recover from. */
@@ -274,7 +292,7 @@ public final class Recovery {
     if (assessment.verdict() == Verdict.LOST) {
       return isRecoverable()
           ? now.detect(policy.incidentInterval())
-          : now.within(survivorMissing());
+          : now.within(awaitsLearner().orElseGet(this::survivorMissing));
     }
     Situation next = withMembersOfNow();
     Optional<NextStep> step = Growth.next(seen, assessment, next.record(), policy);

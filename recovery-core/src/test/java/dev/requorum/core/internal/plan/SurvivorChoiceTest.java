@@ -1,5 +1,6 @@
 package dev.requorum.core.internal.plan;
 
+import static dev.requorum.core.model.Expected.assertStep;
 import static dev.requorum.ports.Copy.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -111,22 +112,21 @@ class SurvivorChoiceTest {
                 : Optional.empty());
   }
 
-  @Test
-  @DisplayName(
-      "is the only voter on record if it waits for a leader, and its learner has lost its volume")
-  void besideAPromotedLearner() {
-    String recordedWithLearner = "1 voter; 1 a learner; 1 runs; on record";
-    String voterWaitsForLeader = "no leader; 0 restarted";
-    Look learnerIsDown = Look.of(recordedWithLearner).but(voterWaitsForLeader).but("1 down");
-    Look learnerIsGone = Look.of(recordedWithLearner).but(voterWaitsForLeader).but("1 gone");
+  @Table(
+      """
+      1 gone                     | true  | wait  | WAITING_GRACE_PERIOD
+      1 down; 1 database damaged | true  | wait  | WAITING_GRACE_PERIOD
+      1 down                     | false | block | SINGLE_MEMBER        | demo-0 sees no leader, and needs the vote of demo-1...
+      1 down; 1 disk whole       | false | block | SINGLE_MEMBER
+      """)
+  @DisplayName("is the only voter on record if it waits for a learner that cannot come back")
+  void besideAPromotedLearner(
+      String learner, boolean chosen, String act, Reason reason, String message) {
+    Look look =
+        Look.of("1 voter; 1 a learner; 1 runs; on record; no leader; 0 restarted").but(learner);
 
-    assertThat(choose(learnerIsDown, learnerIsDown.assess())).isEmpty();
-    assertThat(choose(learnerIsGone, learnerIsGone.assess()).map(Survivor::name))
-        .contains("demo-0");
-    assertThat(learnerIsDown.decide(learnerIsDown.record()).reason())
-        .isEqualTo(Reason.SINGLE_MEMBER);
-    assertThat(learnerIsGone.decide(learnerIsGone.record()).reason())
-        .isEqualTo(Reason.WAITING_GRACE_PERIOD);
+    assertThat(choose(look, look.assess()).isPresent()).isEqualTo(chosen);
+    assertStep(look.decide(look.record()), act, reason, message);
   }
 
   @Test
