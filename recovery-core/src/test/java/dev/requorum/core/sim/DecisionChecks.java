@@ -24,12 +24,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Checks each decision to rebuild: it waited long enough, is approved, and takes the latest data.
  */
 final class DecisionChecks {
+
+  /** What the members could have told an operator at one instant. */
+  private record Answers(Map<MemberId, Long> leaderLastHeard, Map<DataDir, Long> revisions) {}
+
+  /** Present if the operator has stood still since it last asked the members. */
+  private Optional<Answers> beforeStandstill = Optional.empty();
 
   private long quorumLastSeen;
 
@@ -101,11 +108,28 @@ final class DecisionChecks {
     }
   }
 
-  /** An operator that stood still goes on from its own look, whatever the other one has seen. */
-  void standsStillDuring(Runnable otherTurns) {
+  /** An operator that stood still goes on from its own look, whatever has happened since. */
+  void standsStillDuring(Runnable meanwhile) {
     Set<Volume> gone = goneAtLook;
-    otherTurns.run();
+    Answers answers = knowableAnswers();
+    meanwhile.run();
     goneAtLook = gone;
+    beforeStandstill = Optional.of(answers);
+  }
+
+  void asksMembers() {
+    beforeStandstill = Optional.empty();
+  }
+
+  private Answers knowableAnswers() {
+    return beforeStandstill.orElseGet(
+        () ->
+            new Answers(
+                Map.copyOf(leaderLastHeard),
+                world
+                    .running()
+                    .collect(
+                        Collectors.toMap(one -> one.data, one -> one.data.revision, Math::max))));
   }
 
   /** Whether it is gone, or was at the instant which the last look shows. */
@@ -158,8 +182,10 @@ final class DecisionChecks {
     // Only a member that answers can prove a quorum between two looks.
     boolean answered = survivor.basis() == Survivor.Basis.ANSWERED && plan.backup().isEmpty();
     boolean chosen = world.chosen.equals(Optional.of(survivor.ordinal()));
+    Answers answers = knowableAnswers();
     if (!chosen && !world.snapshots.hasNotServed()) {
-      long knowable = Math.max(quorumLastShown, leaderLastHeard.getOrDefault(survivor.id(), 0L));
+      long knowable =
+          Math.max(quorumLastShown, answers.leaderLastHeard().getOrDefault(survivor.id(), 0L));
       mustHaveWaited(survivor, world.kube.second - (answered ? knowable : quorumLastSeen));
     }
     approved = world.approved.equals(Optional.of(plan.hash()));
@@ -173,7 +199,7 @@ final class DecisionChecks {
           && world.operators.stream()
               .allMatch(operator -> GroundTruth.isHeard(world, one, operator))
           && one.data.term >= survivor.raftTerm()
-          && one.data.revision > survivor.revision()
+          && answers.revisions().getOrDefault(one.data, 0L) > survivor.revision()
           && !hasInItsLog(survivor, one.data)) {
         world.report.wrong(
             "chose %s at revision %d although %s answers with %d",

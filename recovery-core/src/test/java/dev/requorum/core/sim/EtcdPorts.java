@@ -40,6 +40,7 @@ record EtcdPorts(World world, OperatorProcess operator)
 
   @Override
   public EtcdView probe(List<MemberEndpoint> endpoints, ProbeLimits limits) {
+    world.decisionChecks.asksMembers();
     if (endpoints.isEmpty()) {
       return EtcdView.nothingAsked();
     }

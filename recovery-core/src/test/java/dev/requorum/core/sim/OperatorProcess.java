@@ -295,7 +295,9 @@ final class OperatorProcess implements TurnListener, Interceptor {
         world.decisionChecks.standsStillDuring(
             () -> IntStream.range(0, due.amount()).forEach(turn -> other().step()));
       }
-      case TIME_PASSES -> world.pass(Duration.ofSeconds(due.amount()));
+      case TIME_PASSES ->
+          world.decisionChecks.standsStillDuring(
+              () -> world.pass(Duration.ofSeconds(due.amount())));
     }
   }
 }
