@@ -219,13 +219,18 @@ record Owner(World world) {
         .isPresent();
   }
 
-  /** Without a reading, the operator would start its damaged new directory again. */
+  /** Without a reading, the operator would start its damaged or empty new directory again. */
   private boolean hasUsableData(Volume volume) {
     return world
         .kube
         .claimsOf(volume)
-        .filter(claim -> world.readsDisks || !claim.holds(DataDir::isDamaged))
+        .filter(claim -> world.readsDisks || !hasBadDirectory(claim))
         .anyMatch(claim -> claim.data(world.directory()).filter(world::isUsable).isPresent());
+  }
+
+  private static boolean hasBadDirectory(Claim claim) {
+    return claim.holds(DataDir::isDamaged)
+        || (claim.volume.lostFiles && claim.data(claim.marks.directory()).isEmpty());
   }
 
   /** A member that runs is the last choice: the owner cannot see what is wrong with its data. */
