@@ -125,7 +125,8 @@ class SurvivorChoiceTest {
     Look look =
         Look.of("1 voter; 1 a learner; 1 runs; on record; no leader; 0 restarted").but(learner);
 
-    assertThat(choose(look, look.assess()).isPresent()).isEqualTo(chosen);
+    assertThat(choose(look, look.assess()).map(Survivor::name))
+        .isEqualTo(chosen ? Optional.of("demo-0") : Optional.empty());
     assertStep(look.decide(look.record()), act, reason, message);
   }
 

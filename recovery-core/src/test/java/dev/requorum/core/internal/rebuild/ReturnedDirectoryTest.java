@@ -141,7 +141,7 @@ class ReturnedDirectoryTest {
   @Table(
       """
       4 | CallOff | QUORUM_LOST | Calling the rebuild off
-      6 | CallOff | ADOPTING    | ... goes on in directory i-1-1
+      6 | CallOff | ADOPTING    | The volume of demo-2 is back, so the rebuild goes on in directory i-1-1
       """)
   @DisplayName("one that was given up later takes its place, unless members may have started in it")
   void anotherComesBack(int generation, String act, Reason reason, String message) {
