@@ -187,7 +187,7 @@ final class DataDir {
     return walDamaged || databaseDamaged;
   }
 
-  /** Whether the operator may set its volume aside for what is in it, or has just been. */
+  /** Whether this data, or the data that it overwrote, is a reason to set the volume aside. */
   boolean isBad() {
     return corrupt || isDamaged() || wentBack || overwroteBadData;
   }

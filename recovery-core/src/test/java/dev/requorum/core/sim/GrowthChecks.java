@@ -44,7 +44,7 @@ record GrowthChecks(World world) {
         .toList();
   }
 
-  /** Nobody has the address of a process whose pod was deleted by force. */
+  /** The operator cannot ask a learner whose pod was deleted by force. */
   List<MemberId> learnersBehind() {
     return world
         .running()
