@@ -60,15 +60,7 @@ public final class Growth {
   public static Optional<NextStep> next(
       Observation seen, Assessment assessment, RecoveryRecord record, RecoveryPolicy policy) {
     if (assessment.members().orElse(List.of()).isEmpty()) {
-      String why =
-          assessment.verdict() == Verdict.UNDETERMINED
-              ? assessment.why()
-              : Words.quote(
-                  seen.etcd()
-                      .linearizableMembers()
-                      .why()
-                      .orElse("it is empty or another cluster's"));
-      String message = "No quorum confirmed the member list: " + why;
+      String message = "No quorum confirmed the member list: " + whyUnconfirmed(seen, assessment);
       return Optional.of(hold(Reason.MEMBER_LIST_UNUSABLE, message));
     }
     if (!seen.workload().statefulSet().isKnown() || !seen.workload().pods().isKnown()) {
@@ -77,6 +69,14 @@ public final class Growth {
     return seen.workload().statefulSet().value().orElseThrow().isPresent()
         ? new Growth(new GrowthContext(seen, assessment, record, policy)).next()
         : Optional.of(hold(Reason.WORKLOAD_MISSING, "The StatefulSet does not exist"));
+  }
+
+  private static String whyUnconfirmed(Observation seen, Assessment assessment) {
+    if (assessment.verdict() == Verdict.UNDETERMINED) {
+      return assessment.why();
+    }
+    return Words.quote(
+        seen.etcd().linearizableMembers().why().orElse("it is empty or another cluster's"));
   }
 
   /** The record to store before this step is taken. */

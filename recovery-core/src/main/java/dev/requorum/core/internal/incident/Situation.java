@@ -4,6 +4,7 @@ import dev.requorum.core.Decision;
 import dev.requorum.core.Observation;
 import dev.requorum.core.RecoveryPolicy;
 import dev.requorum.core.disk.MemberDisks;
+import dev.requorum.core.internal.MemberVolume;
 import dev.requorum.core.internal.NextStep;
 import dev.requorum.core.internal.account.Announcements;
 import dev.requorum.core.quorum.Assessment;
@@ -12,6 +13,7 @@ import dev.requorum.ports.Reason;
 import dev.requorum.ports.kubernetes.StatefulSetView;
 import dev.requorum.ports.kubernetes.WorkloadView;
 import dev.requorum.ports.record.Incident;
+import dev.requorum.ports.record.KnownMember;
 import dev.requorum.ports.record.LastKnown;
 import dev.requorum.ports.record.Phase;
 import dev.requorum.ports.record.RecoveryRecord;
@@ -52,6 +54,12 @@ public record Situation(
   /** Whether each voter has lost its volume, or has one that cannot be used. */
   public boolean noneHasData() {
     return disks().noneHasData(assessment);
+  }
+
+  /** Whether the member's volume is proven to be gone, or its disk to be damaged. */
+  public boolean cannotComeBack(KnownMember member) {
+    return MemberVolume.isLost(member.name(), Optional.of(member), workload())
+        || disks().isDamaged(member.id());
   }
 
   /** The name of the member that a human has chosen as the survivor of this loss. */

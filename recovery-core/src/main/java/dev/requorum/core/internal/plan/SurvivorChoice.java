@@ -1,7 +1,6 @@
 package dev.requorum.core.internal.plan;
 
 import dev.requorum.core.Messages;
-import dev.requorum.core.internal.MemberVolume;
 import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.internal.quorum.QuorumRule;
@@ -156,7 +155,7 @@ public final class SurvivorChoice {
     boolean allOthersAreGone =
         others > 0
             ? assessment.missing(Missing.GONE).size() + outsiders == others
-            : learnersAreGone(now);
+            : noLearnerComesBack(now);
     return voters(now)
         .filter(voter -> allOthersAreGone && isLastKnown(assessment, now.known()))
         .flatMap(voter -> lastSeen(voter, now).stream())
@@ -181,15 +180,10 @@ public final class SurvivorChoice {
    * The only voter would elect itself. If it waits instead, a learner was promoted after the last
    * look.
    */
-  private static boolean learnersAreGone(Situation now) {
+  private static boolean noLearnerComesBack(Situation now) {
     List<KnownMember> learners =
         now.known().members().stream().filter(KnownMember::learner).toList();
-    return !learners.isEmpty()
-        && learners.stream()
-            .allMatch(
-                one ->
-                    MemberVolume.isLost(one.name(), Optional.of(one), now.workload())
-                        || now.disks().isDamaged(one.id()));
+    return !learners.isEmpty() && learners.stream().allMatch(now::cannotComeBack);
   }
 
   /** Whether the voters match the record. No member answers that could report newer ones. */

@@ -5,7 +5,6 @@ import static dev.requorum.core.internal.NextStep.hold;
 import dev.requorum.core.Messages;
 import dev.requorum.core.RecoveryPolicy;
 import dev.requorum.core.disk.MemberDisks;
-import dev.requorum.core.internal.MemberVolume;
 import dev.requorum.core.internal.NextStep;
 import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.internal.incident.Incidents;
@@ -114,9 +113,7 @@ record GraceWindow(Duration observed, Duration length) {
   private static boolean mayHavePromotedLearner(Situation now) {
     return now.assessment().up().isEmpty()
         && now.known().members().stream()
-            .filter(member -> member.learner() && !now.disks().isDamaged(member.id()))
-            .anyMatch(
-                member -> !MemberVolume.isLost(member.name(), Optional.of(member), now.workload()));
+            .anyMatch(member -> member.learner() && !now.cannotComeBack(member));
   }
 
   /** Waits for the readings that are under way, for a while. */

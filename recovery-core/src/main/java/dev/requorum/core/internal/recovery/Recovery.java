@@ -7,7 +7,6 @@ import dev.requorum.core.Decision;
 import dev.requorum.core.Messages;
 import dev.requorum.core.Observation;
 import dev.requorum.core.RecoveryPolicy;
-import dev.requorum.core.disk.DiskWords;
 import dev.requorum.core.internal.NextStep;
 import dev.requorum.core.internal.RemovedMembers;
 import dev.requorum.core.internal.account.Words;
@@ -36,7 +35,6 @@ import dev.requorum.core.quorum.Voter;
 import dev.requorum.core.rebuild.SurvivorHealth;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.kubernetes.InitialCluster;
-import dev.requorum.ports.record.DataLoss;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.LastKnown;
 import dev.requorum.ports.record.LossEvidence;
@@ -141,8 +139,7 @@ public final class Recovery {
     if (assessment.verdict() == Verdict.LOST) {
       return isRecoverable()
           ? now.detect(policy.incidentInterval())
-          : now.decide(
-              awaitsLearner().map(wait -> wait.blockedIf(true)).orElseGet(this::onlyMember));
+          : now.decide(new MissingOnlyVoter(now).withoutIncident());
     }
     if (QuorumRule.majorityUp(assessment.voters().stream().map(Voter::canVote).toList())) {
       return now.decide(hold(Reason.QUORUM_UNDETERMINED, assessment.why()));
@@ -165,38 +162,6 @@ public final class Recovery {
     return assessment.voters().size() > 1
         || LastBackup.isThere(now)
         || SurvivorChoice.choose(now).isPresent();
-  }
-
-  /** The only voter on record would elect itself, unless its learner was promoted unseen. */
-  private Optional<NextStep> awaitsLearner() {
-    Voter only = assessment.voters().get(0);
-    return now.known().members().stream()
-        .filter(member -> member.learner() && only.awaitsLeader())
-        .findFirst()
-        .map(
-            learner ->
-                hold(
-                    Reason.SINGLE_MEMBER,
-                    "%s sees no leader, and needs the vote of %s if that was promoted. Make its pod run. If its log blames the data, put its volume aside"
-                        .formatted(only.name(), learner.name())));
-  }
-
-  /** No other member has its data, so there is nothing to recover from. */
-  private NextStep onlyMember() {
-    Voter member = assessment.voters().get(0);
-    if (now.disks().isDamaged(member.id())) {
-      String disk = DiskWords.state(now.disks().of(member.id()).orElseThrow());
-      return NextStep.block(
-          Reason.SINGLE_MEMBER,
-          "The disk of %s, the only member, %s. Restore it from a backup"
-              .formatted(member.name(), disk));
-    }
-    String state =
-        member.isMissing(Missing.GONE)
-            ? "lost its data: %s. Restore it from a backup".formatted(member.detail())
-            : "does not run, but has its volume: %s. Correct what keeps it from starting"
-                .formatted(member.detail());
-    return NextStep.block(Reason.SINGLE_MEMBER, member.name() + ", the only member, " + state);
   }
 
   /** The approval takes the place of a loss, and of its grace period. */
@@ -292,7 +257,7 @@ public final class Recovery {
     if (assessment.verdict() == Verdict.LOST) {
       return isRecoverable()
           ? now.detect(policy.incidentInterval())
-          : now.within(awaitsLearner().orElseGet(this::survivorMissing));
+          : now.within(new MissingOnlyVoter(now).duringScaleOut());
     }
     Situation next = withMembersOfNow();
     Optional<NextStep> step = Growth.next(seen, assessment, next.record(), policy);
@@ -305,16 +270,6 @@ public final class Recovery {
     return next.known().voters().size() > now.known().voters().size()
         ? noted.noting(draft -> draft.entering(Phase.SCALING_OUT, seen.at())).within(step.get())
         : noted.within(step.get());
-  }
-
-  /** The survivor is gone, or restarts, before another member has its data. */
-  private NextStep survivorMissing() {
-    Voter survivor = assessment.missing().get(0);
-    String original = now.incident().dataLoss().flatMap(DataLoss::original).orElse("unknown");
-    String message =
-        "The survivor, the only member so far, is missing: %s. Its data from before the rebuild: %s"
-            .formatted(survivor.detail(), original);
-    return hold(Reason.SINGLE_MEMBER, message).blockedIf(survivor.isMissing(Missing.GONE));
   }
 
   /**

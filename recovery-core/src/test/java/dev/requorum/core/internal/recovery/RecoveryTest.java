@@ -94,6 +94,7 @@ class RecoveryTest {
       3 voters                   | SCALING_OUT | COMPLETED   | wait  | RECOVERY_COMPLETED
       member list fails          | SCALING_OUT | SCALING_OUT | wait  | MEMBER_LIST_UNUSABLE
       member list empty          | SCALING_OUT | SCALING_OUT | wait  | MEMBER_LIST_UNUSABLE
+      no leader; 1 unreachable   | SCALING_OUT | SCALING_OUT | wait  | MEMBER_LIST_UNUSABLE | No quorum confirmed the member list: demo-1: ...
       lost                       | SCALING_OUT | DETECTING   | wait  | WAITING_GRACE_PERIOD
       1 voter; no leader; 0 gone | SCALING_OUT | SCALING_OUT | block | SINGLE_MEMBER
       1 voter; no leader; 0 down | SCALING_OUT | SCALING_OUT | wait  | SINGLE_MEMBER
