@@ -77,7 +77,8 @@ final class Buckets {
   /** Takes a backup and remembers it if there is a quorum, without an operator. */
   void backUp(Instant at) {
     for (Etcd leader : world.leaders()) {
-      backUp(new Backup("backup-" + content.size(), at, leader.data.revision), leader);
+      long revision = leader.data.revision;
+      backUp(new Backup(new BackupName(DIRECTORY, at, revision).snapshot(), at, revision), leader);
     }
   }
 
