@@ -98,7 +98,9 @@ record GroundTruth(boolean majorityLives, boolean witnessesAllowIt, boolean sile
     Predicate<Machine> silent = one -> !one.reports() && !one.outOfService;
     Optional<Machine> ofPod = slot.pod().flatMap(pod -> pod.node).flatMap(world.kube::machine);
     Optional<Machine> ofDisk = slot.volume().flatMap(one -> one.node).flatMap(world.kube::machine);
-    Optional<Pod> runs = slot.pod().filter(pod -> pod.ready || (pod.running && !pod.terminating));
+    boolean isOff = ofPod.filter(one -> one.outOfService).isPresent();
+    Optional<Pod> runs =
+        slot.pod().filter(pod -> pod.ready || (pod.running && !pod.terminating && !isOff));
     Optional<DataDir> runsOn = runs.flatMap(pod -> pod.claim.data(world.directory()));
     return ofPod.filter(silent).isPresent()
         || (ofDisk.filter(silent).isPresent() && slot.claim().get().holds(its))
