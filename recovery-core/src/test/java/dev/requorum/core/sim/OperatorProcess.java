@@ -243,7 +243,11 @@ final class OperatorProcess implements TurnListener, Interceptor {
 
   @Override
   public void recorded(Observation observation, RecoveryRecord before, Decision decision) {
-    world.decisionChecks.recorded(this);
+    // A turn that changes nothing stores nothing, and so does not learn that its record is
+    // outdated.
+    if (!decision.next().equals(before) || before.equals(world.record())) {
+      world.decisionChecks.recorded(this);
+    }
   }
 
   @Override
