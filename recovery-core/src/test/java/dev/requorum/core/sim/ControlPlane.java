@@ -16,6 +16,7 @@ import dev.requorum.ports.kubernetes.Versions;
 import dev.requorum.ports.kubernetes.VolumeView;
 import dev.requorum.ports.kubernetes.WorkloadPart;
 import dev.requorum.ports.kubernetes.WorkloadView;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -95,7 +96,7 @@ final class ControlPlane {
   }
 
   /** What the controllers do in a second. */
-  void control() {
+  void control(Instant now) {
     second++;
     machines.forEach(machine -> machine.silentFor++);
     for (Pod pod : everyPod()) {
@@ -110,7 +111,7 @@ final class ControlPlane {
         remove(pod);
       }
     }
-    window.ordinals().forEach(this::createIfMissing);
+    window.ordinals().forEach(ordinal -> createIfMissing(ordinal, now));
     everyPod().stream().filter(pod -> pod.node.isEmpty()).forEach(this::schedule);
   }
 
@@ -126,11 +127,13 @@ final class ControlPlane {
     return bound;
   }
 
-  private void createIfMissing(int ordinal) {
+  private void createIfMissing(int ordinal, Instant now) {
     String name = World.CLUSTER.memberName(ordinal);
     if (!refusesPods && !pods.containsKey(name)) {
       Claim claim = ensureClaim(name);
-      pods.put(name, new Pod(name, ordinal, nextUid("pod"), claim, template));
+      Pod pod = new Pod(name, ordinal, nextUid("pod"), claim, template);
+      pod.made = Optional.of(now);
+      pods.put(name, pod);
     }
   }
 

@@ -2,6 +2,7 @@ package dev.requorum.core.sim;
 
 import dev.requorum.ports.kubernetes.PodView;
 import dev.requorum.ports.kubernetes.Serving;
+import java.time.Instant;
 import java.util.Optional;
 
 /** A pod: its object, and what its kubelet last reported of it. */
@@ -33,6 +34,9 @@ class Pod {
   final String ip;
   final Claim claim;
   final Template template;
+
+  /** Empty for a pod that no StatefulSet has made. */
+  Optional<Instant> made = Optional.empty();
 
   /** The name of the node that it is bound to. */
   Optional<String> node = Optional.empty();
@@ -76,7 +80,7 @@ class Pod {
     return new PodView(
         name,
         uid,
-        Optional.empty(),
+        made,
         taken ? Optional.of(ip) : Optional.empty(),
         node,
         ready,

@@ -196,7 +196,7 @@ final class World {
 
   void second() {
     etcd.running.forEach(Etcd::second);
-    kube.control();
+    kube.control(now);
     kubelets.second();
     diskPods.second();
     disks.cleanUp();

@@ -7,6 +7,7 @@ import dev.requorum.core.internal.MemberVolume;
 import dev.requorum.core.internal.RemovedMembers;
 import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.internal.incident.IncidentDraft;
+import dev.requorum.core.internal.incident.ReplacedPods;
 import dev.requorum.core.internal.plan.Plan;
 import dev.requorum.core.quorum.Voter;
 import dev.requorum.ports.Reason;
@@ -86,7 +87,24 @@ record Fence(RebuildContext context) {
 
   Optional<Decision> mustHaveStopped() {
     return whoCanRun(Optional.empty())
-        .flatMap(who -> context.hold(Reason.STOPPING, "Waiting until no member can run: " + who));
+        .flatMap(who -> context.hold(Reason.STOPPING, "Waiting until no member can run: " + who))
+        .or(this::mustOutwaitReplacedPods);
+  }
+
+  /**
+   * Notes that the fence has to wait for {@link ReplacedPods}. After the cut, no look shows them.
+   */
+  RebuildContext noted() {
+    return !context.isPastNoReturn() && new ReplacedPods(context.now).mayHaveQuorum()
+        ? new UnnoticedSilence(context).begin()
+        : context;
+  }
+
+  private Optional<Decision> mustOutwaitReplacedPods() {
+    UnnoticedSilence silence = new UnnoticedSilence(context);
+    return !context.isPastNoReturn() && silence.hasBegun()
+        ? silence.await(Reason.STOPPING, "a pod that was deleted after the plan")
+        : Optional.empty();
   }
 
   /** A new claim is an empty disk, on which the seal lets no member start. */

@@ -107,7 +107,7 @@ record LostDirectory(RebuildContext context) {
     }
     DataLoss loss = LossAccount.ofLostDirectory(context.now.seen(), context.now.record());
     RebuildContext noted =
-        new LostSurvivor(context).noticed().noting(draft -> draft.withDataLoss(loss));
+        new UnnoticedSilence(context).begin().noting(draft -> draft.withDataLoss(loss));
     return new AbandonedSurvivor(noted).abandon(Reason.SURVIVOR_LOST, lost);
   }
 

@@ -42,7 +42,9 @@ public record Rebuild(RebuildContext context) {
       return now.within(NextStep.block(Reason.WORKLOAD_MISSING, message));
     }
     RebuildContext context = unlessForced(new RebuildContext(now, health, rehearsals));
-    return new Rebuild(new OutdatedCopy(context).noted()).next();
+    context = new OutdatedCopy(context).noted();
+    context = new Fence(context).noted();
+    return new Rebuild(context).next();
   }
 
   /**

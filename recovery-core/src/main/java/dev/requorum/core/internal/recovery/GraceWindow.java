@@ -8,6 +8,7 @@ import dev.requorum.core.disk.MemberDisks;
 import dev.requorum.core.internal.NextStep;
 import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.internal.incident.Incidents;
+import dev.requorum.core.internal.incident.ReplacedPods;
 import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.internal.plan.SurvivorChoice;
 import dev.requorum.core.internal.quorum.QuorumRule;
@@ -44,6 +45,7 @@ import java.util.Optional;
  *   <li>a voter that was down answers now, and etcd serves no clients until it has seen a leader;
  *   <li>Kubernetes calls the pod of a missing voter Ready, which etcd says only with a quorum;
  *   <li>a majority may be alive in pods that are being deleted, whose containers still run;
+ *   <li>the pods of a majority were deleted while nobody looked ({@link ReplacedPods});
  *   <li>the loss is uncertain, and the node of a missing voter is silent. Kubernetes notices that
  *       late, and until then repeats that its pods do not run.
  * </ul>
@@ -181,7 +183,11 @@ record GraceWindow(Duration observed, Duration length) {
         now.verdict() == Verdict.LOST
             ? !new UnseenVoters(situation).terminatingInMajority().isEmpty()
             : now.missing().stream().anyMatch(voter -> mayServe(voter, situation));
-    return committed || sawALeader || unseen || fresherHasStopped(before, situation);
+    return committed
+        || sawALeader
+        || unseen
+        || new ReplacedPods(situation).mayHaveQuorum()
+        || fresherHasStopped(before, situation);
   }
 
   private static boolean fresherHasStopped(LossEvidence before, Situation now) {

@@ -12,7 +12,7 @@ LOSE_VOLUME 2        # pod and claim of member 2 are deleted by force
 BRING_BACK 1         # the disk that member 1 had is found, and has a volume and a claim again
 TURN                 # operator A takes a turn
 WAIT 7               # 7 seconds pass, and no operator looks
-TURN x 20            # operator A takes a turn
+TURN x 30            # operator A takes a turn
 TURN 1 x 6           # operator B takes a turn
 KEEP_VOLUME 1        # the volume of member 1 outlives its claim from now on
 LOSE_VOLUME 1        # pod and claim of member 1 are deleted by force

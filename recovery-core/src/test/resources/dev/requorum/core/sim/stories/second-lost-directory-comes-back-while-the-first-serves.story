@@ -17,8 +17,9 @@ LOSE_VOLUME 1        # pod and claim of member 1 are deleted by force
 INTERRUPT 0 1 421    # operator A will be interrupted: right after Kubernetes is looked at it is stopped while the other one takes 27 turns
 TURN                 # operator A takes a turn
 BRING_BACK           # the disk that member 0 had is found, and has a volume and a claim again
-TURN x 4             # operator A takes a turn
+TURN x 18            # operator A takes a turn
 APPROVE_ASKED        # a human approves what the operator asks for
 TURN                 # operator A takes a turn
 BRING_BACK 1         # the disk that member 1 had is found, and has a volume and a claim again
 SCALE 3              # somebody scales the StatefulSet to 3
+WAIT 4               # 4 seconds pass, and no operator looks

@@ -1,0 +1,42 @@
+package dev.requorum.core.internal.incident;
+
+import dev.requorum.core.internal.quorum.QuorumRule;
+import dev.requorum.core.quorum.Voter;
+import dev.requorum.ports.kubernetes.PodView;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/**
+ * The pods of a majority were deleted while nobody looked. Their volumes may have come back before
+ * that. If they were deleted by force behind a cut, they still serve.
+ */
+public record ReplacedPods(Situation now) {
+
+  /** False after a short gap, in which no volume is attached, used and deleted again. */
+  public boolean mayHaveQuorum() {
+    Instant lastLook = now.incident().evidence().lastLook();
+    List<Voter> voters = now.assessment().voters();
+    return now.seen().at().isAfter(lastLook.plus(now.policy().longestCredit()))
+        && voters.stream().filter(voter -> lostPodAfter(lastLook, voter)).count()
+            >= QuorumRule.majority(voters.size());
+  }
+
+  private boolean lostPodAfter(Instant then, Voter voter) {
+    Optional<PodView> pod = now.workload().pod(voter.name());
+    return !voter.runs()
+        && isWanted(voter)
+        && (pod.isEmpty() || pod.flatMap(PodView::made).filter(then::isBefore).isPresent());
+  }
+
+  private boolean isWanted(Voter voter) {
+    OptionalInt ordinal = now.seen().goal().cluster().ordinalOf(voter.name());
+    return now.workload()
+        .statefulSet()
+        .value()
+        .flatMap(set -> set)
+        .filter(set -> ordinal.stream().anyMatch(set.window()::contains))
+        .isPresent();
+  }
+}

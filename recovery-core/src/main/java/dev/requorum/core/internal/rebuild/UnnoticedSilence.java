@@ -1,0 +1,50 @@
+package dev.requorum.core.internal.rebuild;
+
+import dev.requorum.core.Decision;
+import dev.requorum.core.internal.incident.Incidents;
+import dev.requorum.ports.Reason;
+import dev.requorum.ports.record.LossEvidence;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * Waits until Kubernetes would have noticed a silent node. The grace period is over by then, so the
+ * evidence of the incident counts the time.
+ */
+record UnnoticedSilence(RebuildContext context) {
+
+  /** Begins to count, whatever was observed before. */
+  RebuildContext begin() {
+    return observedFor(Duration.ZERO);
+  }
+
+  boolean hasBegun() {
+    return context
+        .incident
+        .evidence()
+        .lastLook()
+        .isAfter(context.incident.startedAt().orElseThrow());
+  }
+
+  /** Empty once the time is over. */
+  Optional<Decision> await(Reason reason, String who) {
+    LossEvidence before = context.incident.evidence();
+    Duration observed = before.observedLost().plus(Incidents.credit(before, context.now));
+    Duration toNotice = context.now.policy().silentNodeDelay();
+    if (before.observedLost().compareTo(toNotice) >= 0) {
+      return Optional.empty();
+    }
+    return observedFor(observed)
+        .hold(
+            reason,
+            "Waiting for %d of %d s, since %s may run on a node whose silence Kubernetes has not noticed yet"
+                .formatted(observed.toSeconds(), toNotice.toSeconds(), who));
+  }
+
+  private RebuildContext observedFor(Duration time) {
+    LossEvidence was = context.incident.evidence();
+    LossEvidence now =
+        new LossEvidence(time, context.now.seen().at(), was.raftIndex(), was.missing());
+    return context.noting(draft -> draft.withEvidence(now));
+  }
+}

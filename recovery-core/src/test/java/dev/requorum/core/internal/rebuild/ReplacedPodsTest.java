@@ -1,0 +1,104 @@
+package dev.requorum.core.internal.rebuild;
+
+import static dev.requorum.core.model.Expected.assertStep;
+import static dev.requorum.ports.Copy.with;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.requorum.core.Decision;
+import dev.requorum.core.model.Look;
+import dev.requorum.core.model.Recorded;
+import dev.requorum.core.model.Table;
+import dev.requorum.ports.Reason;
+import dev.requorum.ports.record.Incident;
+import dev.requorum.ports.record.LossEvidence;
+import dev.requorum.ports.record.RecoveryRecord;
+import dev.requorum.ports.record.Step;
+import java.time.Duration;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("S06")
+@DisplayName("S06: demo-0 and demo-1 are lost, and their pods may be deleted while nobody looks")
+class ReplacedPodsTest {
+
+  private static final String NEW_CLAIMS = "no leader; 0 1 down; 0 1 new volume";
+  private static final String STOPPED = "lost; pods 2 to 1; 2 no pod";
+
+  /** The last look was one second before the time that the phrases count from. */
+  @Table(
+      """
+      0 1 pod 0 s old; after 5 s                    | 0
+      0 1 no pod; after 5 s                         | 0
+      # the gap is short
+      0 1 pod 0 s old; after 4 s                    | 35
+      # the pods of a majority were there all the time, or were not asked for
+      0 1 pod 1 s old; after 5 s                    | 35
+      0 pod 0 s old; 1 pod 1 s old; after 5 s       | 35
+      0 1 no pod; pods 1 to 2; 2 pod runs; after 5 s | 35
+      """)
+  @DisplayName("a grace period of which 30 s were observed then begins again")
+  void gracePeriod(String given, int observed) {
+    Look look = Look.of(NEW_CLAIMS).but(given);
+
+    Decision decision = look.decide(Recorded.detecting(look, Duration.ofSeconds(30), 50));
+
+    assertThat(evidence(decision.next()).observedLost()).hasSeconds(observed);
+  }
+
+  @Table(
+      """
+      0 1 pod 0 s old | wait    | STOPPING  | Waiting for 0 of 55 s, since a pod that was deleted after the plan may run on a node...
+      0 1 pod 9 s old | Restore | RESTORING
+      """)
+  @DisplayName("after the plan, the fence stops all members, and then waits for silent nodes")
+  void fence(String pods, String act, Reason reason, String message) {
+    Look late = Look.of(NEW_CLAIMS).but(pods).but("after 5 s");
+
+    Decision stop = late.decide(planned());
+    Decision next = Look.of(STOPPED).but("after 5 s").decide(stop.next());
+
+    assertStep(stop, "Resize", Reason.STOPPING, null);
+    assertStep(next, act, reason, message);
+  }
+
+  @Test
+  @DisplayName("the rebuild goes on when Kubernetes would have noticed them")
+  void goesOn() {
+    RecoveryRecord record =
+        Look.of(NEW_CLAIMS).but("0 1 no pod; after 5 s").decide(planned()).next();
+    for (int second = 10; second <= 60; second += 5) {
+      Decision wait = Look.of(STOPPED).but("after %d s".formatted(second)).decide(record);
+      assertStep(wait, "wait", Reason.STOPPING, null);
+      record = wait.next();
+    }
+
+    Decision decision = Look.of(STOPPED).but("after 61 s").decide(record);
+
+    assertStep(decision, "Restore", Reason.RESTORING, null);
+  }
+
+  @Test
+  @DisplayName("a grace period that was shorter than that is no reason to wait")
+  void shortGracePeriod() {
+    RecoveryRecord record = planned();
+    LossEvidence brief = with(evidence(record), "observedLost", Duration.ofSeconds(5));
+
+    Decision decision = Look.of(STOPPED).decide(Recorded.but(record, "evidence", brief));
+
+    assertStep(decision, "Restore", Reason.RESTORING, null);
+  }
+
+  private static RecoveryRecord planned() {
+    RecoveryRecord record = Recorded.rebuilding(Look.of(NEW_CLAIMS), Step.FENCE, 2);
+    Incident incident = record.incident().orElseThrow();
+    return Recorded.but(
+        record,
+        "evidence",
+        with(incident.evidence(), "lastLook", incident.startedAt().orElseThrow()));
+  }
+
+  private static LossEvidence evidence(RecoveryRecord record) {
+    return record.incident().orElseThrow().evidence();
+  }
+}
