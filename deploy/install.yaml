@@ -4565,6 +4565,10 @@ spec:
                               description: How many leases were revoked before the
                                 survivor served, because writes may be lost.
                               type: integer
+                            furthestRevision:
+                              description: The highest revision at which a try ended,
+                                if the plan has less.
+                              type: integer
                             kept:
                               description: 'What the directory is certain to have.
                                 AllOfItsDisk: everything that the survivor''s disk
@@ -4978,6 +4982,10 @@ spec:
                       endedSessions:
                         description: How many leases were revoked before the survivor
                           served, because writes may be lost.
+                        type: integer
+                      furthestRevision:
+                        description: The highest revision at which a try ended, if
+                          the plan has less.
                         type: integer
                       kept:
                         description: 'What the directory is certain to have. AllOfItsDisk:

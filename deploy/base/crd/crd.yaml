@@ -4402,6 +4402,9 @@ spec:
                               description: "How many leases were revoked before the\
                                 \ survivor served, because writes may be lost."
                               type: "integer"
+                            furthestRevision:
+                              description: "The highest revision at which a try ended, if the plan has less."
+                              type: "integer"
                             kept:
                               description: "What the directory is certain to have.\
                                 \ AllOfItsDisk: everything that the survivor's disk\
@@ -4814,6 +4817,9 @@ spec:
                       endedSessions:
                         description: "How many leases were revoked before the survivor\
                           \ served, because writes may be lost."
+                        type: "integer"
+                      furthestRevision:
+                        description: "The highest revision at which a try ended, if the plan has less."
                         type: "integer"
                       kept:
                         description: "What the directory is certain to have. AllOfItsDisk:\

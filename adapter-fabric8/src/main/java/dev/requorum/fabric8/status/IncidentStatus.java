@@ -134,6 +134,9 @@ public class IncidentStatus {
         "The first try whose pod or claim was gone before its directory could be used.")
     public Integer unseenTry;
 
+    @JsonPropertyDescription("The highest revision at which a try ended, if the plan has less.")
+    public Long furthestRevision;
+
     @JsonPropertyDescription(
         "The uid and generation of the StatefulSet when this try was ordered or taken up again.")
     public String statefulSet;

@@ -22,6 +22,7 @@ record StoredRestoreTry(
     Optional<Replayed> replayed,
     Optional<TopUp> topUp,
     Optional<Integer> unseenTry,
+    Optional<Long> furthestRevision,
     Optional<String> statefulSet) {
 
   static StoredRestoreTry of(RestoreTry tried) {
@@ -37,6 +38,7 @@ record StoredRestoreTry(
         tried.replayed(),
         tried.topUp(),
         tried.unseenTry(),
+        tried.furthestRevision(),
         tried.statefulSet());
   }
 
@@ -53,6 +55,7 @@ record StoredRestoreTry(
             replayed,
             topUp)
         .withUnseenTry(unseenTry)
+        .withFurthestRevision(furthestRevision)
         .withStatefulSet(statefulSet);
   }
 }

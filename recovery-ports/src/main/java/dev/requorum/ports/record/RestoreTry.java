@@ -26,7 +26,7 @@ import java.util.function.Consumer;
  * @param replayed how far a continuous log was replayed; empty if none was, and before the point of
  *     no return
  * @param topUp empty if the survivor's timeline has no log, or a backup is restored
- * @param additions holds {@link #unseenTry} and {@link #statefulSet}
+ * @param additions holds {@link #unseenTry}, {@link #furthestRevision} and {@link #statefulSet}
  */
 public record RestoreTry(
     int number,
@@ -43,6 +43,8 @@ public record RestoreTry(
 
   private static final Additions.Key<Integer> UNSEEN_TRY =
       new Additions.Key<>("unseenTry", Integer.class);
+  private static final Additions.Key<Long> FURTHEST_REVISION =
+      new Additions.Key<>("furthestRevision", Long.class);
   private static final Additions.Key<String> STATEFUL_SET =
       new Additions.Key<>("statefulSet", String.class);
 
@@ -214,6 +216,18 @@ public record RestoreTry(
 
   public RestoreTry withUnseenTry(Optional<Integer> first) {
     return changed(copy -> copy.additions = additions.with(UNSEEN_TRY, first));
+  }
+
+  /**
+   * The highest revision at which this try to restore a backup, or an earlier one, was seen to end.
+   * Empty if none got further than the plan says.
+   */
+  public Optional<Long> furthestRevision() {
+    return additions.get(FURTHEST_REVISION);
+  }
+
+  public RestoreTry withFurthestRevision(Optional<Long> revision) {
+    return changed(copy -> copy.additions = additions.with(FURTHEST_REVISION, revision));
   }
 
   /**

@@ -60,6 +60,7 @@ public final class SampleRecords {
     RestoreTry tried =
         new RestoreTry(1, OptionalLong.empty(), false)
             .withUnseenTry(Optional.of(1))
+            .withFurthestRevision(Optional.of(4800L))
             .withStatefulSet(Optional.of("set-uid/4"))
             .replaying(
                 Optional.of(

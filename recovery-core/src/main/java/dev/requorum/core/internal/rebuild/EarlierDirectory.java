@@ -1,6 +1,7 @@
 package dev.requorum.core.internal.rebuild;
 
 import dev.requorum.core.Decision;
+import dev.requorum.core.internal.Origin;
 import dev.requorum.core.internal.SameLoss;
 import dev.requorum.core.internal.incident.Incidents;
 import dev.requorum.core.internal.plan.PlanDraft;
@@ -11,6 +12,7 @@ import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.Replayed;
 import dev.requorum.ports.record.RestoreTry;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Holds a restore that may have fewer writes than an earlier one of the same loss, which was
@@ -18,6 +20,37 @@ import java.util.Optional;
  * that restore is their last copy, so only a human gives it up.
  */
 record EarlierDirectory(RebuildContext context) {
+
+  /** Notes how far a try that has succeeded got, since only its pod knows that. */
+  RebuildContext noted() {
+    if (Origin.of(context.plan) != Origin.LAST_BACKUP || context.isPastNoReturn()) {
+      return context;
+    }
+    return context
+        .restorePod()
+        .filter(pod -> pod.state() == RestoreView.State.SUCCEEDED)
+        .filter(pod -> context.incident.newDirectory().equals(Optional.of(pod.directory())))
+        .flatMap(RestoreView::replayed)
+        .map(Replayed::revision)
+        .filter(revision -> revision > furthestRevision(context.incident))
+        .map(
+            revision ->
+                context
+                    .incident
+                    .restore()
+                    .orElseThrow()
+                    .withFurthestRevision(Optional.of(revision)))
+        .map(tried -> context.noting(draft -> draft.restoring(tried)))
+        .orElse(context);
+  }
+
+  /** What a restore of a backup was seen to reach, or else what its plan says. */
+  private static long furthestRevision(Incident restore) {
+    return restore
+        .restore()
+        .flatMap(RestoreTry::furthestRevision)
+        .orElseGet(() -> restore.plan().flatMap(RecoveryPlan::backup).orElseThrow().revision());
+  }
 
   /** A try that is ordered again has lost its pod, unless that pod was refused. */
   RestoreTry noteIfUnseen(RestoreTry tried) {
@@ -43,23 +76,20 @@ record EarlierDirectory(RebuildContext context) {
   Optional<Decision> mustHaveNoMore(RestoreView pod, RestoreTry result) {
     long revision = result.replayed().map(Replayed::revision).orElse(context.data.revision());
     boolean stoppedEarly = result.replayed().flatMap(Replayed::stoppedBy).isPresent();
-    return ofAbandonedRestore(revision, stoppedEarly)
-        .or(() -> stoppedEarly ? ofUnseenTry(result) : Optional.empty())
+    Predicate<Incident> mayHaveMore = one -> stoppedEarly || furthestRevision(one) > revision;
+    return ofAbandonedRestore(mayHaveMore)
+        .or(() -> mayHaveMore.test(context.incident) ? ofUnseenTry(result) : Optional.empty())
         .flatMap(directory -> awaitApproval(pod, directory, revision));
   }
 
-  private Optional<String> ofAbandonedRestore(long revision, boolean stoppedEarly) {
+  private Optional<String> ofAbandonedRestore(Predicate<Incident> mayHaveMore) {
     return SameLoss.earlierIncidents(context.now.record())
         .filter(
             old ->
                 Incidents.mayHaveMadeDirectory(old, context.survivor.name())
                     && !old.hasLostDirectory())
-        .filter(
-            old ->
-                old.plan()
-                    .flatMap(RecoveryPlan::backup)
-                    .filter(planned -> stoppedEarly || planned.revision() > revision)
-                    .isPresent())
+        .filter(old -> old.plan().flatMap(RecoveryPlan::backup).isPresent())
+        .filter(mayHaveMore)
         .findFirst()
         .flatMap(Incident::newDirectory);
   }

@@ -44,7 +44,7 @@ public record Rebuild(RebuildContext context) {
     RebuildContext context = unlessForced(new RebuildContext(now, health, rehearsals));
     context = new OutdatedCopy(context).noted();
     context = new Fence(context).noted();
-    return new Rebuild(context).next();
+    return new Rebuild(new EarlierDirectory(context).noted()).next();
   }
 
   /**

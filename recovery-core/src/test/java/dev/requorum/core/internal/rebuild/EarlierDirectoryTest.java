@@ -76,6 +76,37 @@ class EarlierDirectoryTest {
         (gap ? withGap(look) : look).decide(trying(tried, Reason.RESTORING)), act, reason, message);
   }
 
+  /** The columns: where the first try was seen to end. The plan says 33, as does the second. */
+  @Table(
+      """
+      34 | block       | AWAITING_APPROVAL | The restore ends at revision 33, and directory i-1-1 of demo-0 may have more...
+      33 | MarkVolumes | ADOPTING
+      """)
+  @DisplayName("or if the first was seen to get further, although the log looks whole")
+  void afterFurtherTry(long revision, String act, Reason reason, String message) {
+    RecoveryRecord first = trying(new RestoreTry(1, OptionalLong.empty(), false), Reason.RESTORING);
+    Decision discard = endingAt(revision, restored("0 no volume")).decide(first);
+    RecoveryRecord second =
+        Recorded.trying(discard.next(), lost -> lost.next(OptionalLong.empty()));
+    Look look = restored("");
+    look.restore = look.restore.map(found -> found.map(pod -> with(pod, "directory", "i-1-2")));
+
+    assertStep(look.decide(second), act, reason, message);
+  }
+
+  @Test
+  @DisplayName("an abandoned restore counts with what it reached, if that is more than its plan")
+  void abandonedGotFurther() {
+    RecoveryRecord further =
+        Recorded.trying(
+            RecoveryRecord.empty().withIncident(Optional.of(abandoned(0, 33, 1))),
+            tried -> tried.withFurthestRevision(Optional.of(34L)));
+
+    Decision decision = restored("").decide(after(further.incident().orElseThrow()));
+
+    assertStep(decision, "block", Reason.AWAITING_APPROVAL, "...directory i-0-1 of demo-0...");
+  }
+
   /** The columns: whether the try on record is unusable, and the reason on record. */
   @Table(
       """
@@ -154,7 +185,15 @@ class EarlierDirectoryTest {
   }
 
   private static Look withGap(Look look) {
-    var log = new Replayed(35, Optional.of(Look.AT), Optional.of("a segment is damaged"));
+    return replaying(
+        new Replayed(35, Optional.of(Look.AT), Optional.of("a segment is damaged")), look);
+  }
+
+  private static Look endingAt(long revision, Look look) {
+    return replaying(new Replayed(revision, Optional.of(Look.AT), Optional.empty()), look);
+  }
+
+  private static Look replaying(Replayed log, Look look) {
     look.restore =
         look.restore.map(found -> found.map(pod -> with(pod, "replayed", Optional.of(log))));
     return look;

@@ -1,0 +1,16 @@
+# started etcd/demo/uid/20260131T120003Z-6.db.gz although a volume has later writes
+seed 11000001
+setup size=3 strategy=RESTORE mode=AUTOMATIC openEarly=false busy=100 mended=false nodes=5 operator=2 storage=ZONAL
+READ_DISKS           # the operator reads disks, and compares hashes
+KEEP_LOG             # the owner asks for backups and a continuous log
+UNTIL_LOG            # operator A takes turns until the pod of the log follows a member
+LOSE_VOLUME          # pod and claim of member 0 are deleted by force
+TURN x 4             # operator A takes a turn
+EMPTY_VOLUME 1       # the files of member 1 are deleted
+TURN x 9             # operator A takes a turn
+LOSE_VOLUME 2        # pod and claim of member 2 are deleted by force
+TURN x 18            # operator A takes a turn
+LOSE_SEGMENT         # the revision of the log that has 0 later ones is deleted
+BURN 1               # machine 1 burns: its node is deleted, and another one comes
+BURN 4               # machine 4 burns: its node is deleted, and another one comes
+TURN                 # operator A takes a turn
