@@ -44,6 +44,7 @@ record Fence(RebuildContext context) {
     if (!context.runsSurvivorAlone()) {
       return first(
           () -> fencing.mustBeLost("cutting the StatefulSet to"),
+          new PendingElection(fencing)::mustHaveHadTime,
           () -> fencing.cutToSurvivor(Reason.FENCING));
     }
     if (context.isStarted()) {
