@@ -52,6 +52,9 @@ final class Certificates implements ServedCertificates {
   /** The oldest CA since the Secrets were last made anew. */
   private int first;
 
+  /** By the clock of the API server, as the times of pods are. */
+  private Instant secretsMade = Instant.EPOCH;
+
   /** What the operator said last about members that refuse the certificates. */
   private String said = "";
 
@@ -80,6 +83,7 @@ final class Certificates implements ServedCertificates {
       deleted = false;
       first = Collections.max(stored.newest()) + 1;
       createdAt = now;
+      secretsMade = world.now();
       stored = CaReplacement.signedBy(first, List.of(now), Set.of(first));
       handOut();
     }
@@ -90,7 +94,7 @@ final class Certificates implements ServedCertificates {
                   .filter(one -> world.net.talk(operator.place, one.machine.place))
                   .map(one -> Fact.known(acceptsOperator(one)))
                   .orElse(Fact.unknown("no answer"));
-      Distrust found = new TrustRepair(World.CLUSTER, workload, accepts).advance(createdAt, true);
+      Distrust found = new TrustRepair(World.CLUSTER, workload, accepts).advance(secretsMade, true);
       said = found.message().orElse("");
       found.toRestart().forEach(pod -> world.report.count("members restarted for a new CA"));
     }
