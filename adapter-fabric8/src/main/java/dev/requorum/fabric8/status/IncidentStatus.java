@@ -219,6 +219,9 @@ public class IncidentStatus {
 
     @JsonPropertyDescription("The voters that did not answer at the last look.")
     public List<MissingVoter> missing = new ArrayList<>();
+
+    @JsonPropertyDescription("When the newest pod of a member that was seen was created.")
+    public String newestPod;
   }
 
   /** The fields that name a member, wherever the status lists one. */

@@ -29,6 +29,7 @@ import dev.requorum.ports.etcd.ClusterId;
 import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.ports.record.Kept;
 import dev.requorum.ports.record.LastKnown;
+import dev.requorum.ports.record.LossEvidence;
 import dev.requorum.ports.record.Missing;
 import dev.requorum.ports.record.Phase;
 import dev.requorum.ports.record.RestoreTry;
@@ -73,6 +74,12 @@ final class RecordBinding {
         StoredRestoreTry.class,
         StoredRestoreTry::of,
         StoredRestoreTry::read);
+    addForm(
+        types,
+        LossEvidence.class,
+        StoredLossEvidence.class,
+        StoredLossEvidence::of,
+        StoredLossEvidence::read);
     return types;
   }
 

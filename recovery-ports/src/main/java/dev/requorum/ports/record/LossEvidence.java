@@ -1,8 +1,10 @@
 package dev.requorum.ports.record;
 
+import dev.requorum.ports.Additions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The evidence for a loss so far.
@@ -14,14 +16,42 @@ import java.util.List;
  * @param raftIndex the highest committed raft index of any voter seen during this loss: a rise
  *     means that a quorum existed in between
  * @param missing the voters that did not answer in the last observation, sorted by member id
+ * @param additions holds {@link #newestPod}
  */
 public record LossEvidence(
-    Duration observedLost, Instant lastLook, long raftIndex, List<MissingVoter> missing) {
+    Duration observedLost,
+    Instant lastLook,
+    long raftIndex,
+    List<MissingVoter> missing,
+    Additions additions) {
+
+  private static final Additions.Key<Instant> NEWEST_POD =
+      new Additions.Key<>("newestPod", Instant.class);
+
+  /** Creates evidence without additions. */
+  public LossEvidence(
+      Duration observedLost, Instant lastLook, long raftIndex, List<MissingVoter> missing) {
+    this(observedLost, lastLook, raftIndex, missing, Additions.none());
+  }
 
   public LossEvidence {
     if (observedLost.isNegative()) {
       throw new IllegalArgumentException("observedLost must not be negative: " + observedLost);
     }
     missing = List.copyOf(missing);
+  }
+
+  /**
+   * When the newest pod of a member was made, of all that were seen up to {@link #lastLook}. This
+   * is by the clock of the API server, so it tells which pods are new whatever the operator's clock
+   * says.
+   */
+  public Optional<Instant> newestPod() {
+    return additions.get(NEWEST_POD);
+  }
+
+  public LossEvidence withNewestPod(Optional<Instant> made) {
+    return new LossEvidence(
+        observedLost, lastLook, raftIndex, missing, additions.with(NEWEST_POD, made));
   }
 }

@@ -239,13 +239,14 @@ public final class SampleRecords {
 
   private static LossEvidence evidence() {
     return new LossEvidence(
-        Duration.ofNanos(59_123_456_789L),
-        T0.plusSeconds(59),
-        52,
-        List.of(
-            new MissingVoter(LOST, "demo-0", Missing.GONE, "its volume was deleted"),
-            new MissingVoter(new MemberId(2), "demo-1", Missing.DOWN, ""),
-            new MissingVoter(new MemberId(3), "demo-3", Missing.UNREACHABLE, "node n3")));
+            Duration.ofNanos(59_123_456_789L),
+            T0.plusSeconds(59),
+            52,
+            List.of(
+                new MissingVoter(LOST, "demo-0", Missing.GONE, "its volume was deleted"),
+                new MissingVoter(new MemberId(2), "demo-1", Missing.DOWN, ""),
+                new MissingVoter(new MemberId(3), "demo-3", Missing.UNREACHABLE, "node n3")))
+        .withNewestPod(Optional.of(T0.plusSeconds(3)));
   }
 
   private static LastKnown lastKnown() {

@@ -3,10 +3,13 @@ package dev.requorum.core.internal.incident;
 import dev.requorum.core.internal.quorum.QuorumRule;
 import dev.requorum.core.quorum.Voter;
 import dev.requorum.ports.kubernetes.PodView;
+import dev.requorum.ports.record.LossEvidence;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 
 /**
  * The pods of a majority were deleted while nobody looked. Their volumes may have come back before
@@ -19,15 +22,26 @@ public record ReplacedPods(Situation now) {
     Instant lastLook = now.incident().evidence().lastLook();
     List<Voter> voters = now.assessment().voters();
     return now.seen().at().isAfter(lastLook.plus(now.policy().longestCredit()))
-        && voters.stream().filter(voter -> lostPodAfter(lastLook, voter)).count()
+        && voters.stream().filter(this::lostPodUnseen).count()
             >= QuorumRule.majority(voters.size());
   }
 
-  private boolean lostPodAfter(Instant then, Voter voter) {
+  /** Adds what the next look needs to tell new pods from those of this one. */
+  public LossEvidence notedIn(LossEvidence ofThisLook) {
+    Stream<Instant> made =
+        now.workload().pods().value().orElse(List.of()).stream()
+            .flatMap(pod -> pod.made().stream());
+    return ofThisLook.withNewestPod(
+        Stream.concat(now.incident().evidence().newestPod().stream(), made)
+            .max(Comparator.naturalOrder()));
+  }
+
+  private boolean lostPodUnseen(Voter voter) {
+    Instant newestSeen = now.incident().evidence().newestPod().orElse(Instant.MIN);
     Optional<PodView> pod = now.workload().pod(voter.name());
     return !voter.runs()
         && isWanted(voter)
-        && (pod.isEmpty() || pod.flatMap(PodView::made).filter(then::isBefore).isPresent());
+        && (pod.isEmpty() || pod.flatMap(PodView::made).filter(newestSeen::isBefore).isPresent());
   }
 
   private boolean isWanted(Voter voter) {

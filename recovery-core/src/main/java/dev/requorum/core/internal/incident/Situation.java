@@ -145,9 +145,15 @@ public record Situation(
 
   /** The same for a loss that continues, with the backups that are known to be unusable. */
   public Decision detect(Duration recheckAfter, List<UnusableBackup> unusable) {
+    return withNewIncident().noting(draft -> draft.withUnusable(unusable)).told(recheckAfter);
+  }
+
+  /** Begins an incident with the evidence of this look. */
+  public Situation withNewIncident() {
     Situation next =
         with(Incidents.detect(record, assessment, seen.at(), policy.attempts().window()));
-    return next.noting(draft -> draft.withUnusable(unusable)).told(recheckAfter);
+    return next.noting(
+        draft -> draft.withEvidence(new ReplacedPods(next).notedIn(next.incident().evidence())));
   }
 
   private Decision told(Duration recheckAfter) {

@@ -2,6 +2,7 @@ package dev.requorum.core.internal.rebuild;
 
 import dev.requorum.core.Decision;
 import dev.requorum.core.internal.incident.Incidents;
+import dev.requorum.core.internal.incident.ReplacedPods;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.record.LossEvidence;
 import java.time.Duration;
@@ -45,6 +46,6 @@ record UnnoticedSilence(RebuildContext context) {
     LossEvidence was = context.incident.evidence();
     LossEvidence now =
         new LossEvidence(time, context.now.seen().at(), was.raftIndex(), was.missing());
-    return context.noting(draft -> draft.withEvidence(now));
+    return context.noting(draft -> draft.withEvidence(new ReplacedPods(context.now).notedIn(now)));
   }
 }

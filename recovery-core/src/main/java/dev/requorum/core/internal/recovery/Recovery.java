@@ -19,6 +19,7 @@ import dev.requorum.core.internal.growth.StoppedVoters;
 import dev.requorum.core.internal.growth.UnstartedPod;
 import dev.requorum.core.internal.incident.Incidents;
 import dev.requorum.core.internal.incident.LastKnownUpdate;
+import dev.requorum.core.internal.incident.ReplacedPods;
 import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.internal.plan.LastBackup;
 import dev.requorum.core.internal.plan.Plan;
@@ -167,9 +168,7 @@ public final class Recovery {
   /** The approval takes the place of a loss, and of its grace period. */
   private Decision restore(RestorePlan approved) {
     RecoveryPlan plan = approved.plan();
-    RecoveryRecord opened =
-        Incidents.detect(
-            approved.now().record(), assessment, seen.at(), policy.attempts().window());
+    RecoveryRecord opened = now.with(approved.now().record()).withNewIncident().record();
     return now.with(opened.withOneMoreAttempt())
         .noting(draft -> draft.planning(Optional.of(plan)))
         .enter(Phase.REBUILDING, Reason.RESTORE_STARTED, Words.goesBack(plan));
@@ -205,8 +204,10 @@ public final class Recovery {
     }
     GraceWindow window = GraceWindow.after(now);
     LossEvidence evidence =
-        Incidents.evidenceAfter(
-            now.incident().evidence(), assessment, window.observed(), seen.at());
+        new ReplacedPods(now)
+            .notedIn(
+                Incidents.evidenceAfter(
+                    now.incident().evidence(), assessment, window.observed(), seen.at()));
     Situation next = now.noting(draft -> draft.withEvidence(evidence).planning(Optional.empty()));
     Optional<NextStep> doubt = doubtAboutLoss(window);
     if (doubt.isPresent()) {

@@ -14,6 +14,8 @@ import dev.requorum.ports.record.LossEvidence;
 import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.Step;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,7 +27,7 @@ class ReplacedPodsTest {
   private static final String NEW_CLAIMS = "no leader; 0 1 down; 0 1 new volume";
   private static final String STOPPED = "lost; pods 2 to 1; 2 no pod";
 
-  /** The last look was one second before the time that the phrases count from. */
+  /** The last look was one second before the time that the phrases count from. It saw a new pod. */
   @Table(
       """
       0 1 pod 0 s old; after 5 s                    | 0
@@ -41,9 +43,44 @@ class ReplacedPodsTest {
   void gracePeriod(String given, int observed) {
     Look look = Look.of(NEW_CLAIMS).but(given);
 
-    Decision decision = look.decide(Recorded.detecting(look, Duration.ofSeconds(30), 50));
+    Decision decision =
+        look.decide(sawNewPod(Recorded.detecting(look, Duration.ofSeconds(30), 50)));
 
     assertThat(evidence(decision.next()).observedLost()).hasSeconds(observed);
+  }
+
+  @Table(
+      """
+      # the operator's clock is ahead, and both pods seem older than the last look
+      100 | 98  | 0
+      # it is behind, and pods that it has seen seem newer
+      0   | 0   | 10
+      """)
+  @DisplayName(
+      "new pods are those that were made after the ones seen, whatever the operator's clock says")
+  void wrongClock(int ageSeen, int ageAfterGap, int observed) {
+    Look before = Look.of(NEW_CLAIMS).but("0 1 pod %d s old".formatted(ageSeen));
+    RecoveryRecord seen =
+        before.decide(Recorded.detecting(before, Duration.ofSeconds(4), 50)).next();
+    Instant lastLook = Look.AT.minusSeconds(1);
+
+    Decision decision =
+        Look.of(NEW_CLAIMS)
+            .but("0 1 pod %d s old; after 9 s".formatted(ageAfterGap))
+            .decide(Recorded.but(seen, "evidence", with(evidence(seen), "lastLook", lastLook)));
+
+    assertThat(evidence(decision.next()).observedLost()).hasSeconds(observed);
+  }
+
+  @Test
+  @DisplayName("pods that were there when the loss was detected are not new after a gap")
+  void seenAtDetection() {
+    Look first = Look.of(NEW_CLAIMS).but("0 1 pod 9 s old");
+    RecoveryRecord detected = first.decide(first.record()).next();
+
+    Decision decision = first.but("after 9 s").decide(detected);
+
+    assertThat(evidence(decision.next()).observedLost()).hasSeconds(5);
   }
 
   @Table(
@@ -92,10 +129,16 @@ class ReplacedPodsTest {
   private static RecoveryRecord planned() {
     RecoveryRecord record = Recorded.rebuilding(Look.of(NEW_CLAIMS), Step.FENCE, 2);
     Incident incident = record.incident().orElseThrow();
+    return sawNewPod(
+        Recorded.but(
+            record,
+            "evidence",
+            with(incident.evidence(), "lastLook", incident.startedAt().orElseThrow())));
+  }
+
+  private static RecoveryRecord sawNewPod(RecoveryRecord record) {
     return Recorded.but(
-        record,
-        "evidence",
-        with(incident.evidence(), "lastLook", incident.startedAt().orElseThrow()));
+        record, "evidence", evidence(record).withNewestPod(Optional.of(Look.AT.minusSeconds(1))));
   }
 
   private static LossEvidence evidence(RecoveryRecord record) {

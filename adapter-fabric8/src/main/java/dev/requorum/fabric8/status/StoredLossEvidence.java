@@ -1,0 +1,30 @@
+package dev.requorum.fabric8.status;
+
+import dev.requorum.ports.record.LossEvidence;
+import dev.requorum.ports.record.MissingVoter;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** {@link LossEvidence} with its additions as fields. */
+record StoredLossEvidence(
+    Duration observedLost,
+    Instant lastLook,
+    long raftIndex,
+    List<MissingVoter> missing,
+    Optional<Instant> newestPod) {
+
+  static StoredLossEvidence of(LossEvidence evidence) {
+    return new StoredLossEvidence(
+        evidence.observedLost(),
+        evidence.lastLook(),
+        evidence.raftIndex(),
+        evidence.missing(),
+        evidence.newestPod());
+  }
+
+  LossEvidence read() {
+    return new LossEvidence(observedLost, lastLook, raftIndex, missing).withNewestPod(newestPod);
+  }
+}
