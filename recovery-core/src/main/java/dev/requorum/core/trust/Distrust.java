@@ -15,8 +15,8 @@ import java.util.Optional;
  * trust. etcd reads its CAs only when it starts.
  *
  * <p>Such members restart together and without a quorum: one that restarts alone could not reach
- * the others. A pod is restarted only if it has refused a handshake, is older than the Secrets, and
- * gets its data back. So no pod restarts twice for the same Secrets.
+ * the others. A pod is restarted only if it has refused a handshake, is no newer than the Secrets,
+ * and gets its data back. So no pod restarts twice for the same Secrets.
  *
  * @param secretsMade when the Secrets of the members were created
  * @param accepts by their names, whether members accept the certificates. Those that gave no answer
@@ -30,11 +30,11 @@ public record Distrust(
     accepts = Map.copyOf(accepts);
   }
 
-  /** Whether the pod may have started with earlier Secrets. */
+  /** Whether the pod may have started with earlier Secrets. Both times are in whole seconds. */
   static boolean mayRefuse(PodView pod, Instant secretsMade) {
     return pod.serving() == Serving.TLS
         && !pod.terminating()
-        && pod.made().map(secretsMade::isAfter).orElse(true);
+        && pod.made().filter(secretsMade::isBefore).isEmpty();
   }
 
   /** Whether all members are known to accept these Secrets, so that nobody has to ask again. */

@@ -29,7 +29,8 @@ class TrustRepairTest {
   @Table(
       """
       0 leads             | demo-0 demo-1 demo-2 | The operator restarts them
-      2 pod 60 s old      | demo-0 demo-1        | The operator restarts them
+      2 pod 60 s old      | demo-0 demo-1 demo-2 | The operator restarts them
+      2 pod 59 s old      | demo-0 demo-1        | The operator restarts them
       2 pod waits         | demo-0 demo-1        | The operator restarts them
       2 pod ends          | demo-0 demo-1        | The operator restarts them
       2 node silent       | demo-0 demo-1        | The operator restarts them
