@@ -4196,6 +4196,12 @@ spec:
                   evidence:
                     description: What speaks for the loss so far.
                     properties:
+                      electing:
+                        description: The voters that the fence has given time to elect
+                          a leader.
+                        items:
+                          type: string
+                        type: array
                       lastLook:
                         description: When the loss was last seen.
                         type: string
@@ -4220,6 +4226,10 @@ spec:
                               type: string
                           type: object
                         type: array
+                      newestPod:
+                        description: When the newest pod of a member that was seen
+                          was created.
+                        type: string
                       observedLost:
                         description: 'For how long the loss was observed without interruption:
                           an ISO 8601 duration such as PT59.5S.'
@@ -4350,6 +4360,12 @@ spec:
                         evidence:
                           description: What speaks for the loss so far.
                           properties:
+                            electing:
+                              description: The voters that the fence has given time
+                                to elect a leader.
+                              items:
+                                type: string
+                              type: array
                             lastLook:
                               description: When the loss was last seen.
                               type: string
@@ -4376,6 +4392,10 @@ spec:
                                     type: string
                                 type: object
                               type: array
+                            newestPod:
+                              description: When the newest pod of a member that was
+                                seen was created.
+                              type: string
                             observedLost:
                               description: 'For how long the loss was observed without
                                 interruption: an ISO 8601 duration such as PT59.5S.'

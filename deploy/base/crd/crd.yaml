@@ -4028,6 +4028,12 @@ spec:
                   evidence:
                     description: "What speaks for the loss so far."
                     properties:
+                      electing:
+                        description: "The voters that the fence has given time to\
+                          \ elect a leader."
+                        items:
+                          type: "string"
+                        type: "array"
                       lastLook:
                         description: "When the loss was last seen."
                         type: "string"
@@ -4052,6 +4058,10 @@ spec:
                               type: "string"
                           type: "object"
                         type: "array"
+                      newestPod:
+                        description: "When the newest pod of a member that was seen\
+                          \ was created."
+                        type: "string"
                       observedLost:
                         description: "For how long the loss was observed without interruption:\
                           \ an ISO 8601 duration such as PT59.5S."
@@ -4183,6 +4193,12 @@ spec:
                         evidence:
                           description: "What speaks for the loss so far."
                           properties:
+                            electing:
+                              description: "The voters that the fence has given time\
+                                \ to elect a leader."
+                              items:
+                                type: "string"
+                              type: "array"
                             lastLook:
                               description: "When the loss was last seen."
                               type: "string"
@@ -4210,6 +4226,10 @@ spec:
                                     type: "string"
                                 type: "object"
                               type: "array"
+                            newestPod:
+                              description: "When the newest pod of a member that was\
+                                \ seen was created."
+                              type: "string"
                             observedLost:
                               description: "For how long the loss was observed without\
                                 \ interruption: an ISO 8601 duration such as PT59.5S."
@@ -4403,7 +4423,8 @@ spec:
                                 \ survivor served, because writes may be lost."
                               type: "integer"
                             furthestRevision:
-                              description: "The highest revision at which a try ended, if the plan has less."
+                              description: "The highest revision at which a try ended,\
+                                \ if the plan has less."
                               type: "integer"
                             kept:
                               description: "What the directory is certain to have.\
@@ -4437,7 +4458,8 @@ spec:
                               description: "When the rebuild began. For older releases."
                               type: "string"
                             statefulSet:
-                              description: "The uid and generation of the StatefulSet when this try was ordered or taken up again."
+                              description: "The uid and generation of the StatefulSet\
+                                \ when this try was ordered or taken up again."
                               type: "string"
                             topUp:
                               description: "The continuous log from which the survivor's\
@@ -4456,7 +4478,8 @@ spec:
                                   type: "string"
                               type: "object"
                             unseenTry:
-                              description: "The first try whose pod or claim was gone before its directory could be used."
+                              description: "The first try whose pod or claim was gone\
+                                \ before its directory could be used."
                               type: "integer"
                             unusable:
                               description: "Whether the directory must not be used,\
@@ -4819,7 +4842,8 @@ spec:
                           \ served, because writes may be lost."
                         type: "integer"
                       furthestRevision:
-                        description: "The highest revision at which a try ended, if the plan has less."
+                        description: "The highest revision at which a try ended, if\
+                          \ the plan has less."
                         type: "integer"
                       kept:
                         description: "What the directory is certain to have. AllOfItsDisk:\
@@ -4852,7 +4876,8 @@ spec:
                         description: "When the rebuild began. For older releases."
                         type: "string"
                       statefulSet:
-                        description: "The uid and generation of the StatefulSet when this try was ordered or taken up again."
+                        description: "The uid and generation of the StatefulSet when\
+                          \ this try was ordered or taken up again."
                         type: "string"
                       topUp:
                         description: "The continuous log from which the survivor's\
@@ -4870,7 +4895,8 @@ spec:
                             type: "string"
                         type: "object"
                       unseenTry:
-                        description: "The first try whose pod or claim was gone before its directory could be used."
+                        description: "The first try whose pod or claim was gone before\
+                          \ its directory could be used."
                         type: "integer"
                       unusable:
                         description: "Whether the directory must not be used, since\

@@ -222,6 +222,9 @@ public class IncidentStatus {
 
     @JsonPropertyDescription("When the newest pod of a member that was seen was created.")
     public String newestPod;
+
+    @JsonPropertyDescription("The voters that the fence has given time to elect a leader.")
+    public List<String> electing;
   }
 
   /** The fields that name a member, wherever the status lists one. */

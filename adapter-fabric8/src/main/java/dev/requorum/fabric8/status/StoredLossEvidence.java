@@ -7,13 +7,17 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** {@link LossEvidence} with its additions as fields. */
+/**
+ * {@link LossEvidence} with its additions as fields. {@code electing} is stored only if it has a
+ * name.
+ */
 record StoredLossEvidence(
     Duration observedLost,
     Instant lastLook,
     long raftIndex,
     List<MissingVoter> missing,
-    Optional<Instant> newestPod) {
+    Optional<Instant> newestPod,
+    Optional<List<String>> electing) {
 
   static StoredLossEvidence of(LossEvidence evidence) {
     return new StoredLossEvidence(
@@ -21,10 +25,13 @@ record StoredLossEvidence(
         evidence.lastLook(),
         evidence.raftIndex(),
         evidence.missing(),
-        evidence.newestPod());
+        evidence.newestPod(),
+        Optional.of(evidence.electing()).filter(names -> !names.isEmpty()));
   }
 
   LossEvidence read() {
-    return new LossEvidence(observedLost, lastLook, raftIndex, missing).withNewestPod(newestPod);
+    return new LossEvidence(observedLost, lastLook, raftIndex, missing)
+        .withNewestPod(newestPod)
+        .withElecting(electing.orElse(List.of()));
   }
 }

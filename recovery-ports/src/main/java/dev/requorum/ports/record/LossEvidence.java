@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param raftIndex the highest committed raft index of any voter seen during this loss: a rise
  *     means that a quorum existed in between
  * @param missing the voters that did not answer in the last observation, sorted by member id
- * @param additions holds {@link #newestPod}
+ * @param additions holds {@link #newestPod} and {@link #electing}
  */
 public record LossEvidence(
     Duration observedLost,
@@ -27,6 +27,11 @@ public record LossEvidence(
 
   private static final Additions.Key<Instant> NEWEST_POD =
       new Additions.Key<>("newestPod", Instant.class);
+
+  private static final Additions.Key<Electing> ELECTING =
+      new Additions.Key<>("electing", Electing.class);
+
+  private record Electing(List<String> names) {}
 
   /** Creates evidence without additions. */
   public LossEvidence(
@@ -53,5 +58,17 @@ public record LossEvidence(
   public LossEvidence withNewestPod(Optional<Instant> made) {
     return new LossEvidence(
         observedLost, lastLook, raftIndex, missing, additions.with(NEWEST_POD, made));
+  }
+
+  /** The names of the voters that the fence has given time to elect a leader. */
+  public List<String> electing() {
+    return additions.get(ELECTING).map(Electing::names).orElse(List.of());
+  }
+
+  public LossEvidence withElecting(List<String> names) {
+    Optional<Electing> electing =
+        names.isEmpty() ? Optional.empty() : Optional.of(new Electing(List.copyOf(names)));
+    return new LossEvidence(
+        observedLost, lastLook, raftIndex, missing, additions.with(ELECTING, electing));
   }
 }

@@ -246,7 +246,8 @@ public final class SampleRecords {
                 new MissingVoter(LOST, "demo-0", Missing.GONE, "its volume was deleted"),
                 new MissingVoter(new MemberId(2), "demo-1", Missing.DOWN, ""),
                 new MissingVoter(new MemberId(3), "demo-3", Missing.UNREACHABLE, "node n3")))
-        .withNewestPod(Optional.of(T0.plusSeconds(3)));
+        .withNewestPod(Optional.of(T0.plusSeconds(3)))
+        .withElecting(List.of("demo-2", "demo-4"));
   }
 
   private static LastKnown lastKnown() {

@@ -5,10 +5,12 @@ import dev.requorum.core.Messages;
 import dev.requorum.core.internal.quorum.QuorumRule;
 import dev.requorum.core.quorum.Voter;
 import dev.requorum.ports.Reason;
+import dev.requorum.ports.record.LossEvidence;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Gives the voters that run time to elect a leader, if they are a majority once one member is
@@ -22,16 +24,15 @@ record PendingElection(RebuildContext context) {
 
   Optional<Decision> mustHaveHadTime() {
     List<Voter> voters = context.assessment.voters();
-    long running = voters.stream().filter(Voter::runs).count();
+    List<String> running = voters.stream().filter(Voter::runs).map(Voter::name).toList();
     List<String> restarted = voters.stream().filter(Voter::awaitsLeader).map(Voter::name).toList();
-    if (restarted.isEmpty() || running < 2 || running < QuorumRule.majority(voters.size() - 1)) {
+    if (restarted.isEmpty()
+        || running.size() < 2
+        || running.size() < QuorumRule.majority(voters.size() - 1)) {
       return Optional.empty();
     }
     Instant now = context.now.seen().at();
-    RebuildContext waiting =
-        context.incident.reason() == Reason.WAITING_GRACE_PERIOD
-            ? context
-            : context.noting(draft -> draft.restartingStep(now));
+    RebuildContext waiting = withTimeFor(running, now);
     Duration waited = Duration.between(waiting.incident.progress().since(), now);
     return waited.abs().compareTo(ELECTION) < 0
         ? waiting.hold(
@@ -39,5 +40,14 @@ record PendingElection(RebuildContext context) {
             "Waiting %d s for an election, since %s may know of a member that was removed"
                 .formatted(ELECTION.toSeconds(), Messages.names(restarted)))
         : Optional.empty();
+  }
+
+  /** Each voter begins the time once, so the wait ends however often the fence is held up. */
+  private RebuildContext withTimeFor(List<String> running, Instant now) {
+    LossEvidence was = context.incident.evidence();
+    List<String> all = Stream.concat(was.electing().stream(), running.stream()).distinct().toList();
+    return all.equals(was.electing())
+        ? context
+        : context.noting(draft -> draft.withEvidence(was.withElecting(all)).restartingStep(now));
   }
 }

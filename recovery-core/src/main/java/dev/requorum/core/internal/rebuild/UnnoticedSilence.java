@@ -45,7 +45,8 @@ record UnnoticedSilence(RebuildContext context) {
   private RebuildContext observedFor(Duration time) {
     LossEvidence was = context.incident.evidence();
     LossEvidence now =
-        new LossEvidence(time, context.now.seen().at(), was.raftIndex(), was.missing());
+        new LossEvidence(
+            time, context.now.seen().at(), was.raftIndex(), was.missing(), was.additions());
     return context.noting(draft -> draft.withEvidence(new ReplacedPods(context.now).notedIn(now)));
   }
 }

@@ -2,6 +2,7 @@ package dev.requorum.core.internal.rebuild;
 
 import static dev.requorum.core.model.Expected.assertStep;
 
+import dev.requorum.core.Decision;
 import dev.requorum.core.model.Look;
 import dev.requorum.core.model.Recorded;
 import dev.requorum.core.model.Table;
@@ -10,6 +11,7 @@ import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.Step;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 @Tag("S06")
 @DisplayName("S06: the StatefulSet is about to be cut to demo-2")
@@ -40,5 +42,19 @@ class PendingElectionTest {
     RecoveryRecord waiting = look.decide(Recorded.rebuilding(look, Step.FENCE, 2)).next();
 
     assertStep(look.but(later).decide(waiting), act, reason, null);
+  }
+
+  @Test
+  @DisplayName("the time goes on while a member that keeps crashing runs for a moment")
+  void heldUpMeanwhile() {
+    String given = "4 voters; no leader; 0 1 down; 3 restarted";
+    Look look = Look.of(given);
+    RecoveryRecord waiting = look.decide(Recorded.rebuilding(look, Step.FENCE, 2)).next();
+
+    Decision held = Look.of(given).but("0 pod runs; after 2 s").decide(waiting);
+    Decision next = look.but("after 3 s").decide(held.next());
+
+    assertStep(held, "block", Reason.QUORUM_UNDETERMINED, null);
+    assertStep(next, "Resize", Reason.FENCING, null);
   }
 }
