@@ -12,6 +12,7 @@ import dev.requorum.ports.kubernetes.RestoreView.Cause;
 import dev.requorum.ports.record.Backup;
 import dev.requorum.ports.record.Replayed;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -75,7 +76,8 @@ final class Buckets {
   }
 
   /** Takes a backup and remembers it if there is a quorum, without an operator. */
-  void backUp(Instant at) {
+  void backUp(Instant now) {
+    Instant at = now.truncatedTo(ChronoUnit.SECONDS);
     for (Etcd leader : world.leaders()) {
       long revision = leader.data.revision;
       backUp(new Backup(new BackupName(DIRECTORY, at, revision).snapshot(), at, revision), leader);
