@@ -12,7 +12,7 @@ import java.util.OptionalInt;
 import java.util.stream.Stream;
 
 /**
- * The pods of a majority were deleted while nobody looked. Their volumes may have come back before
+ * The pods of a majority were deleted between two looks. Their volumes may have come back before
  * that. If they were deleted by force behind a cut, they still serve.
  */
 public record ReplacedPods(Situation now) {

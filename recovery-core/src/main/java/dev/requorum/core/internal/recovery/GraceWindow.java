@@ -45,7 +45,7 @@ import java.util.Optional;
  *   <li>a voter that was down answers now, and etcd serves no clients until it has seen a leader;
  *   <li>Kubernetes calls the pod of a missing voter Ready, which etcd says only with a quorum;
  *   <li>a majority may be alive in pods that are being deleted, whose containers still run;
- *   <li>the pods of a majority were deleted while nobody looked ({@link ReplacedPods});
+ *   <li>the pods of a majority were deleted between two looks ({@link ReplacedPods});
  *   <li>the loss is uncertain, and the node of a missing voter is silent. Kubernetes notices that
  *       late, and until then repeats that its pods do not run.
  * </ul>

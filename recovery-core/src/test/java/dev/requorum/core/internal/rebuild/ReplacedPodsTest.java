@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("S06")
-@DisplayName("S06: demo-0 and demo-1 are lost, and their pods may be deleted while nobody looks")
+@DisplayName("S06: demo-0 and demo-1 are lost, and their pods may be deleted between two looks")
 class ReplacedPodsTest {
 
   private static final String NEW_CLAIMS = "no leader; 0 1 down; 0 1 new volume";
