@@ -26,22 +26,22 @@ record EarlierDirectory(RebuildContext context) {
     if (Origin.of(context.plan) != Origin.LAST_BACKUP || context.isPastNoReturn()) {
       return context;
     }
+    Optional<Long> further =
+        replayedRevision().filter(revision -> revision > furthestRevision(context.incident));
+    if (further.isEmpty()) {
+      return context;
+    }
+    RestoreTry tried = context.incident.restore().orElseThrow().withFurthestRevision(further);
+    return context.noting(draft -> draft.restoring(tried));
+  }
+
+  private Optional<Long> replayedRevision() {
     return context
         .restorePod()
         .filter(pod -> pod.state() == RestoreView.State.SUCCEEDED)
         .filter(pod -> context.incident.newDirectory().equals(Optional.of(pod.directory())))
         .flatMap(RestoreView::replayed)
-        .map(Replayed::revision)
-        .filter(revision -> revision > furthestRevision(context.incident))
-        .map(
-            revision ->
-                context
-                    .incident
-                    .restore()
-                    .orElseThrow()
-                    .withFurthestRevision(Optional.of(revision)))
-        .map(tried -> context.noting(draft -> draft.restoring(tried)))
-        .orElse(context);
+        .map(Replayed::revision);
   }
 
   /** What a restore of a backup was seen to reach, or else what its plan says. */
