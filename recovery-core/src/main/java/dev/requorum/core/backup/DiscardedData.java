@@ -40,33 +40,47 @@ record DiscardedData(List<PastRebuild> rebuilds, BackupRecord backups) {
         .flatMap(
             last ->
                 before(last)
-                    .map(one -> last.start(cluster, uid, Optional.of(untilDiscarded(one)))));
+                    .map(one -> last.start(cluster, uid, Optional.of(untilDiscarded(one, last)))));
   }
 
-  /** ForceNewCluster uses revisions again. Then only the time shows that a backup is earlier. */
   private Stream<Backup> before(PastRebuild last) {
-    Backup file = last.plan().backup().orElseThrow().withoutLog();
-    boolean forced =
-        rebuilds.stream().anyMatch(one -> one.plan().strategy() == Strategy.FORCE_NEW_CLUSTER);
     return backups.backups().stream()
         .map(StoredBackup::backup)
-        .filter(one -> one.revision() <= last.revision() && !one.name().equals(file.name()))
-        .filter(one -> !isDiscarded(one.revision()))
-        .filter(one -> !forced || !one.takenAt().isAfter(file.takenAt()));
+        .filter(one -> !one.name().equals(file(last).name()))
+        .filter(one -> one.revision() <= lastKept(one, last));
   }
 
-  private boolean isDiscarded(long revision) {
-    return requests().anyMatch(one -> one.revision() < revision && revision < one.raisedTo());
+  private Backup untilDiscarded(Backup backup, PastRebuild last) {
+    return new Backup(backup.name(), backup.takenAt(), lastKept(backup, last));
   }
 
-  private Backup untilDiscarded(Backup backup) {
-    long kept =
-        requests()
-            .mapToLong(PastRebuild::revision)
-            .filter(one -> one >= backup.revision())
-            .min()
-            .orElseThrow();
-    return new Backup(backup.name(), backup.takenAt(), kept);
+  /** The last revision of this backup, or of its log, that no later request has discarded. */
+  private long lastKept(Backup backup, PastRebuild last) {
+    return requests()
+        .filter(one -> backup.revision() < one.raisedTo())
+        .mapToLong(one -> Math.min(one.revision(), lastInCommon(file(one), backup)))
+        .reduce(last.revision(), Math::min);
+  }
+
+  /**
+   * ForceNewCluster uses revisions again. So above the revision that it kept, a later backup may
+   * have other writes than the restored one. A backup is dated by its order, so its time does not
+   * show that it is from before a rebuild.
+   */
+  private long lastInCommon(Backup restored, Backup backup) {
+    if (!backup.takenAt().isAfter(restored.takenAt())) {
+      return Long.MAX_VALUE;
+    }
+    return rebuilds.stream()
+        .filter(one -> one.plan().strategy() == Strategy.FORCE_NEW_CLUSTER)
+        .filter(one -> !one.at().isBefore(restored.takenAt()))
+        .mapToLong(PastRebuild::revision)
+        .min()
+        .orElse(Long.MAX_VALUE);
+  }
+
+  private static Backup file(PastRebuild request) {
+    return request.plan().backup().orElseThrow().withoutLog();
   }
 
   private Stream<PastRebuild> requests() {

@@ -86,13 +86,40 @@ class RestorableBackupsTest extends LogFixture {
     assertThat(RestorableBackups.starts(Look.CLUSTER, "uid", stored("50"), record)).isEmpty();
   }
 
-  @Test
-  @DisplayName("uses no backup that is later than the restored one if revisions were used again")
-  void forced() {
-    Incident forced = fromDisk(Strategy.FORCE_NEW_CLUSTER);
+  @Table(
+      """
+      # The revision that it kept, that of the backup after which it ran, and what can be restored.
+      25 | 30 | 33 20
+      31 | 30 | 33 20
+      32 | 30 | 33 32 20
+      25 | 29 | 33 32 20
+      """)
+  @DisplayName("uses no later backup than the restored one with revisions that were used again")
+  void forced(long kept, long afterBackup, String restorable) {
+    assertThat(restorable("32 20", forced(kept, afterBackup), WENT_BACK)).isEqualTo(restorable);
+  }
 
-    assertThat(restorable("32 20", forced, WENT_BACK)).isEqualTo("33 20");
+  @Test
+  @DisplayName("uses a later backup than the restored one if no revision was used again")
+  void notForced() {
     assertThat(restorable("32 20", fromDisk(Strategy.RESTORE), WENT_BACK)).isEqualTo("33 32 20");
+  }
+
+  @Test
+  @DisplayName("uses no revisions that were used again, and that an earlier restore has discarded")
+  void forcedBeforeTwoRestores() {
+    assertThat(restorable("1033 32", forced(25, 30), WENT_BACK, wentBack("i-2", 1035, 1040)))
+        .isEqualTo("1040 1033");
+  }
+
+  @Test
+  @DisplayName("stops the replay onto a later backup before revisions that were used again")
+  void forcedLimit() {
+    RecoveryRecord record = after(forced(32, 30), WENT_BACK);
+
+    assertThat(RestorableBackups.starts(Look.CLUSTER, "uid", stored("31"), record))
+        .flatMap(start -> start.link().stream().toList())
+        .contains(new Link("31.db.gz", 32, 1033));
   }
 
   @Test
@@ -180,6 +207,19 @@ class RestorableBackupsTest extends LogFixture {
 
   private static Incident fromDisk(Strategy strategy) {
     return Copy.with(rebuild(Phase.COMPLETED, Recorded.plan(strategy, 2), FIRST_TRY), "id", "i-0");
+  }
+
+  private static Incident forced(long keptRevision, long afterBackup) {
+    RecoveryPlan any = Recorded.plan(Strategy.FORCE_NEW_CLUSTER, 2);
+    RecoveryPlan plan =
+        Copy.with(any, "survivor", Copy.with(any.survivor(), "revision", keptRevision));
+    Incident rebuild = Copy.with(rebuild(Phase.COMPLETED, plan, FIRST_TRY), "id", "i-0");
+    Commitment commitment =
+        Copy.with(
+            rebuild.commitment().orElseThrow(),
+            "noReturnAt",
+            Optional.of(file(afterBackup).takenAt()));
+    return Copy.with(rebuild, "commitment", Optional.of(commitment));
   }
 
   private static Incident abandoned(Incident rebuild) {
