@@ -67,25 +67,12 @@ record GrowthChecks(World world) {
               .data
               .listed(id)
               .filter(
-                  one -> isNeeded(one, leader.data, operator) && !cameBackUnseen(one, operator));
+                  one ->
+                      isNeeded(one, leader.data, operator)
+                          && !operator.missedReturnOfVolume(one.podName()));
       needed.ifPresent(
           one -> world.report.wrong("removed %s, which has its volume", one.podName()));
     }
-  }
-
-  /** A human has bound its volume to a new claim after the instant that the look shows. */
-  private boolean cameBackUnseen(Member member, OperatorProcess operator) {
-    Claim claim = world.member(member.podName()).claim().orElseThrow();
-    return world.kube.claimsOf(claim.volume).count() > 1
-        && operator
-            .staleView
-            .filter(
-                shown ->
-                    shown
-                        .volume(member.podName())
-                        .filter(one -> one.uid().equals(claim.uid))
-                        .isEmpty())
-            .isPresent();
   }
 
   private boolean isNeeded(Member member, DataDir led, OperatorProcess operator) {

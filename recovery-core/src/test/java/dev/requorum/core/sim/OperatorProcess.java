@@ -120,6 +120,16 @@ final class OperatorProcess implements TurnListener, Interceptor {
     staleLooks = looks;
   }
 
+  /** A human has bound the member's volume to a new claim after the instant that its look shows. */
+  boolean missedReturnOfVolume(String member) {
+    Claim claim = world.member(member).claim().orElseThrow();
+    return world.kube.claimsOf(claim.volume).count() > 1
+        && staleView
+            .filter(
+                shown -> shown.volume(member).filter(one -> one.uid().equals(claim.uid)).isEmpty())
+            .isPresent();
+  }
+
   /** Uses up one stale look, if any is due. */
   Optional<World.Look> staleLook() {
     if (staleLooks <= 0 || staleSeconds > world.looks.size()) {

@@ -159,10 +159,12 @@ final class RestoreRequests {
     long asked = all.get(incident.request().orElseThrow()).backup().revision();
     long began = epoch.origin.orElseThrow().retained();
     world.forbid(began != asked, "went back to revision %d instead of %d", began, asked);
-    Claim claim = world.kube.claims.get(incident.survivor().orElseThrow().name());
+    String survivor = incident.survivor().orElseThrow().name();
+    Claim claim = world.kube.claims.get(survivor);
     boolean unmarked =
         claim != null
             && !claim.terminating
+            && !world.decisionChecks.lastToLook().missedReturnOfVolume(survivor)
             && claim.marks.kept().stream()
                 .noneMatch(
                     kept ->
