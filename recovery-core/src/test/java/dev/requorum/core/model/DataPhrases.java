@@ -40,6 +40,12 @@ record DataPhrases(Look look, int member, Phrases.Phrase phrase) {
               Optional.of(
                   Stream.concat(look.voters().stream(), Stream.of(Look.id(phrase.number())))
                       .toList()));
+      case "disk lacks its vote" -> {
+        List<MemberId> others =
+            look.voters().stream().filter(id -> !id.equals(Look.id(member))).toList();
+        database("voters", others);
+        log("voters", Optional.of(others));
+      }
       case "log lists no voters" -> log("voters", Optional.empty());
       case "database damaged" -> found(DiskFixture.withoutDatabase(disk()));
       case "WAL damaged" -> found(DiskFixture.withoutWal(disk()));

@@ -120,18 +120,21 @@ record HoldChecks(World world) {
   /** A voter on record has a database, and it is not so that a majority only fails to start. */
   private boolean aDiskCouldBeChosen() {
     List<KnownMember> voters = world.record().lastKnown().voters();
-    List<DataDir> usable =
+    List<DataDir> read =
         voters.stream()
             .filter(one -> world.member(one.name()).claim().filter(this::canBeRead).isPresent())
             .flatMap(one -> world.dataOf(one.asMember()).stream())
+            .toList();
+    long left = voters.size() - read.stream().filter(DataDir::isRemoved).count();
+    List<DataDir> usable =
+        read.stream()
             .filter(data -> data.isVoter() && data.base.isPresent() && !data.databaseDamaged)
             .toList();
     boolean oneRuns =
         voters.size() > 1
             && usable.stream().anyMatch(data -> world.running(data.id).findAny().isPresent());
     return !usable.isEmpty()
-        && (oneRuns
-            || 2 * usable.stream().filter(data -> !data.isDamaged()).count() <= voters.size());
+        && (oneRuns || 2 * usable.stream().filter(data -> !data.isDamaged()).count() <= left);
   }
 
   /** It was restarted before it could be copied, and serves nobody before it has seen a leader. */
