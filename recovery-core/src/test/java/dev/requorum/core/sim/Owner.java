@@ -67,7 +67,7 @@ record Owner(World world) {
       List.copyOf(world.kube.claims.keySet()).stream()
           .filter(named::contains)
           .map(world::member)
-          .filter(member -> member.data().filter(data -> data.corrupt).isPresent())
+          .filter(member -> member.data().filter(data -> data.corrupt || data.foreign).isPresent())
           .forEach(Replica::loseVolume);
     }
     if (last.reason() == Reason.MEMBER_UNHEALTHY) {

@@ -24,7 +24,8 @@ import java.util.stream.Stream;
  *
  * <ul>
  *   <li>a quorum confirmed the member list ({@link Growth}), and the member has a claim of its own;
- *   <li>all other members are voters that follow the leader, and the member does not lead;
+ *   <li>all other members are voters that follow the leader and keep their claims, and the member
+ *       does not lead;
  *   <li>the mode allows it, and fewer than {@code maxAttempts} members were replaced within the
  *       window.
  * </ul>
@@ -92,7 +93,11 @@ record Replacing(GrowthContext context, Member member, Reason waiting, String fi
       return hold("It is replaced when its pod has ended");
     }
     return NextStep.first(
-            this::otherIsUnhealthy, () -> notAllowed(claim.get()), this::tooOften, this::giveUpLead)
+            this::otherIsUnhealthy,
+            this::otherLosesItsClaim,
+            () -> notAllowed(claim.get()),
+            this::tooOften,
+            this::giveUpLead)
         .orElseGet(() -> setAside(pod.get(), claim.get()));
   }
 
@@ -114,8 +119,20 @@ record Replacing(GrowthContext context, Member member, Reason waiting, String fi
             .flatMap(Voter::status)
             .filter(status -> status.leader().isPresent())
             .isPresent()
-        && context.workload.pod(other.podName()).filter(PodView::terminating).isEmpty()
-        && context.workload.doomedClaim(other.podName()).isEmpty();
+        && context.workload.pod(other.podName()).filter(PodView::terminating).isEmpty();
+  }
+
+  /** The deletion of a claim cannot be undone, and to end its pod would delete good data. */
+  private Optional<NextStep> otherLosesItsClaim() {
+    return others()
+        .map(Member::podName)
+        .filter(other -> context.workload.doomedClaim(other).isPresent())
+        .findFirst()
+        .map(
+            other ->
+                hold(
+                    "It is replaced when all other members are healthy, but the claim of %s is being deleted, so put aside the volume of %s yourself"
+                        .formatted(other, member.podName())));
   }
 
   private Optional<NextStep> notAllowed(VolumeView claim) {

@@ -52,7 +52,7 @@ class BadDataTest {
       # all others are healthy, and stay so
       2 knows no leader | wait | MEMBER_DAMAGED | ...when all other members are healthy, and demo-2 is not
       2 pod ends        | wait | MEMBER_DAMAGED | ...demo-2 is not
-      2 claim doomed    | wait | MEMBER_DAMAGED | ...demo-2 is not
+      2 claim doomed    | wait | MEMBER_DAMAGED | ...but the claim of demo-2 is being deleted, so put aside the volume of demo-1 yourself
       # the mode; an approval is for this member on this claim, and outlives an upgrade
       mode: NEVER                               | wait     | MEMBER_DAMAGED    | ...It is not replaced, since spec.recovery.mode is Never
       mode: APPROVE                             | block    | AWAITING_APPROVAL | ...To replace it, ...approve-recovery=9771d9ec3fa59fed
