@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Stores the record with optimistic locking. Compares it, and each Event, with what is true. */
-final class AuditedRecords implements RecoveryRecords, Announcer {
+final class AuditedRecords implements Announcer {
 
   /** No story brings a volume back so often. */
   private static final int MOST_RETURNS = 10;
@@ -40,24 +40,36 @@ final class AuditedRecords implements RecoveryRecords, Announcer {
     this.world = world;
   }
 
-  @Override
-  public Versioned load(ClusterRef cluster) {
+  RecoveryRecords portOf(OperatorProcess operator) {
+    return new RecoveryRecords() {
+      @Override
+      public Versioned load(ClusterRef cluster) {
+        return stored();
+      }
+
+      @Override
+      public Optional<Versioned> store(ClusterRef cluster, RecoveryRecord next, String seen) {
+        return storeFor(operator, next, seen);
+      }
+    };
+  }
+
+  private Versioned stored() {
     return new Versioned(world.record(), Integer.toString(all.size()));
   }
 
-  @Override
-  public Optional<Versioned> store(ClusterRef cluster, RecoveryRecord next, String seen) {
-    if (!seen.equals(load(cluster).version())) {
+  private Optional<Versioned> storeFor(OperatorProcess operator, RecoveryRecord next, String seen) {
+    if (!seen.equals(stored().version())) {
       world.report.count("lost updates of the record");
       world.report.detail("the record is another one by now: nothing is stored");
       return Optional.empty();
     }
-    audit(world.record(), next);
+    audit(operator, world.record(), next);
     all.add(next);
-    return Optional.of(load(cluster));
+    return Optional.of(stored());
   }
 
-  private void audit(RecoveryRecord before, RecoveryRecord next) {
+  private void audit(OperatorProcess operator, RecoveryRecord before, RecoveryRecord next) {
     boolean rebuilds = phase(next) == Phase.REBUILDING && phase(before) != Phase.REBUILDING;
     int times =
         rebuilds ? timesRebuilding.merge(next.incident().orElseThrow().id(), 1, Integer::sum) : 0;
@@ -75,7 +87,7 @@ final class AuditedRecords implements RecoveryRecords, Announcer {
               () -> world.decisionChecks.committed(begun));
     }
     next.incident().ifPresent(incident -> auditProgress(before, incident));
-    next.incidents().forEach(this::auditAccount);
+    next.incidents().forEach(incident -> auditAccount(operator, incident));
     if (phase(before) == Phase.REBUILDING) {
       String id = before.incident().orElseThrow().id();
       boolean forgotten =
@@ -111,7 +123,7 @@ final class AuditedRecords implements RecoveryRecords, Announcer {
     }
   }
 
-  private void auditAccount(Incident incident) {
+  private void auditAccount(OperatorProcess operator, Incident incident) {
     String id = incident.id();
     if (toldLossOfDirectory(id)
         && incident.dataLoss().isEmpty()
@@ -131,7 +143,7 @@ final class AuditedRecords implements RecoveryRecords, Announcer {
       world.forbid(life.isEmpty(), "incident %s has an account, and nothing was rebuilt", id);
       life.ifPresent(epoch -> mustBeTrue(incident, epoch));
       life.filter(any -> incident.request().isPresent())
-          .ifPresent(epoch -> world.restores.accounted(incident, epoch));
+          .ifPresent(epoch -> world.restores.accounted(operator, incident, epoch));
     }
   }
 

@@ -100,10 +100,6 @@ final class DecisionChecks {
     }
   }
 
-  OperatorProcess lastToLook() {
-    return lastToLook;
-  }
-
   /** No later turn can know of a quorum that was seen in a turn whose record was not stored. */
   void recorded(OperatorProcess operator) {
     if (sightings.containsKey(operator)) {

@@ -110,7 +110,8 @@ final class OperatorProcess implements TurnListener, Interceptor {
   Ports ports(InstantSource clock) {
     KubePorts kube = new KubePorts(world, world.kube, this);
     EtcdPorts etcd = new EtcdPorts(world, this);
-    Ports ports = new Ports(kube, etcd, etcd, kube, world.records, world.records, clock);
+    Ports ports =
+        new Ports(kube, etcd, etcd, kube, world.records.portOf(this), world.records, clock);
     return world.readsDisks ? ports.reading(world.diskPods) : ports;
   }
 

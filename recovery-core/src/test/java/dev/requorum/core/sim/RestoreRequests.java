@@ -154,7 +154,7 @@ final class RestoreRequests {
     return all;
   }
 
-  void accounted(Incident incident, Epoch epoch) {
+  void accounted(OperatorProcess operator, Incident incident, Epoch epoch) {
     world.report.count("requested restores done");
     long asked = all.get(incident.request().orElseThrow()).backup().revision();
     long began = epoch.origin.orElseThrow().retained();
@@ -164,7 +164,7 @@ final class RestoreRequests {
     boolean unmarked =
         claim != null
             && !claim.terminating
-            && !world.decisionChecks.lastToLook().missedReturnOfVolume(survivor)
+            && !operator.missedReturnOfVolume(survivor)
             && claim.marks.kept().stream()
                 .noneMatch(
                     kept ->
