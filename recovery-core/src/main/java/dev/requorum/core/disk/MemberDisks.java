@@ -19,6 +19,7 @@ import dev.requorum.ports.record.Phase;
 import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.RecoveryRecord;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -209,6 +210,22 @@ public record MemberDisks(Observation seen, RecoveryRecord record) {
         .orElse(List.of())
         .stream()
         .anyMatch(voter -> record.lastKnown().member(voter).isEmpty());
+  }
+
+  /**
+   * Such a member is still on record if the answer to its removal was lost. The database of a new
+   * voter may not list it either, but then the latest log does.
+   */
+  public boolean hasAppliedItsRemoval(MemberId id, Assessment assessment) {
+    Optional<List<MemberId>> byItself =
+        of(id).flatMap(DiskContent::database).map(DiskContent.Database::voters);
+    Optional<List<MemberId>> byLatestLog =
+        assessment.voters().stream()
+            .flatMap(voter -> of(voter.id()).flatMap(DiskContent::log).stream())
+            .max(Comparator.comparing(DiskContent.Log::last))
+            .flatMap(DiskContent.Log::voters);
+    return Stream.of(byItself, byLatestLog)
+        .allMatch(listed -> listed.filter(ids -> !ids.contains(id)).isPresent());
   }
 
   /**

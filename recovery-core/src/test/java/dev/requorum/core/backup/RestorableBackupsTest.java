@@ -96,26 +96,29 @@ class RestorableBackupsTest extends LogFixture {
       """)
   @DisplayName("uses no later backup than the restored one with revisions that were used again")
   void forced(long kept, long afterBackup, String restorable) {
-    assertThat(restorable("32 20", forced(kept, afterBackup), WENT_BACK)).isEqualTo(restorable);
+    assertThat(restorable("32 20", forceNewCluster(kept, afterBackup), WENT_BACK))
+        .isEqualTo(restorable);
   }
 
   @Test
   @DisplayName("uses a later backup than the restored one if no revision was used again")
   void notForced() {
-    assertThat(restorable("32 20", fromDisk(Strategy.RESTORE), WENT_BACK)).isEqualTo("33 32 20");
+    assertThat(restorable("32 20", fromDisk(Recorded.plan(Strategy.RESTORE, 2)), WENT_BACK))
+        .isEqualTo("33 32 20");
   }
 
   @Test
   @DisplayName("uses no revisions that were used again, and that an earlier restore has discarded")
   void forcedBeforeTwoRestores() {
-    assertThat(restorable("1033 32", forced(25, 30), WENT_BACK, wentBack("i-2", 1035, 1040)))
+    assertThat(
+            restorable("1033 32", forceNewCluster(25, 30), WENT_BACK, wentBack("i-2", 1035, 1040)))
         .isEqualTo("1040 1033");
   }
 
   @Test
   @DisplayName("stops the replay onto a later backup before revisions that were used again")
   void forcedLimit() {
-    RecoveryRecord record = after(forced(32, 30), WENT_BACK);
+    RecoveryRecord record = after(forceNewCluster(32, 30), WENT_BACK);
 
     assertThat(RestorableBackups.starts(Look.CLUSTER, "uid", stored("31"), record))
         .flatMap(start -> start.link().stream().toList())
@@ -147,7 +150,8 @@ class RestorableBackupsTest extends LogFixture {
             Copy.with(abandoned.progress(), "reason", Reason.RESTORE_CALLED_OFF));
 
     assertThat(restorable("50", calledOff, ongoing)).isEqualTo("50");
-    assertThat(restorable("50", abandoned, fromDisk(Strategy.RESTORE))).isEqualTo("50");
+    assertThat(restorable("50", abandoned, fromDisk(Recorded.plan(Strategy.RESTORE, 2))))
+        .isEqualTo("50");
     assertThat(restorable("50", abandoned, Copy.with(ongoing, "detectedAt", NOW)))
         .as("in a later loss")
         .isEqualTo("50");
@@ -205,15 +209,15 @@ class RestorableBackupsTest extends LogFixture {
     return Copy.with(rebuild(Phase.COMPLETED, plan, FIRST_TRY), "id", id);
   }
 
-  private static Incident fromDisk(Strategy strategy) {
-    return Copy.with(rebuild(Phase.COMPLETED, Recorded.plan(strategy, 2), FIRST_TRY), "id", "i-0");
+  private static Incident fromDisk(RecoveryPlan plan) {
+    return Copy.with(rebuild(Phase.COMPLETED, plan, FIRST_TRY), "id", "i-0");
   }
 
-  private static Incident forced(long keptRevision, long afterBackup) {
+  private static Incident forceNewCluster(long keptRevision, long afterBackup) {
     RecoveryPlan any = Recorded.plan(Strategy.FORCE_NEW_CLUSTER, 2);
     RecoveryPlan plan =
         Copy.with(any, "survivor", Copy.with(any.survivor(), "revision", keptRevision));
-    Incident rebuild = Copy.with(rebuild(Phase.COMPLETED, plan, FIRST_TRY), "id", "i-0");
+    Incident rebuild = fromDisk(plan);
     Commitment commitment =
         Copy.with(
             rebuild.commitment().orElseThrow(),

@@ -65,7 +65,10 @@ public final class SurvivorChoice {
    */
   private static boolean onlyFailsToStart(Situation now) {
     int size = now.assessment().voters().size();
-    List<Voter> left = voters(now).filter(voter -> !hasAppliedItsRemoval(voter, now)).toList();
+    List<Voter> left =
+        voters(now)
+            .filter(voter -> !now.disks().hasAppliedItsRemoval(voter.id(), now.assessment()))
+            .toList();
     long whole =
         left.stream()
             .flatMap(voter -> now.disks().of(voter.id()).stream())
@@ -79,22 +82,6 @@ public final class SurvivorChoice {
                     voter.isUp()
                         || (voter.awaitsLeader()
                             && (size > 1 || now.disks().listsUnknownVoter(voter.id()))));
-  }
-
-  /**
-   * Such a member is still on record if the answer to its removal was lost. The database of a new
-   * voter may not list it either, but then the latest log does.
-   */
-  private static boolean hasAppliedItsRemoval(Voter voter, Situation now) {
-    Optional<List<MemberId>> byItself =
-        now.disks().of(voter.id()).flatMap(DiskContent::database).map(DiskContent.Database::voters);
-    Optional<List<MemberId>> byLatestLog =
-        voters(now)
-            .flatMap(one -> now.disks().of(one.id()).flatMap(DiskContent::log).stream())
-            .max(Comparator.comparing(DiskContent.Log::last))
-            .flatMap(DiskContent.Log::voters);
-    return Stream.of(byItself, byLatestLog)
-        .allMatch(listed -> listed.filter(ids -> !ids.contains(voter.id())).isPresent());
   }
 
   /**
