@@ -23,6 +23,7 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.client.dsl.Resource;
+import java.time.Instant;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -56,6 +57,14 @@ class Fabric8WorkloadObjectsTest {
     assertThat(workload.restartPod(cluster, "demo-7", uid).isDone()).isFalse();
     assertThat(workload.evictPod(cluster, "demo-7", uid).isDone()).isFalse();
     assertThat(kubectl.pod("demo-7").require().isMarkedForDeletion()).isFalse();
+  }
+
+  @Test
+  @DisplayName("A look says when a claim was made")
+  void claimMade() {
+    String created = kubectl.claim("demo-0").require().getMetadata().getCreationTimestamp();
+
+    assertThat(volume().made()).contains(Instant.parse(created));
   }
 
   @Test

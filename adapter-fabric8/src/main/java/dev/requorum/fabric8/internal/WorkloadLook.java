@@ -116,7 +116,7 @@ public final class WorkloadLook {
   private VolumeView ownVolume(String member, PersistentVolumeClaim claim) {
     boolean younger =
         found(statefulSet).filter(set -> !made(claim).isBefore(made(set))).isPresent();
-    VolumeView volume = Volumes.view(member, claim, younger);
+    VolumeView volume = Volumes.view(member, claim, younger).withMade(Optional.of(made(claim)));
     Optional<Pod> pod = pods.value().map(all -> all.get(member));
     return Volumes.boundTo(claim)
         .map(name -> volume.boundTo(persistentVolume(name, pod)))

@@ -1,7 +1,10 @@
 package dev.requorum.core.internal;
 
 import dev.requorum.core.Observation;
+import dev.requorum.core.RecoveryPolicy;
 import dev.requorum.ports.kubernetes.NodeView;
+import dev.requorum.ports.kubernetes.PodView;
+import dev.requorum.ports.kubernetes.VolumeView;
 import dev.requorum.ports.record.LastKnown;
 import dev.requorum.ports.record.RemovedMember;
 import java.time.Duration;
@@ -29,24 +32,57 @@ public record RemovedMembers(Observation seen, LastKnown known) {
   }
 
   /**
-   * Forgets those whose node is gone or off, or still reports after the grace period. Kubernetes
-   * would have noticed its silence by then, so its kubelet knows which pods to end.
+   * Forgets those whose node is gone or off. On a node that reports, one is forgotten if its
+   * successor shows that it has ended, or after the grace period. Kubernetes would have noticed a
+   * silence by then, so the kubelet knows which pods to end.
    */
-  public LastKnown withoutEnded(Duration gracePeriod) {
+  public LastKnown withoutEnded(RecoveryPolicy policy) {
     return known.removed().isEmpty() || !seen.workload().nodes().isKnown()
         ? known
-        : known.withRemoved(
-            known.removed().stream().filter(one -> mayRun(one, gracePeriod)).toList());
+        : known.withRemoved(known.removed().stream().filter(one -> mayRun(one, policy)).toList());
   }
 
-  private boolean mayRun(RemovedMember member, Duration gracePeriod) {
-    boolean recent = Duration.between(member.since(), seen.at()).abs().compareTo(gracePeriod) < 0;
-    return node(member).filter(node -> node.isSilent() || (node.reporting() && recent)).isPresent();
+  private boolean mayRun(RemovedMember member, RecoveryPolicy policy) {
+    Duration toNotice = policy.silentNodeDelay();
+    boolean recent = isWithin(policy.gracePeriod(), member) || isWithin(toNotice, member);
+    return node(member)
+        .filter(
+            node ->
+                node.isSilent() || (node.reporting() && recent && !hasGivenWay(member, toNotice)))
+        .isPresent();
+  }
+
+  /**
+   * A kubelet that has started the successor has heard of the former pod's deletion. And a claim
+   * stays while a pod uses it: the former pod was deleted before the successor's claim was made, or
+   * else it had that claim, and has released it.
+   */
+  private boolean hasGivenWay(RemovedMember member, Duration toNotice) {
+    String name = member.name();
+    boolean successorAnswers =
+        seen.etcd().status(name).flatMap(own -> known.member(own.id())).isPresent();
+    boolean onSameNode =
+        seen.workload().pod(name).flatMap(PodView::node).equals(Optional.of(member.node()));
+    boolean onOldClaim =
+        seen.workload()
+            .volume(name)
+            .flatMap(VolumeView::made)
+            .filter(made -> !made.plus(toNotice).isAfter(seen.at()))
+            .isPresent();
+    return successorAnswers && (onSameNode || onOldClaim);
   }
 
   public Stream<RemovedMember> onSilentNode() {
     return known.removed().stream()
         .filter(member -> node(member).filter(NodeView::isSilent).isPresent());
+  }
+
+  public Stream<RemovedMember> within(Duration time) {
+    return known.removed().stream().filter(member -> isWithin(time, member));
+  }
+
+  private boolean isWithin(Duration time, RemovedMember member) {
+    return Duration.between(member.since(), seen.at()).abs().compareTo(time) < 0;
   }
 
   private Optional<NodeView> node(RemovedMember member) {

@@ -2,6 +2,7 @@ package dev.requorum.core.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.requorum.core.RecoveryPolicy;
 import dev.requorum.core.model.Look;
 import dev.requorum.core.model.Table;
 import dev.requorum.ports.record.LastKnown;
@@ -39,11 +40,44 @@ class RemovedMembersTest {
       """)
   @DisplayName("stays on record until its node is gone or off, or reports after the grace period:")
   void forgotten(Look look, boolean stays, boolean unseen) {
-    RemovedMembers removed =
-        new RemovedMembers(look.seen(), look.lastKnown().withRemoved(List.of(REMOVED)));
+    RemovedMembers removed = removedIn(look.but("1 pod on node-7"));
 
-    assertThat(removed.withoutEnded(Duration.ofMinutes(1)).removed())
+    assertThat(removed.withoutEnded(RecoveryPolicy.defaults()).removed())
         .isEqualTo(stays ? List.of(REMOVED) : List.of());
     assertThat(removed.onSilentNode().toList()).isEqualTo(unseen ? List.of(REMOVED) : List.of());
+  }
+
+  @Table(
+      """
+      after 54 s | true
+      after 55 s | false
+      """)
+  @DisplayName("stays on record after a short grace period, until a silence would be noticed:")
+  void shortGracePeriod(Look look, boolean stays) {
+    RecoveryPolicy policy = RecoveryPolicy.builder().gracePeriod(Duration.ofSeconds(5)).build();
+
+    assertThat(removedIn(look.but("1 pod on node-7")).withoutEnded(policy).removed())
+        .isEqualTo(stays ? List.of(REMOVED) : List.of());
+  }
+
+  /** The columns: the look, in which another member is demo-1, and whether it stays on record. */
+  @Table(
+      """
+      1 pod on node-1                        | false
+      1 pod on node-1; 1 not a member; on record | true
+      1 pod on node-1; 1 node silent         | true
+      1 pod on node-7                        | true
+      1 pod on node-7; 1 claim made 54 s ago | true
+      1 pod on node-7; 1 claim made 55 s ago | false
+      """)
+  @DisplayName(
+      "is forgotten once its successor answers on its node, or on a claim that is old enough:")
+  void successor(Look look, boolean stays) {
+    assertThat(removedIn(look).withoutEnded(RecoveryPolicy.defaults()).removed())
+        .isEqualTo(stays ? List.of(REMOVED) : List.of());
+  }
+
+  private static RemovedMembers removedIn(Look look) {
+    return new RemovedMembers(look.seen(), look.lastKnown().withRemoved(List.of(REMOVED)));
   }
 }

@@ -165,6 +165,12 @@ record MemberPhrases(Look look, int member, Phrases.Phrase phrase) {
       case "claim:" -> look.claim(member, phrase.text());
       case "claim doomed" -> look.volume(member, "terminating", true);
       case "claim younger" -> look.volume(member, "youngerThanSet", true);
+      case "claim made # s ago" ->
+          look.volumes.put(
+              member,
+              look.volumes
+                  .get(member)
+                  .withMade(Optional.of(Look.AT.minusSeconds(phrase.number()))));
       case "unwanted" -> look.volume(member, "unwanted", true);
       case "claim marked for:" ->
           look.volume(

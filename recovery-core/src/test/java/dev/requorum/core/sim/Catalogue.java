@@ -214,8 +214,8 @@ final class Catalogue {
             "untold",
             "what is lost is not recorded",
             "internal.rebuild.RebuiltSurvivor",
-            "withDataLoss().now.knowing",
-            "context.now.knowing"),
+            "withDataLoss().now.rebuiltTo",
+            "context.now.rebuiltTo"),
         new PlantedBug(
             "volume left",
             "a backup is restored although a member's volume is left, which has later writes",

@@ -1,6 +1,7 @@
 package dev.requorum.core.sim;
 
 import dev.requorum.ports.kubernetes.VolumeMarks;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +22,9 @@ final class Claim {
 
   /** Directories that were made of a database while its etcd ran. */
   final Set<String> torn = new HashSet<>();
+
+  /** Empty for a claim that no StatefulSet has made. */
+  Optional<Instant> made = Optional.empty();
 
   Volume volume;
   VolumeMarks marks = VolumeMarks.none();

@@ -130,7 +130,9 @@ final class ControlPlane {
   private void createIfMissing(int ordinal, Instant now) {
     String name = World.CLUSTER.memberName(ordinal);
     if (!refusesPods && !pods.containsKey(name)) {
+      boolean hasClaim = claims.containsKey(name);
       Claim claim = ensureClaim(name);
+      claim.made = hasClaim ? claim.made : Optional.of(now);
       Pod pod = new Pod(name, ordinal, nextUid("pod"), claim, template);
       pod.made = Optional.of(now);
       pods.put(name, pod);
@@ -288,16 +290,17 @@ final class ControlPlane {
     Optional<String> attachedTo =
         volume.node.filter(node -> volume.isAttachable() && machine(node).isPresent());
     return new VolumeView(
-        "etcd-data-" + member,
-        member,
-        claim.uid,
-        true,
-        claim.terminating,
-        !olderThanSet.isEmpty() && !olderThanSet.contains(claim.uid),
-        OptionalLong.empty(),
-        claim.marks,
-        Optional.of(new PersistentVolumeView(volume.name, reach, attachedTo)),
-        claim.unwanted);
+            "etcd-data-" + member,
+            member,
+            claim.uid,
+            true,
+            claim.terminating,
+            !olderThanSet.isEmpty() && !olderThanSet.contains(claim.uid),
+            OptionalLong.empty(),
+            claim.marks,
+            Optional.of(new PersistentVolumeView(volume.name, reach, attachedTo)),
+            claim.unwanted)
+        .withMade(claim.made);
   }
 
   Reach reachOf(Volume volume) {

@@ -1,7 +1,9 @@
 package dev.requorum.ports.kubernetes;
 
+import dev.requorum.ports.Additions;
 import dev.requorum.ports.kubernetes.PersistentVolumeView.Reach;
 import dev.requorum.ports.kubernetes.VolumeMarks.KeptDirectory;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -22,6 +24,7 @@ import java.util.function.Predicate;
  * @param persistentVolume its volume; empty if it is unbound, or if the member has no claim of its
  *     own
  * @param unwanted whether its owner asked to replace it
+ * @param additions holds {@link #made}
  */
 public record VolumeView(
     String claim,
@@ -33,7 +36,36 @@ public record VolumeView(
     OptionalLong capacity,
     VolumeMarks marks,
     Optional<PersistentVolumeView> persistentVolume,
-    boolean unwanted) {
+    boolean unwanted,
+    Additions additions) {
+
+  private static final Additions.Key<Instant> MADE = new Additions.Key<>("made", Instant.class);
+
+  /** Creates a view without additions. */
+  public VolumeView(
+      String claim,
+      String member,
+      String uid,
+      boolean bound,
+      boolean terminating,
+      boolean youngerThanSet,
+      OptionalLong capacity,
+      VolumeMarks marks,
+      Optional<PersistentVolumeView> persistentVolume,
+      boolean unwanted) {
+    this(
+        claim,
+        member,
+        uid,
+        bound,
+        terminating,
+        youngerThanSet,
+        capacity,
+        marks,
+        persistentVolume,
+        unwanted,
+        Additions.none());
+  }
 
   /** Creates a view of a claim that is not unwanted. */
   public VolumeView(
@@ -84,8 +116,19 @@ public record VolumeView(
     this(claim, member, uid, bound, terminating, false);
   }
 
+  /**
+   * When the claim was created; empty if that is unknown, or the member has no claim of its own.
+   */
+  public Optional<Instant> made() {
+    return additions.get(MADE);
+  }
+
+  public VolumeView withMade(Optional<Instant> time) {
+    return with(marks, persistentVolume, additions.with(MADE, time));
+  }
+
   public VolumeView marked(VolumeMarks next) {
-    return with(next, persistentVolume);
+    return with(next, persistentVolume, additions);
   }
 
   /** Returns its marks with only the needed kept directories. */
@@ -96,10 +139,11 @@ public record VolumeView(
   }
 
   public VolumeView boundTo(PersistentVolumeView volume) {
-    return with(marks, Optional.of(volume));
+    return with(marks, Optional.of(volume), additions);
   }
 
-  private VolumeView with(VolumeMarks nextMarks, Optional<PersistentVolumeView> nextVolume) {
+  private VolumeView with(
+      VolumeMarks nextMarks, Optional<PersistentVolumeView> nextVolume, Additions nextAdditions) {
     return new VolumeView(
         claim,
         member,
@@ -110,7 +154,8 @@ public record VolumeView(
         capacity,
         nextMarks,
         nextVolume,
-        unwanted);
+        unwanted,
+        nextAdditions);
   }
 
   /** Whether this is the volume of the given claim, even if that claim was deleted. */

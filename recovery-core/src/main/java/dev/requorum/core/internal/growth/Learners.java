@@ -6,7 +6,6 @@ import static dev.requorum.core.internal.NextStep.hold;
 
 import dev.requorum.core.Action;
 import dev.requorum.core.internal.NextStep;
-import dev.requorum.core.internal.RemovedMembers;
 import dev.requorum.core.internal.account.Words;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.etcd.EtcdView;
@@ -15,7 +14,6 @@ import dev.requorum.ports.etcd.MemberStatus;
 import dev.requorum.ports.kubernetes.OrdinalWindow;
 import dev.requorum.ports.kubernetes.PodView;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
@@ -218,25 +216,11 @@ record Learners(GrowthContext context, Seal seal, LostVolumes lostVolumes) {
     String pod = context.cluster.memberName(ordinal);
     boolean runs = context.statefulSet.window().contains(ordinal);
     Action add = new Action.AddLearner(context.seen.goal().peerUrl(ordinal));
-    return couldJoinRemoved(pod)
+    return new FormerNamesakes(context)
+        .holdUp(pod)
         .or(() -> lostVolumes.replaceClaim(pod))
         .or(() -> runs ? restartRefused(pod) : new FormerVolume(context, pod).clear())
         .orElse(act(add, Reason.ADDING_LEARNER, "Adding %s as a learner".formatted(pod)));
-  }
-
-  /** A learner asks the members by their names, and DNS may still lead to a former owner of one. */
-  private Optional<NextStep> couldJoinRemoved(String pod) {
-    return new RemovedMembers(context.seen, context.known)
-        .onSilentNode()
-        .filter(
-            former -> context.ours.stream().anyMatch(one -> one.podName().equals(former.name())))
-        .findFirst()
-        .map(
-            former ->
-                NextStep.block(
-                    Reason.MEMBER_UNREACHABLE,
-                    "Not adding %s, since it could join a former %s: %s"
-                        .formatted(pod, former.name(), Words.silentNodes(List.of(former.node())))));
   }
 
   /**

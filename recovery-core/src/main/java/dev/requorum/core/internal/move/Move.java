@@ -141,7 +141,7 @@ public record Move(MoveLook look, RecoveryRecord stored, RecoveryPolicy policy) 
   private RecoveryRecord withMembersOfNow() {
     LastKnown before =
         stored.lastKnown().bootstrapped()
-            ? new RemovedMembers(look.seen(), stored.lastKnown()).withoutEnded(policy.gracePeriod())
+            ? new RemovedMembers(look.seen(), stored.lastKnown()).withoutEnded(policy)
             : new LastKnown(true, Optional.empty(), List.of());
     return (stored.ongoing().isPresent() ? Incidents.forget(stored) : stored)
         .withLastKnown(

@@ -180,7 +180,7 @@ record LostDirectory(RebuildContext context) {
     Instant at = context.now.seen().at();
     return context
         .now
-        .knowing(alone)
+        .rebuiltTo(alone)
         .noting(it -> it.entering(Phase.SCALING_OUT, at).saying(Reason.SURVIVOR_LOST, lost))
         .detect(Situation.AT_ONCE);
   }

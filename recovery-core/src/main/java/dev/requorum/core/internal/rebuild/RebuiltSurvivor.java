@@ -80,7 +80,7 @@ record RebuiltSurvivor(RebuildContext context) {
 
   /** Records the data loss, and that the survivor is the only member. */
   Decision scaleOut() {
-    Situation alone = withDataLoss().now.knowing(known(context.status().orElseThrow()));
+    Situation alone = withDataLoss().now.rebuiltTo(known(context.status().orElseThrow()));
     String message = Words.serves(context.survivor.name());
     return alone.enter(Phase.SCALING_OUT, Reason.RECOVERY_SCALING_OUT, message);
   }

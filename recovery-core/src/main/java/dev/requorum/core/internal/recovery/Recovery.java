@@ -84,8 +84,7 @@ public final class Recovery {
     this.assessment = assessment;
     this.policy = policy;
     this.health = health;
-    LastKnown known =
-        new RemovedMembers(seen, stored.lastKnown()).withoutEnded(policy.gracePeriod());
+    LastKnown known = new RemovedMembers(seen, stored.lastKnown()).withoutEnded(policy);
     RecoveryRecord record =
         Incidents.acknowledge(stored, seen.goal().acknowledgedIncident(), seen.at())
             .withLastKnown(LastKnownUpdate.withNodes(seen, known));
