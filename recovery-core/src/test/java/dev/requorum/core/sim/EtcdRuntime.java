@@ -9,6 +9,7 @@ import dev.requorum.ports.kubernetes.InitialCluster;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -173,9 +174,13 @@ final class EtcdRuntime {
     return new MemberId(Integer.parseInt(pod.replaceAll(".*[^0-9]", "")) + 1);
   }
 
-  /** It asks any other member that answers, whether there is a leader or not. */
+  /**
+   * It asks any other member that answers, whether there is a leader or not. Those whose pods are
+   * deleted come first, as after a stale DNS answer.
+   */
   private Optional<DataDir> join(Pod pod, Machine machine, URI own, Set<URI> urls) {
-    for (Etcd other : running) {
+    for (Etcd other :
+        running.stream().sorted(Comparator.comparing(one -> world.kube.has(one.pod))).toList()) {
       DataDir asked = other.data;
       boolean answers =
           !expired && !other.hangs && world.net.talk(machine.place, other.machine.place);
