@@ -5,9 +5,11 @@ import dev.requorum.core.RecoveryPolicy;
 import dev.requorum.ports.kubernetes.NodeView;
 import dev.requorum.ports.kubernetes.PodView;
 import dev.requorum.ports.kubernetes.VolumeView;
+import dev.requorum.ports.record.KnownMember;
 import dev.requorum.ports.record.LastKnown;
 import dev.requorum.ports.record.RemovedMember;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -26,9 +28,22 @@ public record RemovedMembers(Observation seen, LastKnown known) {
                 member ->
                     member
                         .node()
-                        .map(node -> new RemovedMember(member.name(), node, seen.at()))
+                        .map(node -> new RemovedMember(member.name(), node, leftBy(member)))
                         .stream());
     return known.withRemoved(Stream.concat(before.removed().stream(), added).toList());
+  }
+
+  /**
+   * A claim stays while a pod uses it. So a member's pod was deleted before a new claim was made.
+   */
+  private Instant leftBy(KnownMember member) {
+    return seen.workload()
+        .volume(member.name())
+        .filter(
+            any -> MemberVolume.claimIsGone(member.name(), Optional.of(member), seen.workload()))
+        .flatMap(VolumeView::made)
+        .filter(seen.at()::isAfter)
+        .orElse(seen.at());
   }
 
   /**
@@ -53,9 +68,8 @@ public record RemovedMembers(Observation seen, LastKnown known) {
   }
 
   /**
-   * A kubelet that has started the successor has heard of the former pod's deletion. And a claim
-   * stays while a pod uses it: the former pod was deleted before the successor's claim was made, or
-   * else it had that claim, and has released it.
+   * A kubelet that has started the successor has heard of the former pod's deletion. And if the
+   * successor's claim is old, the former pod has either released it, or was deleted before.
    */
   private boolean hasGivenWay(RemovedMember member, Duration toNotice) {
     String name = member.name();

@@ -26,6 +26,22 @@ class RemovedMembersTest {
         .containsExactly(REMOVED, new RemovedMember("demo-2", "node-2", Look.AT.plusSeconds(5)));
   }
 
+  @Table(
+      """
+      2 new volume; 2 claim made 40 s ago  | 40
+      2 new volume; 2 claim made -40 s ago | 0
+      2 new volume                         | 0
+      2 own volume; 2 claim made 40 s ago  | 0
+      """)
+  @DisplayName("is dated back by so many seconds, to when its claim was replaced:")
+  void dated(String given, long seconds) {
+    LastKnown before = Look.of("3 voters").lastKnown();
+    Look look = Look.of("2 not a member; on record; " + given);
+
+    assertThat(new RemovedMembers(look.seen(), look.lastKnown()).since(before).removed())
+        .containsExactly(new RemovedMember("demo-2", "node-2", Look.AT.minusSeconds(seconds)));
+  }
+
   /** The columns: the look, whether it stays on record, and whether it may run unseen. */
   @Table(
       """

@@ -7,6 +7,6 @@ import java.time.Instant;
  *
  * @param name the name of its pod, which another member may have by now
  * @param node where it last ran
- * @param since when a quorum first did not list it
+ * @param since when a quorum first did not list it, or when its claim was replaced before that
  */
 public record RemovedMember(String name, String node, Instant since) {}

@@ -7,6 +7,7 @@ APPROVE_RESTORE      # a human approves the last request to go back
 UNTIL 0 6 30         # operator A takes turns until the recovery comes to Disarm, 30 at most
 TURN 1 x 6           # operator B takes a turn
 TURN x 2             # operator A takes a turn
+TURN x 12            # operator A takes a turn
 HANG 2               # the etcd of member 2 stands still
 TURN x 5             # operator A takes a turn
 BREAK                # the etcd of member 0 dies, and at each start again

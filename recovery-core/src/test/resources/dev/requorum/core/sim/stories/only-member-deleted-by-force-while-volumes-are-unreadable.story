@@ -18,6 +18,7 @@ LOSE_VOLUME 1        # pod and claim of member 1 are deleted by force
 LOSE_VOLUME 3        # pod and claim of member 3 are deleted by force
 TURN x 26            # operator A takes a turn
 TURN 1 x 4           # operator B takes a turn
+TURN x 6             # operator A takes a turn
 WAIT 10              # 10 seconds pass, and no operator looks
 TURN                 # operator A takes a turn
 HIDE 2               # Kubernetes does not tell of its VOLUMES
