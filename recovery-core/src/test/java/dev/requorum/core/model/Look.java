@@ -81,6 +81,7 @@ public final class Look {
   final Map<Integer, Optional<Fact<DiskContent>>> readings = new TreeMap<>();
   final Map<MemberId, DataHash> hashes = new TreeMap<>();
   final Set<WorkloadPart> unreadable = EnumSet.noneOf(WorkloadPart.class);
+  Optional<String> whyUnreadable = Optional.empty();
   Instant at = AT;
   Optional<Instant> readingsStarted = Optional.empty();
   ClusterGoal goal;
@@ -299,7 +300,9 @@ public final class Look {
   }
 
   private <T> Fact<T> fact(WorkloadPart part, T value) {
-    return unreadable.contains(part) ? Fact.unknown(part + " is unreadable") : Fact.known(value);
+    return unreadable.contains(part)
+        ? Fact.unknown(whyUnreadable.orElse(part + " is unreadable"))
+        : Fact.known(value);
   }
 
   private EtcdView etcd() {

@@ -106,6 +106,10 @@ final class Phrases {
           "NODES hidden",
           "INITIAL_CLUSTER hidden" ->
           look.unreadable.add(WorkloadPart.valueOf(phrase.form().replace(" hidden", "")));
+      case "no right to list nodes" -> {
+        look.unreadable.add(WorkloadPart.NODES);
+        look.whyUnreadable = Optional.of("list Nodes: nodes is forbidden");
+      }
       case "no StatefulSet" -> look.statefulSet = Optional.empty();
       case "pods # to #" ->
           look.set(

@@ -228,9 +228,12 @@ class GrowthTest {
       demo-2 | 7 node back   | wait              | ADDING_LEARNER | Waiting up to 55 s to add demo-1, since it could join a former demo-2: ...node-7...
       demo-2 | 7 node back; after 55 s | AddLearner demo-1 | ADDING_LEARNER
       demo-2 | 7 node off    | AddLearner demo-1 | ADDING_LEARNER
+      demo-2 | no right to list nodes | AddLearner demo-1 | ADDING_LEARNER
+      demo-2 | NODES hidden; after 900 s | wait | EVIDENCE_INCOMPLETE | The nodes cannot be read
       # a learner asks only those that are members now
       demo-0 | 7 node silent | AddLearner demo-1 | ADDING_LEARNER
       demo-0 | 7 node back   | AddLearner demo-1 | ADDING_LEARNER
+      demo-0 | NODES hidden  | AddLearner demo-1 | ADDING_LEARNER
       """)
   @DisplayName("no learner is added while a removed member may answer under the name of a member:")
   void removedMember(String name, String given, String act, Reason reason, String message) {
