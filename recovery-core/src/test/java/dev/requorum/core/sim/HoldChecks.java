@@ -133,8 +133,12 @@ record HoldChecks(World world) {
     boolean oneRuns =
         voters.size() > 1
             && usable.stream().anyMatch(data -> world.running(data.id).findAny().isPresent());
-    return !usable.isEmpty()
-        && (oneRuns || 2 * usable.stream().filter(data -> !data.isDamaged()).count() <= left);
+    // A voter that has not applied its promotion grants votes all the same.
+    long whole =
+        read.stream()
+            .filter(data -> data.base.isPresent() && !data.isRemoved() && !data.isDamaged())
+            .count();
+    return !usable.isEmpty() && (oneRuns || 2 * whole <= left);
   }
 
   /** It was restarted before it could be copied, and serves nobody before it has seen a leader. */
