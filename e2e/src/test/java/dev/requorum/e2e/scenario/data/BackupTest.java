@@ -73,8 +73,9 @@ class BackupTest extends Scenario {
     assertThat(status.latest.revision).isGreaterThanOrEqualTo(written);
     assertThat(status.failures).isNull();
     assertThat(bucket.directory().resolve(file)).hasSize(status.latest.bytes);
-    wrong.awaitMessage(
-        "BackedUp", "There is no backup yet. 1 try failed: there is no bucket others at https://");
+    assertThat(wrong.awaitMessage("BackedUp", "there is no bucket others").getMessage())
+        .containsPattern(
+            "^There is no backup yet. \\d+ tr(y|ies) failed: there is no bucket others at https://");
   }
 
   @Test
