@@ -2,12 +2,17 @@ package dev.requorum.core.specification;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.requorum.core.Action;
+import dev.requorum.core.RecoveryPolicy;
 import dev.requorum.core.model.Look;
 import dev.requorum.core.model.Recorded;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.ports.record.Incident;
+import dev.requorum.ports.record.LastKnown;
 import dev.requorum.ports.record.RecoveryRecord;
+import dev.requorum.ports.record.RemovedMember;
 import dev.requorum.ports.record.Survivor;
+import java.util.List;
 import java.util.stream.IntStream;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
@@ -67,6 +72,21 @@ class LearnerProperties extends OperatedCluster {
 
     assertThat(decided.incident().flatMap(Incident::survivor).map(Survivor::name))
         .contains("demo-1");
+  }
+
+  @Property(tries = 120)
+  @Tag("S04")
+  @Label(
+      "After a member was replaced on another node, a further learner waits until Kubernetes would have noticed that the former node is silent")
+  void silenceIsNoticedLate(@ForAll @IntRange(max = 119) int seconds) {
+    Look look = Look.of("2 alone; on record; 7 node back; after %d s".formatted(seconds));
+    LastKnown known =
+        look.lastKnown().withRemoved(List.of(new RemovedMember("demo-2", "node-7", Look.AT)));
+
+    Action action = look.decide(look.record().withLastKnown(known)).action();
+
+    assertThat(action instanceof Action.AddLearner)
+        .isEqualTo(seconds >= RecoveryPolicy.defaults().silentNodeDelay().toSeconds());
   }
 
   @Example
