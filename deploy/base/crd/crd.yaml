@@ -4640,7 +4640,7 @@ spec:
                               description: "The node where it last ran."
                               type: "string"
                             since:
-                              description: "When a quorum first did not list it."
+                              description: "When it was removed or lost its claim."
                               type: "string"
                           type: "object"
                         type: "array"

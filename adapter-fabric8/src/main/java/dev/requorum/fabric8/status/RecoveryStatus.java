@@ -106,7 +106,7 @@ public class RecoveryStatus extends IncidentStatus {
     @JsonPropertyDescription("The node where it last ran.")
     public String node;
 
-    @JsonPropertyDescription("When a quorum first did not list it.")
+    @JsonPropertyDescription("When it was removed or lost its claim.")
     public String since;
   }
 
