@@ -213,8 +213,9 @@ public record MemberDisks(Observation seen, RecoveryRecord record) {
   }
 
   /**
-   * Such a member is still on record if the answer to its removal was lost. The database of a new
-   * voter may not list it either, but then the latest log does.
+   * Whether neither its own database nor the latest log lists the member as a voter. It is still on
+   * record if the answer to its removal was lost. The database alone does not tell, because that of
+   * a new voter may not list it yet.
    */
   public boolean hasAppliedItsRemoval(MemberId id, Assessment assessment) {
     Optional<List<MemberId>> byItself =

@@ -133,7 +133,7 @@ record HoldChecks(World world) {
     boolean oneRuns =
         voters.size() > 1
             && usable.stream().anyMatch(data -> world.running(data.id).findAny().isPresent());
-    // A voter that has not applied its promotion grants votes all the same.
+    // A member can vote before it has applied its promotion.
     long whole =
         read.stream()
             .filter(data -> data.base.isPresent() && !data.isRemoved() && !data.isDamaged())
