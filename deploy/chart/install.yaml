@@ -6070,6 +6070,12 @@ rules:
   - list
   - patch
 - apiGroups:
+  - coordination.k8s.io
+  resources:
+  - leases
+  verbs:
+  - get
+- apiGroups:
   - cert-manager.io
   resources:
   - clusterissuers

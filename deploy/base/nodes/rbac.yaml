@@ -1,5 +1,6 @@
 # The rights on what has no namespace. Nodes tell whether a missing member is down or cut off. The operator keeps a volume that no node
 # can mount, by patching its reclaim policy, and restores no backup while a volume with later data exists. It looks whether a ClusterIssuer of cert-manager has a CA.
+# The Lease of a node shows that its kubelet has heard of a stop.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -13,6 +14,9 @@ rules:
   - apiGroups: [""]
     resources: ["persistentvolumes"]
     verbs: ["get", "list", "patch"]
+  - apiGroups: ["coordination.k8s.io"]
+    resources: ["leases"]
+    verbs: ["get"]
   - apiGroups: ["cert-manager.io"]
     resources: ["clusterissuers"]
     verbs: ["get"]

@@ -20,6 +20,7 @@ import dev.requorum.ports.kubernetes.PodView;
 import dev.requorum.ports.kubernetes.StatefulSetView;
 import dev.requorum.ports.kubernetes.Versions;
 import dev.requorum.ports.kubernetes.Workload;
+import dev.requorum.ports.kubernetes.WorkloadQuery;
 import dev.requorum.ports.kubernetes.WorkloadView;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
@@ -42,9 +43,9 @@ import java.util.Set;
  * <p>RBAC: {@code statefulsets} (apps) get, patch; {@code pods} get, list, delete; {@code
  * pods/eviction} create; {@code persistentvolumeclaims} get, list, delete; {@code configmaps} get,
  * create, patch; {@code events} list; {@code etcdclusters} (operator.etcd.io) get; cluster-wide
- * {@code nodes} list and {@code persistentvolumes} get, patch. What may not be read is unknown:
- * without nodes no loss is ever certain, and without persistent volumes none counts as out of
- * reach.
+ * {@code nodes} list, {@code persistentvolumes} get, patch, and {@code leases}
+ * (coordination.k8s.io) get. What may not be read is unknown: without nodes no loss is ever
+ * certain, and without persistent volumes none counts as out of reach.
  */
 public final class Fabric8Workload implements Workload {
 
@@ -57,6 +58,11 @@ public final class Fabric8Workload implements Workload {
   @Override
   public WorkloadView observe(ClusterRef cluster) {
     return new WorkloadLook(api, cluster).view();
+  }
+
+  @Override
+  public WorkloadView observe(ClusterRef cluster, WorkloadQuery query) {
+    return new WorkloadLook(api, cluster).view(query);
   }
 
   @Override

@@ -45,6 +45,7 @@ class Fabric8WorkloadObjectsTest {
     assertThat(blind.observe(cluster).nodes().why().orElseThrow())
         .startsWith("list Nodes: nodes is forbidden")
         .contains("cannot list resource \"nodes\"");
+    assertThat(blind.observe(cluster).nodesMayBeReadLater()).isFalse();
     assertThat(blind.restartPod(cluster, "demo-0", podUid()).isDone()).isTrue();
   }
 

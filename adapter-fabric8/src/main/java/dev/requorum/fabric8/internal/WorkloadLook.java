@@ -2,6 +2,7 @@ package dev.requorum.fabric8.internal;
 
 import com.google.common.collect.Sets;
 import dev.requorum.fabric8.InitialClusterData;
+import dev.requorum.fabric8.objects.ApiFailure;
 import dev.requorum.fabric8.objects.ApiServer;
 import dev.requorum.fabric8.objects.Causes;
 import dev.requorum.fabric8.objects.ClusterReader;
@@ -17,6 +18,7 @@ import dev.requorum.ports.kubernetes.PersistentVolumeView.Reach;
 import dev.requorum.ports.kubernetes.Storage;
 import dev.requorum.ports.kubernetes.Versions;
 import dev.requorum.ports.kubernetes.VolumeView;
+import dev.requorum.ports.kubernetes.WorkloadQuery;
 import dev.requorum.ports.kubernetes.WorkloadView;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -27,12 +29,15 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -69,16 +74,50 @@ public final class WorkloadLook {
     Optional<StatefulSet> set = found(statefulSet);
     Set<String> revisions = set.map(StatefulSets::goodRevisions).orElse(Set.of());
     return new WorkloadView(
-        statefulSet.map(live -> live.map(StatefulSets::view)),
-        pods.map(all -> all.values().stream().map(pod -> Pods.view(pod, revisions)).toList()),
-        statefulSet.isKnown()
-            ? volumes(set)
-            : Fact.unknown("where the data is kept: " + statefulSet.why().orElseThrow()),
-        nodes.map(Nodes::views),
-        state.map(live -> live.map(InitialClusterData::parse)),
-        set.flatMap(this::causes).orElse(Map.of()),
-        set.map(live -> RecoveryRisks.of(objects.cluster(), live, found(state))).orElse(List.of()),
-        versions(found(state)));
+            statefulSet.map(live -> live.map(StatefulSets::view)),
+            pods.map(all -> all.values().stream().map(pod -> Pods.view(pod, revisions)).toList()),
+            statefulSet.isKnown()
+                ? volumes(set)
+                : Fact.unknown("where the data is kept: " + statefulSet.why().orElseThrow()),
+            nodes.map(Nodes::views),
+            state.map(live -> live.map(InitialClusterData::parse)),
+            set.flatMap(this::causes).orElse(Map.of()),
+            set.map(live -> RecoveryRisks.of(objects.cluster(), live, found(state)))
+                .orElse(List.of()),
+            versions(found(state)))
+        .withNodesMayBeReadLater(
+            nodes.why().filter(why -> !ApiFailure.lacksRight(why)).isPresent());
+  }
+
+  /** Costs one more request for each claim that is gone, and for each node. */
+  public WorkloadView view(WorkloadQuery query) {
+    WorkloadView view = view();
+    List<String> gone =
+        query.claimUids().stream().filter(uid -> isGone(uid, view.volumes())).toList();
+    return view.withNodesOfFormerVolumes(answers(gone, this::nodeOfVolume))
+        .withHeartbeats(answers(query.nodes(), this::heartbeat));
+  }
+
+  private static boolean isGone(String claimUid, Fact<List<VolumeView>> volumes) {
+    return volumes
+        .value()
+        .filter(all -> all.stream().noneMatch(one -> one.isOf(claimUid)))
+        .isPresent();
+  }
+
+  private Optional<String> nodeOfVolume(String claimUid) {
+    return persistentVolume(PersistentVolumeView.nameFor(claimUid), Optional.empty()).attachedTo();
+  }
+
+  private Optional<Instant> heartbeat(String node) {
+    return found(read("the Lease of node " + node, () -> objects.heartbeat(node)));
+  }
+
+  private static <T> Map<String, T> answers(
+      Collection<String> keys, Function<String, Optional<T>> ask) {
+    Map<String, T> answers = new HashMap<>();
+    keys.forEach(key -> ask.apply(key).ifPresent(answer -> answers.put(key, answer)));
+    return answers;
   }
 
   private Versions versions(Optional<ConfigMap> state) {

@@ -38,7 +38,12 @@ public final class ApiFailure {
    * operator lacks the right to send it, that is no such refusal.
    */
   public static boolean isRefusal(KubernetesClientException e) {
-    return REFUSALS.contains(e.getCode()) && !NO_RIGHT.matcher(inWords(e)).find();
+    return REFUSALS.contains(e.getCode()) && !lacksRight(inWords(e));
+  }
+
+  /** Whether the API server says with these words that the operator may not send a request. */
+  public static boolean lacksRight(String words) {
+    return NO_RIGHT.matcher(words).find();
   }
 
   /** Returns the API server's own message, or else that of the network or the client. */

@@ -13,7 +13,11 @@ import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
+import io.fabric8.kubernetes.api.model.coordination.v1.LeaseSpec;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
+import java.time.Instant;
+import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -98,6 +102,14 @@ public record ClusterReader(ApiServer api, ClusterRef cluster) {
 
   public Optional<PersistentVolume> persistentVolume(String name) {
     return api.find("PersistentVolume " + name, api.client().persistentVolumes().withName(name));
+  }
+
+  /** When the node's kubelet last renewed its Lease; empty if it has none. */
+  public Optional<Instant> heartbeat(String node) {
+    return api.find(Lease.class, "kube-node-lease", node)
+        .map(Lease::getSpec)
+        .map(LeaseSpec::getRenewTime)
+        .map(ZonedDateTime::toInstant);
   }
 
   public List<Event> events(HasMetadata object) {

@@ -11,7 +11,10 @@ import dev.requorum.ports.kubernetes.WorkloadPart;
 import dev.requorum.ports.kubernetes.WorkloadWorld;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetSpec;
+import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -143,6 +146,22 @@ public final class ControlPlaneWorld implements WorkloadWorld, EvictionWorld {
         "matchExpressions: [{key: %s, operator: In, values: [%s]}]".formatted(label, node);
     String affinity = "spec: {nodeAffinity: {required: {nodeSelectorTerms: [{%s}]}}}";
     patch(kubectl.volumeOf(member), affinity, term);
+  }
+
+  @Override
+  public void attachVolume(ClusterRef cluster, String member) {
+    Kubectl kubectl = new Kubectl(cluster);
+    patch(
+        Kubectl.node(kubectl.pod(member).get().getSpec().getNodeName()),
+        "status: {volumesAttached: [{name: kubernetes.io/csi/disks^%s, devicePath: ''}]}",
+        kubectl.claim(member).get().getSpec().getVolumeName());
+  }
+
+  @Override
+  public void renewLease(String node, Instant at) {
+    LeaseBuilder lease = new LeaseBuilder().withNewMetadata().withName(node).endMetadata();
+    lease.withNewSpec().withRenewTime(at.atZone(ZoneOffset.UTC)).endSpec();
+    plane.admin().resource(lease.build()).inNamespace("kube-node-lease").create();
   }
 
   @Override

@@ -88,10 +88,10 @@ record Kubelets(Kubectl kubectl) {
     String volume = "pvc-" + of.getUid();
     String spec =
         """
-        spec: {accessModes: [ReadWriteOnce], capacity: {storage: 64Mi}, hostPath: {path: /disk},
+        spec: {accessModes: [ReadWriteOnce], capacity: {storage: 64Mi}, csi: {driver: disks, volumeHandle: %s},
           persistentVolumeReclaimPolicy: Delete, claimRef: {namespace: %s, name: %s, uid: %s}}
         """
-            .formatted(of.getNamespace(), of.getName(), of.getUid());
+            .formatted(volume, of.getNamespace(), of.getName(), of.getUid());
     kubectl.draft(PersistentVolume.class, volume, spec).create();
     patch(ControlPlane.shared().admin().resource(claim), "spec: {volumeName: %s}", volume);
     patch(ControlPlane.shared().admin().resource(claim), "status: {phase: Bound}");

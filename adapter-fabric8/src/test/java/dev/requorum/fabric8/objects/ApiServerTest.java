@@ -73,6 +73,7 @@ class ApiServerTest {
         var view = workload.observe(DEMO);
 
         assertThat(WorkloadPart.values()).allMatch(part -> part.of(view).why().isPresent());
+        assertThat(view.nodesMayBeReadLater()).isTrue();
         assertThatThrownBy(act::join)
             .hasCauseInstanceOf(PortFailure.class)
             .hasMessageContaining("Pod default/demo-0");

@@ -69,6 +69,7 @@ class KustomizeTest {
         .containsExactly(
             "[] [nodes] [list]",
             "[] [persistentvolumes] [get, list, patch]",
+            "[coordination.k8s.io] [leases] [get]",
             "[cert-manager.io] [clusterissuers] [get]");
   }
 

@@ -12,6 +12,7 @@ import dev.requorum.core.internal.account.Announcements;
 import dev.requorum.core.internal.growth.HashChecks;
 import dev.requorum.core.internal.growth.TemplateChange;
 import dev.requorum.core.internal.incident.Incidents;
+import dev.requorum.core.internal.incident.WorkloadQueries;
 import dev.requorum.core.internal.quorum.QuorumAssessor;
 import dev.requorum.core.internal.rebuild.Rehearsals;
 import dev.requorum.core.internal.recovery.Recovery;
@@ -319,7 +320,7 @@ public final class RecoveryEngine {
 
   /** New members serve as the StatefulSet says, whatever a manifest that is refused asks for. */
   private Observation observe(ClusterGoal asked, RecoveryRecord record, RecoveryPolicy policy) {
-    WorkloadView workload = ports.workload().observe(asked.cluster());
+    WorkloadView workload = ports.workload().observe(asked.cluster(), WorkloadQueries.of(record));
     Optional<StatefulSetView> set = workload.statefulSet().value().flatMap(found -> found);
     ClusterGoal goal = set.map(found -> asked.with(found.serving().scheme())).orElse(asked);
     EtcdView etcd = probe(goal.cluster(), workload, policy);

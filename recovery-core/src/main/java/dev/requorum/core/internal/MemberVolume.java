@@ -34,6 +34,16 @@ public final class MemberVolume {
     return now.isEmpty() || then.filter(uid -> !now.get().isOf(uid)).isPresent();
   }
 
+  /**
+   * The claim that has replaced the member's own. A claim stays while a pod uses it, so the
+   * member's pod was deleted before this one was made.
+   */
+  public static Optional<VolumeView> newClaim(KnownMember member, WorkloadView workload) {
+    return workload
+        .volume(member.name())
+        .filter(any -> claimIsGone(member.name(), Optional.of(member), workload));
+  }
+
   /** Whether the member is known to have its last known volume. False if volumes cannot be read. */
   public static boolean isThere(
       String podName, Optional<KnownMember> known, WorkloadView workload) {

@@ -33,14 +33,8 @@ public record RemovedMembers(Observation seen, LastKnown known) {
     return known.withRemoved(Stream.concat(before.removed().stream(), added).toList());
   }
 
-  /**
-   * A claim stays while a pod uses it. So a member's pod was deleted before a new claim was made.
-   */
   private Instant leftBy(KnownMember member) {
-    return seen.workload()
-        .volume(member.name())
-        .filter(
-            any -> MemberVolume.claimIsGone(member.name(), Optional.of(member), seen.workload()))
+    return MemberVolume.newClaim(member, seen.workload())
         .flatMap(VolumeView::made)
         .filter(seen.at()::isAfter)
         .orElse(seen.at());

@@ -81,7 +81,9 @@ public final class Look {
   final Map<Integer, Optional<Fact<DiskContent>>> readings = new TreeMap<>();
   final Map<MemberId, DataHash> hashes = new TreeMap<>();
   final Set<WorkloadPart> unreadable = EnumSet.noneOf(WorkloadPart.class);
-  Optional<String> whyUnreadable = Optional.empty();
+  final Map<String, String> nodesOfFormerVolumes = new TreeMap<>();
+  final Map<String, Instant> earlierHeartbeats = new TreeMap<>();
+  boolean mayListNodes = true;
   Instant at = AT;
   Optional<Instant> readingsStarted = Optional.empty();
   ClusterGoal goal;
@@ -291,18 +293,26 @@ public final class Look {
 
   private WorkloadView workload() {
     return new WorkloadView(
-        fact(WorkloadPart.STATEFUL_SET, statefulSet),
-        fact(WorkloadPart.PODS, List.copyOf(pods.values())),
-        fact(WorkloadPart.VOLUMES, List.copyOf(volumes.values())),
-        fact(WorkloadPart.NODES, List.copyOf(nodes.values())),
-        fact(WorkloadPart.INITIAL_CLUSTER, initialCluster),
-        causes);
+            fact(WorkloadPart.STATEFUL_SET, statefulSet),
+            fact(WorkloadPart.PODS, List.copyOf(pods.values())),
+            fact(WorkloadPart.VOLUMES, List.copyOf(volumes.values())),
+            fact(WorkloadPart.NODES, List.copyOf(nodes.values())),
+            fact(WorkloadPart.INITIAL_CLUSTER, initialCluster),
+            causes)
+        .withNodesMayBeReadLater(mayListNodes && unreadable.contains(WorkloadPart.NODES))
+        .withNodesOfFormerVolumes(nodesOfFormerVolumes)
+        .withHeartbeats(heartbeats());
+  }
+
+  private Map<String, Instant> heartbeats() {
+    Map<String, Instant> all = new TreeMap<>();
+    nodes.values().stream().filter(NodeView::reporting).forEach(node -> all.put(node.name(), at));
+    all.putAll(earlierHeartbeats);
+    return all;
   }
 
   private <T> Fact<T> fact(WorkloadPart part, T value) {
-    return unreadable.contains(part)
-        ? Fact.unknown(whyUnreadable.orElse(part + " is unreadable"))
-        : Fact.known(value);
+    return unreadable.contains(part) ? Fact.unknown(part + " is unreadable") : Fact.known(value);
   }
 
   private EtcdView etcd() {

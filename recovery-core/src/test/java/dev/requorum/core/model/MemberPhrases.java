@@ -153,6 +153,8 @@ record MemberPhrases(Look look, int member, Phrases.Phrase phrase) {
       case "node back" -> look.node(member, true, false);
       case "node silent" -> look.node(member, false, false);
       case "node off" -> look.node(member, false, true);
+      case "heartbeat # s ago" ->
+          look.earlierHeartbeats.put("node-" + member, look.at.minusSeconds(phrase.number()));
       default -> ofItsVolume();
     }
   }
@@ -190,6 +192,8 @@ record MemberPhrases(Look look, int member, Phrases.Phrase phrase) {
         bound("deleted", true);
       }
       case "attached to node-#" -> bound("attachedTo", Optional.of("node-" + phrase.number()));
+      case "former volume on node-#" ->
+          look.nodesOfFormerVolumes.put("claim-" + member, "node-" + phrase.number());
       // Somebody deleted the claim, and made another one for the volume.
       case "volume bound again" -> {
         is("new volume");

@@ -108,7 +108,7 @@ final class Phrases {
           look.unreadable.add(WorkloadPart.valueOf(phrase.form().replace(" hidden", "")));
       case "no right to list nodes" -> {
         look.unreadable.add(WorkloadPart.NODES);
-        look.whyUnreadable = Optional.of("list Nodes: nodes is forbidden");
+        look.mayListNodes = false;
       }
       case "no StatefulSet" -> look.statefulSet = Optional.empty();
       case "pods # to #" ->

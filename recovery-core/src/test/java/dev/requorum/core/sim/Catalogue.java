@@ -40,10 +40,16 @@ final class Catalogue {
                     ""))),
         new PlantedBug(
             "hasty",
-            "a short grace period ends before Kubernetes can notice a silent node",
-            "internal.recovery.GraceWindow",
-            "now.policy().silentNodeDelay()",
-            "Duration.ZERO"),
+            "a short grace period ends before Kubernetes can notice a silent node, and no heartbeat is awaited",
+            List.of(
+                new PlantedBug.Edit(
+                    "internal.recovery.GraceWindow",
+                    "now.policy().silentNodeDelay()",
+                    "Duration.ZERO"),
+                new PlantedBug.Edit(
+                    "internal.rebuild.StoppedMajority",
+                    "context.now.policy().silentNodeDelay()",
+                    "Duration.ZERO"))),
         new PlantedBug(
             "learners vote",
             "learners are counted as voters",

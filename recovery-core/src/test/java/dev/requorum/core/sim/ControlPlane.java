@@ -61,6 +61,8 @@ final class ControlPlane {
   /** Whether a quota or another rule of the namespace refuses new pods. */
   boolean refusesPods;
 
+  boolean showsFormerVolumes = true;
+
   /** The uids of the pods that started with other CAs. */
   private Set<String> toRestart = Set.of();
 
@@ -253,17 +255,47 @@ final class ControlPlane {
   WorkloadView view() {
     List<NodeView> nodes = machines.stream().filter(one -> one.exists).map(Machine::view).toList();
     return new WorkloadView(
-        fact(WorkloadPart.STATEFUL_SET, Optional.of(statefulSet())),
-        fact(WorkloadPart.PODS, pods.values().stream().map(pod -> pod.view(template)).toList()),
-        fact(WorkloadPart.VOLUMES, claims.keySet().stream().map(this::volumeView).toList()),
-        fact(WorkloadPart.NODES, nodes),
-        fact(WorkloadPart.INITIAL_CLUSTER, initialCluster),
-        Map.of(),
-        List.of(),
-        new Versions(
-            Optional.of(Long.toString(initialClusterVersion)),
-            claims.values().stream()
-                .collect(Collectors.toMap(claim -> claim.uid, Claim::version))));
+            fact(WorkloadPart.STATEFUL_SET, Optional.of(statefulSet())),
+            fact(WorkloadPart.PODS, pods.values().stream().map(pod -> pod.view(template)).toList()),
+            fact(WorkloadPart.VOLUMES, claims.keySet().stream().map(this::volumeView).toList()),
+            fact(WorkloadPart.NODES, nodes),
+            fact(WorkloadPart.INITIAL_CLUSTER, initialCluster),
+            Map.of(),
+            List.of(),
+            new Versions(
+                Optional.of(Long.toString(initialClusterVersion)),
+                claims.values().stream()
+                    .collect(Collectors.toMap(claim -> claim.uid, Claim::version))))
+        .withNodesMayBeReadLater(unreadable.contains(WorkloadPart.NODES))
+        .withNodesOfFormerVolumes(nodesOfFormerVolumes());
+  }
+
+  Map<String, Instant> heartbeats(Set<String> nodes) {
+    return nodes.stream()
+        .flatMap(node -> machine(node).stream())
+        .collect(Collectors.toMap(one -> one.node, one -> one.heartbeat));
+  }
+
+  /** A PersistentVolume is not deleted while it is attached. */
+  private Map<String, String> nodesOfFormerVolumes() {
+    Map<String, String> nodes = new TreeMap<>();
+    if (showsFormerVolumes
+        && !unreadable.contains(WorkloadPart.NODES)
+        && !unreadable.contains(WorkloadPart.VOLUMES)) {
+      for (Claim claim : everyClaim.values()) {
+        attachedTo(claim.volume)
+            .filter(any -> claims.values().stream().noneMatch(one -> one.volume == claim.volume))
+            .ifPresent(
+                node ->
+                    nodes.put(
+                        PersistentVolumeView.firstClaim(claim.volume.name).orElseThrow(), node));
+      }
+    }
+    return nodes;
+  }
+
+  private Optional<String> attachedTo(Volume volume) {
+    return volume.node.filter(node -> volume.isAttachable() && machine(node).isPresent());
   }
 
   StatefulSetView statefulSet() {
@@ -287,8 +319,6 @@ final class ControlPlane {
     Claim claim = claims.get(member);
     Volume volume = claim.volume;
     Fact<Reach> reach = fact(WorkloadPart.NODES, reachOf(volume));
-    Optional<String> attachedTo =
-        volume.node.filter(node -> volume.isAttachable() && machine(node).isPresent());
     return new VolumeView(
             "etcd-data-" + member,
             member,
@@ -298,7 +328,7 @@ final class ControlPlane {
             !olderThanSet.isEmpty() && !olderThanSet.contains(claim.uid),
             OptionalLong.empty(),
             claim.marks,
-            Optional.of(new PersistentVolumeView(volume.name, reach, attachedTo)),
+            Optional.of(new PersistentVolumeView(volume.name, reach, attachedTo(volume))),
             claim.unwanted)
         .withMade(claim.made);
   }

@@ -126,8 +126,9 @@ record Disturbance(World world, StoryBuilder story) {
       case 3 -> machines.forEach(machine -> story.event(Kind.CUT, machine, Network.API));
       default -> story.event(Kind.CUT, machines.get(0), machines(List.of(member())).get(0));
     }
-    if (story.onceIn(3)) { // Somebody wants them to run elsewhere.
-      story.each(Kind.DRAIN, machines);
+    if (story.onceIn(2)) { // Somebody wants them to run elsewhere.
+      story.each(Kind.MEND, victims);
+      story.each(Kind.DRAIN, story.onceIn(2) ? machines : List.of());
       story.event(Kind.WAIT, story.onceIn(2) ? 0 : story.below(12));
       story.each(story.oneOf(Kind.FORCE_DELETE_POD, Kind.LOSE_VOLUME), victims);
     }

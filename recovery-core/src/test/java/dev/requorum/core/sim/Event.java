@@ -99,6 +99,9 @@ record Event(Kind kind, int a, int b, int c) {
         e -> "Kubernetes does not tell of its " + pick(WorkloadPart.values(), e.a),
         (w, e) -> w.kube.unreadable.add(pick(WorkloadPart.values(), e.a))),
     SHOW("Kubernetes tells of everything", (w, e) -> w.kube.unreadable.clear()),
+    HIDE_FORMER_VOLUMES(
+        "the volume of a deleted claim cannot be found, as if it had been made by hand",
+        (w, e) -> w.kube.showsFormerVolumes = false),
     KILL_RESTORES(
         "the next %d restores are killed in the middle", (w, e) -> w.disks.restoresKilled = e.a),
     DELETE_RESTORE(

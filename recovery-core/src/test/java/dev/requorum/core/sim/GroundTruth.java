@@ -45,11 +45,14 @@ record GroundTruth(boolean majorityLives, boolean witnessesAllowIt, boolean sile
   }
 
   /**
-   * Nobody can know of a pod that came and was deleted by force between two looks. Only a rebuilt
+   * Only its volume tells of a pod that came and was deleted by force between two looks. A rebuilt
    * member that was reported lost is suspected on every silent node.
    */
   private static boolean isSuspected(World world, Etcd one) {
-    return one.pod.shown || world.records.toldLossOf(one.data.epoch);
+    Volume volume = one.pod.claim.volume;
+    boolean shownByVolume =
+        world.kube.showsFormerVolumes && volume.isAttachable() && volume.isOn(one.machine);
+    return one.pod.shown || shownByVolume || world.records.toldLossOf(one.data.epoch);
   }
 
   /** The same for an operator that is shown what Kubernetes said at a former instant. */

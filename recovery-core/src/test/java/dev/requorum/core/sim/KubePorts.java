@@ -25,6 +25,7 @@ import dev.requorum.ports.kubernetes.Versions;
 import dev.requorum.ports.kubernetes.VolumeMark;
 import dev.requorum.ports.kubernetes.Workload;
 import dev.requorum.ports.kubernetes.WorkloadPart;
+import dev.requorum.ports.kubernetes.WorkloadQuery;
 import dev.requorum.ports.kubernetes.WorkloadView;
 import dev.requorum.ports.record.Backup;
 import dev.requorum.ports.record.Strategy;
@@ -51,6 +52,11 @@ record KubePorts(World world, ControlPlane kube, OperatorProcess operator)
     WorkloadView shown = former.map(World.Look::view).orElseGet(kube::view);
     world.rebuildChecks.looks(operator, shown, former.map(look -> look.truths().get(operator)));
     return shown;
+  }
+
+  @Override
+  public WorkloadView observe(ClusterRef cluster, WorkloadQuery query) {
+    return observe(cluster).withHeartbeats(kube.heartbeats(query.nodes()));
   }
 
   @Override

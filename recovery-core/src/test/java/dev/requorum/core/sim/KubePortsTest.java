@@ -21,6 +21,7 @@ import dev.requorum.ports.kubernetes.WorkloadPart;
 import dev.requorum.ports.kubernetes.WorkloadView;
 import dev.requorum.ports.kubernetes.WorkloadWorld;
 import dev.requorum.ports.record.Backup;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -156,6 +157,15 @@ class KubePortsTest {
     public boolean discardsEmptyVolumes() {
 
       return true;
+    }
+
+    /** The simulated kubelet has done so. */
+    @Override
+    public void attachVolume(ClusterRef cluster, String member) {}
+
+    @Override
+    public void renewLease(String node, Instant at) {
+      kube().machine(node).orElseThrow().heartbeat = at;
     }
 
     @Override

@@ -29,6 +29,7 @@ record Kubelets(World world, ControlPlane kube, EtcdRuntime etcd) {
 
   private void hearAndObey(Machine machine) {
     machine.silentFor = 0;
+    machine.heartbeat = world.timeOnMachines();
     List<Pod> bound = kube.podsOn(machine);
     for (Etcd one : etcd.running) {
       if (one.machine == machine && !bound.contains(one.pod)) {

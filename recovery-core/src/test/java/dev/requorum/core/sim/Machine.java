@@ -2,6 +2,7 @@ package dev.requorum.core.sim;
 
 import dev.requorum.ports.kubernetes.InitialCluster;
 import dev.requorum.ports.kubernetes.NodeView;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -43,6 +44,9 @@ final class Machine {
 
   /** For how long the API server has not heard of it, in seconds. */
   int silentFor;
+
+  /** When its kubelet last renewed its Lease. */
+  Instant heartbeat = Instant.MIN;
 
   /** The pods that it was last told to run. */
   List<Pod> assigned = List.of();

@@ -34,7 +34,6 @@ public final class Sandbox {
   final World world;
   private final List<String> acts = new ArrayList<>();
   private final Set<Integer> muted = new TreeSet<>();
-  private Duration clock = Duration.ZERO;
   private int island;
 
   Sandbox(int size, int template, Volume.Kind storage) {
@@ -59,7 +58,7 @@ public final class Sandbox {
 
   /** The ports of one more operator. */
   public Ports ports() {
-    Ports ports = new OperatorProcess(world, 0).ports(() -> world.now().plus(clock));
+    Ports ports = new OperatorProcess(world, 0).ports(world::timeOnMachines);
     return Interceptor.around(ports, this::note);
   }
 
@@ -82,7 +81,7 @@ public final class Sandbox {
   }
 
   public void advance(Duration duration) {
-    clock = clock.plus(duration);
+    world.clocksAhead = world.clocksAhead.plus(duration);
   }
 
   public void askForSize(int wanted) {
@@ -149,12 +148,12 @@ public final class Sandbox {
 
   /** A backup is taken, if there is a quorum. */
   public void backUp() {
-    world.buckets.backUp(world.now().plus(clock));
+    world.buckets.backUp(world.timeOnMachines());
   }
 
   /** A human asks for the cluster to go back to its newest backup. */
   public void askForRestore() {
-    world.restores.ask(0, 0, world.now().plus(clock));
+    world.restores.ask(0, 0, world.timeOnMachines());
   }
 
   public void approveRestore() {
@@ -225,7 +224,7 @@ public final class Sandbox {
   }
 
   public void askForComparison() {
-    world.compareAfter = Optional.of(world.now().plus(clock));
+    world.compareAfter = Optional.of(world.timeOnMachines());
   }
 
   public void chooseSurvivor(int ordinal) {
@@ -248,8 +247,13 @@ public final class Sandbox {
 
   /** Nobody but others that are cut off reaches the member's node; what runs there runs on. */
   public void cutOff(int ordinal) {
-    island |= 1 << ordinal;
+    cutOffUnnoticed(ordinal);
     world.machine(ordinal).silentFor = Machine.SILENCE_NOTICED_AFTER;
+  }
+
+  /** The same, but the node seems to report for a few more seconds. */
+  public void cutOffUnnoticed(int ordinal) {
+    island |= 1 << ordinal;
     rewire();
   }
 

@@ -96,6 +96,9 @@ final class World {
   Optional<Duration> longestSession = Optional.of(Duration.ofMinutes(10));
   Optional<Instant> compareAfter = Optional.empty();
 
+  /** How far a {@link Sandbox} has moved the clocks of operators and kubelets. */
+  Duration clocksAhead = Duration.ZERO;
+
   private final Chance chance;
   private Instant now = Instant.parse("2026-01-31T12:00:00Z");
   private int writes;
@@ -177,6 +180,10 @@ final class World {
 
   Instant now() {
     return now;
+  }
+
+  Instant timeOnMachines() {
+    return now.plus(clocksAhead);
   }
 
   /** Lets time pass. The world moves with each whole second. */

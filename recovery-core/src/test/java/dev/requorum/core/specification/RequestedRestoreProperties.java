@@ -104,6 +104,23 @@ class RequestedRestoreProperties extends OperatedCluster {
     assertThat(world.timesRebuilt()).isZero();
   }
 
+  @Example
+  @Tag("B08")
+  @Label(
+      "If a majority is cut off and deleted by force as an EtcdRestore stops it, no second cluster starts. The restore is called off")
+  void majorityRunsOn() {
+    givenARequestThreeWritesAfterABackup(3).approveRestore();
+    until(Reason.STOPPING);
+
+    for (int ordinal : List.of(1, 2)) {
+      world.cutOffUnnoticed(ordinal);
+      world.deletePodByForce(ordinal);
+    }
+    operator.until("it is called off", () -> everRecorded().anyMatch(Incident::calledOff));
+
+    assertThat(everRecorded()).allMatch(incident -> incident.noReturnAt().isEmpty());
+  }
+
   @Property
   @Tag("B08")
   @Label(

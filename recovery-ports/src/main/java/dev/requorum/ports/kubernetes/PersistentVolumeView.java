@@ -63,4 +63,9 @@ public record PersistentVolumeView(
         ? Optional.of(name.substring(PROVISIONED.length()))
         : Optional.empty();
   }
+
+  /** Returns the name of the PersistentVolume that is provisioned for the claim with this uid. */
+  public static String nameFor(String claimUid) {
+    return PROVISIONED + claimUid;
+  }
 }

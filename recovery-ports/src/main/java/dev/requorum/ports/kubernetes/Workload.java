@@ -21,6 +21,17 @@ public interface Workload {
   WorkloadView observe(ClusterRef cluster);
 
   /**
+   * The same, with the answers to the query. The engine of a recovery calls only this method.
+   *
+   * <p>The default implementation gives no answers. With it, a member that has moved unseen is not
+   * looked for on its new node once its claim is deleted, and a rebuild that stops a majority with
+   * data waits as long as Kubernetes needs to notice a silent node.
+   */
+  default WorkloadView observe(ClusterRef cluster, WorkloadQuery query) {
+    return observe(cluster);
+  }
+
+  /**
    * Sets which ordinals run. The StatefulSet controller deletes the other pods gracefully and keeps
    * their claims.
    */

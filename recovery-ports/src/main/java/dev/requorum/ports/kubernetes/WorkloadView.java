@@ -1,7 +1,9 @@
 package dev.requorum.ports.kubernetes;
 
+import dev.requorum.ports.Additions;
 import dev.requorum.ports.Fact;
 import dev.requorum.ports.kubernetes.PersistentVolumeView.Reach;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +23,8 @@ import java.util.function.Predicate;
  * @param risks settings that could block a recovery, and how to correct them. Informational: {@link
  *     Restoration#rehearse} must refuse anything that is certain to block a rebuild
  * @param versions for the writes that are decided on this view
+ * @param additions holds {@link #nodesMayBeReadLater}, {@link #nodeOfFormerVolume} and {@link
+ *     #heartbeat}
  */
 public record WorkloadView(
     Fact<Optional<StatefulSetView>> statefulSet,
@@ -30,7 +34,43 @@ public record WorkloadView(
     Fact<Optional<InitialCluster>> initialCluster,
     Map<String, String> causes,
     List<String> risks,
-    Versions versions) {
+    Versions versions,
+    Additions additions) {
+
+  private static final Additions.Key<Boolean> NODES_LATER =
+      new Additions.Key<>("nodesMayBeReadLater", Boolean.class);
+
+  private static final Additions.Key<FormerVolumes> FORMER_VOLUMES =
+      new Additions.Key<>("formerVolumes", FormerVolumes.class);
+
+  private static final Additions.Key<Heartbeats> HEARTBEATS =
+      new Additions.Key<>("heartbeats", Heartbeats.class);
+
+  private record FormerVolumes(Map<String, String> nodesByClaimUid) {}
+
+  private record Heartbeats(Map<String, Instant> byNode) {}
+
+  /** Creates a view without additions. */
+  public WorkloadView(
+      Fact<Optional<StatefulSetView>> statefulSet,
+      Fact<List<PodView>> pods,
+      Fact<List<VolumeView>> volumes,
+      Fact<List<NodeView>> nodes,
+      Fact<Optional<InitialCluster>> initialCluster,
+      Map<String, String> causes,
+      List<String> risks,
+      Versions versions) {
+    this(
+        statefulSet,
+        pods,
+        volumes,
+        nodes,
+        initialCluster,
+        causes,
+        risks,
+        versions,
+        Additions.none());
+  }
 
   /** Creates a view without versions. */
   public WorkloadView(
@@ -171,10 +211,53 @@ public record WorkloadView(
     return find(nodes, node -> node.name().equals(name));
   }
 
+  /**
+   * Whether the nodes are unknown for a reason that may pass, such as a timeout. False for an
+   * adapter that has no right to list them, or does not say: growth then does not wait for them.
+   */
+  public boolean nodesMayBeReadLater() {
+    return !nodes.isKnown() && additions.get(NODES_LATER).orElse(false);
+  }
+
+  public WorkloadView withNodesMayBeReadLater(boolean may) {
+    return with(additions.with(NODES_LATER, may ? Optional.of(true) : Optional.empty()));
+  }
+
+  /**
+   * The node to which the volume of a deleted claim is still attached. Empty if there is none, or
+   * that is not known.
+   */
+  public Optional<String> nodeOfFormerVolume(String claimUid) {
+    return additions.get(FORMER_VOLUMES).map(all -> all.nodesByClaimUid().get(claimUid));
+  }
+
+  public WorkloadView withNodesOfFormerVolumes(Map<String, String> byClaimUid) {
+    FormerVolumes all = new FormerVolumes(Map.copyOf(byClaimUid));
+    return with(
+        additions.with(FORMER_VOLUMES, byClaimUid.isEmpty() ? Optional.empty() : Optional.of(all)));
+  }
+
+  /**
+   * When the node's kubelet last renewed its Lease, by its own clock. Empty if that is not known.
+   */
+  public Optional<Instant> heartbeat(String node) {
+    return additions.get(HEARTBEATS).map(all -> all.byNode().get(node));
+  }
+
+  public WorkloadView withHeartbeats(Map<String, Instant> byNode) {
+    Heartbeats all = new Heartbeats(Map.copyOf(byNode));
+    return with(additions.with(HEARTBEATS, byNode.isEmpty() ? Optional.empty() : Optional.of(all)));
+  }
+
+  private WorkloadView with(Additions next) {
+    return new WorkloadView(
+        statefulSet, pods, volumes, nodes, initialCluster, causes, risks, versions, next);
+  }
+
   public WorkloadView marked(List<VolumeMark> marks) {
     var marked = volumes.map(all -> all.stream().map(volume -> marked(volume, marks)).toList());
     return new WorkloadView(
-        statefulSet, pods, marked, nodes, initialCluster, causes, risks, versions);
+        statefulSet, pods, marked, nodes, initialCluster, causes, risks, versions, additions);
   }
 
   private static VolumeView marked(VolumeView volume, List<VolumeMark> marks) {
@@ -195,6 +278,7 @@ public record WorkloadView(
         Fact.known(Optional.of(content)),
         causes,
         risks,
-        versions);
+        versions,
+        additions);
   }
 }

@@ -6,9 +6,11 @@ import dev.requorum.ports.Copy;
 import dev.requorum.ports.Outcome;
 import dev.requorum.ports.kubernetes.InitialCluster.State;
 import java.net.URI;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -56,6 +58,38 @@ public abstract class WorkloadContract extends WorkloadFixture {
     assertThat(WorkloadPart.values())
         .filteredOn(other -> part != WorkloadPart.STATEFUL_SET || other != WorkloadPart.VOLUMES)
         .allMatch(other -> other == part || other.of(view).isKnown());
+  }
+
+  @Test
+  @DisplayName("A look says which node still has the volume of a deleted claim")
+  void formerVolume() {
+    givenCluster(world(), 1);
+    String claim = volume(first).uid();
+    String node = pod(first).node().orElseThrow();
+    WorkloadQuery query = WorkloadQuery.of(Set.of(claim, "unknown"), Set.of());
+    world.attachVolume(cluster, first);
+    assertThat(workload.observe(cluster, query).nodeOfFormerVolume(claim)).isEmpty();
+
+    world.silence(node);
+    world.deletePodAndVolume(cluster, first);
+    world.settle(cluster);
+
+    assertThat(workload.observe(cluster, query).nodeOfFormerVolume(claim)).contains(node);
+    assertThat(workload.observe(cluster, query).nodeOfFormerVolume("unknown")).isEmpty();
+  }
+
+  @Test
+  @DisplayName("A look has the last heartbeat of each node that it is asked for")
+  void heartbeat() {
+    givenCluster(world(), 1);
+    String node = pod(first).node().orElseThrow();
+    Instant at = Instant.parse("2026-01-31T12:00:00.25Z");
+    world.renewLease(node, at);
+
+    WorkloadView view = workload.observe(cluster, WorkloadQuery.of(Set.of(), Set.of(node, "gone")));
+
+    assertThat(view.heartbeat(node)).contains(at);
+    assertThat(view.heartbeat("gone")).isEmpty();
   }
 
   @Test

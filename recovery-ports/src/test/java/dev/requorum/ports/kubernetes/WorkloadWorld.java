@@ -3,6 +3,7 @@ package dev.requorum.ports.kubernetes;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.requorum.ports.ClusterRef;
+import java.time.Instant;
 
 /** What the contract of {@link Workload} needs around it: everybody else who touches a cluster. */
 public interface WorkloadWorld {
@@ -43,6 +44,16 @@ public interface WorkloadWorld {
   /** From now on only nodes in the zone of the member's node can mount its volume. */
   default void bindVolumeToZone(ClusterRef cluster, String member) {
     abort("bindVolumeToZone is not implemented");
+  }
+
+  /** The node of the member's pod has its volume attached, and keeps it if the pod is deleted. */
+  default void attachVolume(ClusterRef cluster, String member) {
+    abort("attachVolume is not implemented");
+  }
+
+  /** The node's kubelet renews its Lease with this time. */
+  default void renewLease(String node, Instant at) {
+    abort("renewLease is not implemented");
   }
 
   /** The owner wants another volume for this member. */

@@ -35,6 +35,8 @@ class GoBackTest extends Scenario {
 
   @BeforeAll
   void deleteTheWrongPrefix() {
+    // Longer than any wait here, so that only heartbeats can let a restore go on.
+    useOperator(Map.of("SILENT_NODE_DELAY", "10m"));
     bucket = new BackupBucket(site.world(), namespace, true);
     start(
         bucket.backup("30d"),

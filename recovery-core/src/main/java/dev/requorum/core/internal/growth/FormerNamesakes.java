@@ -14,33 +14,32 @@ import java.util.Optional;
  */
 record FormerNamesakes(GrowthContext context) {
 
-  /** How the API server refuses an operator that was installed without the right to list nodes. */
-  private static final String NO_RIGHT = "nodes is forbidden";
-
   /** Empty if none of them may run, so that this learner can be added. */
   Optional<NextStep> holdUp(String learner) {
+    List<RemovedMember> namesakes =
+        context.known.removed().stream().filter(this::hasNameOfMember).toList();
+    if (namesakes.isEmpty()) {
+      return Optional.empty();
+    }
     if (!context.workload.nodes().isKnown()) {
       return awaitNodes();
     }
-    RemovedMembers removed = new RemovedMembers(context.seen, context.known);
+    RemovedMembers removed = new RemovedMembers(context.seen, context.known.withRemoved(namesakes));
     return removed
         .onSilentNode()
-        .filter(this::hasNameOfMember)
         .findFirst()
         .map(former -> block(learner, former))
         .or(
             () ->
                 removed
                     .within(context.policy.silentNodeDelay())
-                    .filter(this::hasNameOfMember)
                     .findFirst()
                     .map(former -> awaitNotice(learner, former)));
   }
 
   /** An operator that may never see them still has to replace members. */
   private Optional<NextStep> awaitNodes() {
-    boolean mayList = !context.workload.nodes().why().orElseThrow().contains(NO_RIGHT);
-    return mayList && context.known.removed().stream().anyMatch(this::hasNameOfMember)
+    return context.workload.nodesMayBeReadLater()
         ? Optional.of(GrowthContext.unreadable("The nodes"))
         : Optional.empty();
   }

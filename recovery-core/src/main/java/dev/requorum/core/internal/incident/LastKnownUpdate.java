@@ -134,13 +134,29 @@ public final class LastKnownUpdate {
   }
 
   /**
-   * The node that a member's process is on or may be: its pod's, or a silent one. A silent node
-   * counts for as long as the volume is attached to it, or until the pod runs elsewhere with that
-   * volume: the pod may have moved there unseen, and its process may live on. A pod on a new volume
-   * proves nothing, and neither does one that waits for its volume, even while the former node
-   * reports: Kubernetes notices a silence late.
+   * The node that a member's process is on or may be. If its claim is gone, the node that still has
+   * its volume comes before any other that reports: a pod may have started there, and have been
+   * deleted by force, between two looks.
    */
   private static Optional<String> node(
+      String pod, Optional<KnownMember> member, WorkloadView workload) {
+    boolean onSilentNode =
+        member.flatMap(KnownMember::node).filter(node -> isSilent(node, workload)).isPresent();
+    return member
+        .flatMap(KnownMember::volumeUid)
+        .flatMap(workload::nodeOfFormerVolume)
+        .filter(any -> !onSilentNode)
+        .or(() -> nodeByPodAndClaim(pod, member, workload));
+  }
+
+  /**
+   * The node by what the member has now: its pod's, or a silent one. A silent node counts for as
+   * long as the volume is attached to it, or until the pod runs elsewhere with that volume: the pod
+   * may have moved there unseen, and its process may live on. A pod on a new volume proves nothing,
+   * and neither does one that waits for its volume, even while the former node reports: Kubernetes
+   * notices a silence late.
+   */
+  private static Optional<String> nodeByPodAndClaim(
       String pod, Optional<KnownMember> member, WorkloadView workload) {
     Optional<String> last = member.flatMap(KnownMember::node);
     Optional<String> attached = MemberVolume.attachedTo(pod, workload);

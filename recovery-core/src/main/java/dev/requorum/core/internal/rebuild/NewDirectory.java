@@ -108,7 +108,8 @@ record NewDirectory(RebuildContext context) {
       case UNDER_WAY -> pod.isUnschedulable() ? source.unscheduled(pod, tried) : waitFor(pod);
       case STALLED -> new SurvivorTopUp(context).stalled(pod, tried).or(() -> stalled(pod));
       case FAILED -> source.failed(pod, tried);
-      case SUCCEEDED -> source.check(pod, tried);
+      case SUCCEEDED ->
+          source.check(pod, tried).or(new StoppedMajority(context, pod)::mustHaveEnded);
     };
   }
 

@@ -175,6 +175,10 @@ class LastKnownUpdateTest {
       1 down; 1 new volume; 1 attached to node-0; 0 1 node silent | node-1
       1 down; 1 new volume; 1 attached to node-0; 0 node silent   | node-0
       1 down; 1 attached to node-0; 0 1 node silent               | node-0
+      # the volume of a deleted claim shows where it has moved, unless its former node is silent
+      1 down; 1 new volume; 1 former volume on node-0                | node-0
+      1 down; 1 new volume; 1 former volume on node-0; 1 node off    | node-0
+      1 down; 1 new volume; 1 former volume on node-0; 1 node silent | node-1
       """)
   @DisplayName("where demo-1 is or may be, with a quorum or without")
   void node(Look look, String node) {

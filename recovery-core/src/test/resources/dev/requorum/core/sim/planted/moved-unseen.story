@@ -1,5 +1,6 @@
 seed 175
 setup size=3 strategy=FORCE_NEW_CLUSTER mode=AUTOMATIC openEarly=true busy=5 mended=true nodes=11 operator=3 storage=ZONAL
+HIDE_FORMER_VOLUMES  # the volume of a deleted claim cannot be found, as if it had been made by hand
 DRAIN                # machine 0 is drained: its pods are to run elsewhere
 DRAIN 2              # machine 2 is drained: its pods are to run elsewhere
 WAIT 6               # 6 seconds pass, and no operator looks

@@ -1,5 +1,6 @@
 seed 77
 setup size=2 strategy=RESTORE mode=AUTOMATIC openEarly=false busy=100 mended=false nodes=3 operator=0 storage=ZONAL
+HIDE_FORMER_VOLUMES  # the volume of a deleted claim cannot be found, as if it had been made by hand
 BACK_UP              # a backup is taken, if there is a quorum
 PARTITION 1          # cut off from all others: machine 0
 TURN x 2             # operator A takes a turn

@@ -1,6 +1,7 @@
 # The new, empty volume was attached to another silent node, and the record forgot the node on which the member lived on.
 seed 104169399
 setup size=3 strategy=FORCE_NEW_CLUSTER mode=AUTOMATIC openEarly=true busy=100 mended=true nodes=3 operator=1 storage=NETWORK
+HIDE_FORMER_VOLUMES  # the volume of a deleted claim cannot be found, as if it had been made by hand
 READ_DISKS           # the operator reads disks, and compares hashes
 BACK_UP              # a backup is taken, if there is a quorum
 PARTITION 5          # cut off from all others: machine 0, machine 2

@@ -1,6 +1,7 @@
 # The operator forgot the node of a member whose new pod was placed before that node counted as silent.
 seed 300054773
 setup size=5 strategy=RESTORE mode=AUTOMATIC openEarly=true busy=100 mended=true nodes=11 operator=5 storage=ZONAL
+HIDE_FORMER_VOLUMES  # the volume of a deleted claim cannot be found, as if it had been made by hand
 BACK_UP
 LOSE_VOLUME 4
 TURN

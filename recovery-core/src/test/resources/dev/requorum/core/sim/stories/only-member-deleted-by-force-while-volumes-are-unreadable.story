@@ -1,6 +1,7 @@
 # cut the StatefulSet to [0, 0) while a majority was alive
 seed 10000001
 setup size=5 strategy=FORCE_NEW_CLUSTER mode=AUTOMATIC openEarly=true busy=40 mended=true nodes=11 operator=1 storage=ZONAL
+HIDE_FORMER_VOLUMES  # the volume of a deleted claim cannot be found, as if it had been made by hand
 KEEP_LOG             # the owner asks for backups and a continuous log
 UNTIL_LOG            # operator A takes turns until the pod of the log follows a member
 DRAIN                # machine 0 is drained: its pods are to run elsewhere

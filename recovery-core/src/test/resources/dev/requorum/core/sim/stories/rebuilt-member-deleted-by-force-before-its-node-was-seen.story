@@ -1,6 +1,7 @@
 # cut the StatefulSet to [0, 0) while a majority was alive
 seed 14
 setup size=3 strategy=FORCE_NEW_CLUSTER mode=AUTOMATIC openEarly=true busy=5 mended=true nodes=11 operator=1 storage=NETWORK
+HIDE_FORMER_VOLUMES  # the volume of a deleted claim cannot be found, as if it had been made by hand
 BACK_UP              # a backup is taken, if there is a quorum
 LOSE_VOLUME          # pod and claim of member 0 are deleted by force
 LOSE_VOLUME 1        # pod and claim of member 1 are deleted by force

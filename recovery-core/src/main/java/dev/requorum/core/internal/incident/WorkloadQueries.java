@@ -1,0 +1,32 @@
+package dev.requorum.core.internal.incident;
+
+import dev.requorum.ports.kubernetes.WorkloadQuery;
+import dev.requorum.ports.record.Incident;
+import dev.requorum.ports.record.KnownMember;
+import dev.requorum.ports.record.RecoveryRecord;
+import dev.requorum.ports.record.Step;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Says what a look has to read besides the cluster's objects. */
+public final class WorkloadQueries {
+
+  private WorkloadQueries() {}
+
+  /** Heartbeats cost a request each, and only one step of a rebuild needs them. */
+  public static WorkloadQuery of(RecoveryRecord record) {
+    boolean needsHeartbeats =
+        Incidents.rebuilding(record).flatMap(Incident::step).equals(Optional.of(Step.RESTORE));
+    return WorkloadQuery.of(
+        all(record.lastKnown().members(), KnownMember::volumeUid),
+        needsHeartbeats ? all(record.lastKnown().voters(), KnownMember::node) : Set.of());
+  }
+
+  private static Set<String> all(
+      List<KnownMember> members, Function<KnownMember, Optional<String>> fact) {
+    return members.stream().map(fact).flatMap(Optional::stream).collect(Collectors.toSet());
+  }
+}

@@ -1,0 +1,70 @@
+package dev.requorum.core.internal.rebuild;
+
+import static dev.requorum.core.model.Expected.assertStep;
+import static dev.requorum.ports.Copy.with;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.requorum.core.internal.incident.WorkloadQueries;
+import dev.requorum.core.model.Look;
+import dev.requorum.core.model.Recorded;
+import dev.requorum.core.model.Table;
+import dev.requorum.ports.Reason;
+import dev.requorum.ports.record.RecoveryPlan;
+import dev.requorum.ports.record.RecoveryRecord;
+import dev.requorum.ports.record.Step;
+import dev.requorum.ports.record.Strategy;
+import java.util.List;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("S06")
+@DisplayName("S06: the last pod was gone two seconds ago, and the restore pod has run on node-2")
+class StoppedMajorityTest {
+
+  private static final String STOPPED = "no leader; 0 1 2 no pod; pods 2 to 1; restored; ";
+  private static final RecoveryPlan PLAN = Recorded.plan(Strategy.RESTORE, 2);
+
+  @Table(
+      """
+      0 1 2 heartbeat 1 s ago              | wait        | RESTORING | Waiting up to 55 s for a heartbeat from the nodes of demo-0, demo-1...
+      0 2 heartbeat 1 s ago                | MarkVolumes | ADOPTING
+      0 1 heartbeat 9 s ago; after 52 s    | wait        | RESTORING
+      0 1 heartbeat 9 s ago; after 53 s    | MarkVolumes | ADOPTING
+      0 1 heartbeat 9 s ago; 1 node off    | MarkVolumes | ADOPTING
+      0 1 heartbeat 9 s ago; 1 no node     | MarkVolumes | ADOPTING
+      # the pod of a voter with a new claim was gone when that was made
+      0 1 heartbeat 9 s ago; 1 new volume; 1 claim made 10 s ago  | wait        | RESTORING
+      0 1 heartbeat 9 s ago; 1 new volume; 1 claim made 11 s ago  | MarkVolumes | ADOPTING
+      0 1 heartbeat 99 s ago; 1 new volume; 1 claim made 55 s ago | MarkVolumes | ADOPTING
+      # an adapter that does not tell the age of claims
+      0 1 heartbeat 9 s ago; 1 new volume  | MarkVolumes | ADOPTING
+      """)
+  @DisplayName("the new directory is used once no majority can run on in pods that are gone")
+  void awaitsHeartbeats(String given, String act, Reason reason, String message) {
+    Look look = Look.of(STOPPED + given);
+
+    assertStep(look.decide(restoring(PLAN)), act, reason, message);
+  }
+
+  @Test
+  @DisplayName("a voter whose disk is unusable needs no heartbeat")
+  void damaged() {
+    Look look = Look.of(STOPPED + "0 1 heartbeat 9 s ago");
+    RecoveryPlan plan = with(PLAN, "unusableVolumes", List.of("claim-1"));
+
+    assertStep(look.decide(restoring(plan)), "MarkVolumes", Reason.ADOPTING, null);
+  }
+
+  @Test
+  @DisplayName("heartbeats are read only while the new directory is made")
+  void readsHeartbeats() {
+    assertThat(WorkloadQueries.of(Rebuilds.at(Step.STOP, Strategy.RESTORE)).nodes()).isEmpty();
+    assertThat(WorkloadQueries.of(Rebuilds.at(Step.RESTORE, Strategy.RESTORE)).nodes())
+        .containsExactlyInAnyOrder("node-0", "node-1", "node-2");
+  }
+
+  private static RecoveryRecord restoring(RecoveryPlan plan) {
+    return Recorded.rebuilding(Look.of("lost"), Step.RESTORE, plan, 1);
+  }
+}
