@@ -111,7 +111,7 @@ class ContinuousLogTest {
     log.grant(600);
     assertThat(log.awaitComplete()).isEqualTo(base);
     assertThat(log.claim).isEmptyDirectory();
-    assertThat(log.progress().revisionOfUsers()).isPresent();
+    log.await("it knows the users", () -> log.progress().revisionOfUsers().isPresent());
   }
 
   @Test
