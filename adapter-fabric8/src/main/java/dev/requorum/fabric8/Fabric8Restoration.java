@@ -53,7 +53,7 @@ import java.util.function.Function;
  *
  * <p>RBAC: {@code statefulsets} (apps) get; {@code pods} get, list, create, delete; {@code
  * persistentvolumeclaims} get, create, patch, delete; {@code configmaps} get, patch; {@code
- * persistentvolumes} get, list; {@code nodes} and {@code events} list.
+ * persistentvolumes} get, list, patch; {@code nodes} and {@code events} list.
  */
 public final class Fabric8Restoration implements Restoration {
 

@@ -6,7 +6,6 @@ import dev.requorum.fabric8.internal.WorkloadLook;
 import dev.requorum.fabric8.objects.ApiServer;
 import dev.requorum.fabric8.objects.ClaimAnnotations;
 import dev.requorum.fabric8.objects.ClusterReader;
-import dev.requorum.fabric8.objects.JsonPatch;
 import dev.requorum.fabric8.objects.Nodes;
 import dev.requorum.fabric8.objects.Pods;
 import dev.requorum.fabric8.objects.StatefulSets;
@@ -232,20 +231,13 @@ public final class Fabric8Workload implements Workload {
       Optional<PersistentVolume> volume,
       Optional<Pod> pod,
       List<Node> nodes) {
-    if (volume.isPresent() && !retain(volume.get())) {
-      return Outcome.refused(
-          "PersistentVolume %s was changed meanwhile, and is not kept yet"
-              .formatted(volume.get().getMetadata().getName()));
+    Outcome kept = Volumes.retain(api, volume);
+    if (!kept.isDone()) {
+      return kept;
     }
     api.delete(claim, false);
     // A claim stays while a pod uses it.
     pod.ifPresent(live -> api.delete(live, Nodes.isOrphaned(live, nodes)));
     return Outcome.done();
-  }
-
-  private boolean retain(PersistentVolume volume) {
-    JsonPatch patch = new JsonPatch().set("/spec/persistentVolumeReclaimPolicy", "Retain");
-    return "Retain".equals(volume.getSpec().getPersistentVolumeReclaimPolicy())
-        || api.patch("keep PersistentVolume " + volume.getMetadata().getName(), volume, patch);
   }
 }

@@ -28,8 +28,10 @@ public record EmptyClaim(ClusterReader objects, String member) {
       return Outcome.refused(
           "%s is not deleted: %s".formatted(objects.describeClaim(member), doubt.get()));
     }
+    Outcome kept =
+        Volumes.retain(objects.api(), Volumes.boundTo(claim).flatMap(objects::persistentVolume));
     // A rebuild marks the claim before it starts a member on it, which changes the claim.
-    return objects.api().deleteUnchanged(claim);
+    return kept.isDone() ? objects.api().deleteUnchanged(claim) : kept;
   }
 
   static Optional<String> whyItMayHaveData(PersistentVolumeClaim claim) {

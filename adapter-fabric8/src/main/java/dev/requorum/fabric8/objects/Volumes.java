@@ -1,6 +1,7 @@
 package dev.requorum.fabric8.objects;
 
 import dev.requorum.ports.ClusterRef;
+import dev.requorum.ports.Outcome;
 import dev.requorum.ports.kubernetes.PersistentVolumeView;
 import dev.requorum.ports.kubernetes.Remains;
 import dev.requorum.ports.kubernetes.VolumeView;
@@ -86,6 +87,19 @@ public final class Volumes {
       }
     }
     return new Remains(Optional.of(backup), volumes, usedSince);
+  }
+
+  /** Lets the PersistentVolume outlive its claim. Succeeds if there is none. */
+  public static Outcome retain(ApiServer api, Optional<PersistentVolume> volume) {
+    PersistentVolume live = volume.orElse(null);
+    if (live == null || "Retain".equals(live.getSpec().getPersistentVolumeReclaimPolicy())) {
+      return Outcome.done();
+    }
+    String name = "PersistentVolume " + live.getMetadata().getName();
+    JsonPatch patch = new JsonPatch().set("/spec/persistentVolumeReclaimPolicy", "Retain");
+    return api.patch("keep " + name, live, patch)
+        ? Outcome.done()
+        : Outcome.refused(name + " was changed meanwhile, and is not kept yet");
   }
 
   private static boolean wasReleasedBefore(Instant time, PersistentVolumeStatus status) {

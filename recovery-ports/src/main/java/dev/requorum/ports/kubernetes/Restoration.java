@@ -82,8 +82,9 @@ public interface Restoration {
   }
 
   /**
-   * Deletes a member's claim that never had data, so that the restore of a backup gets a new one
-   * where it can run. Succeeds if the claim with {@code uid} no longer exists.
+   * Deletes a member's claim that no member has used, so that the restore of a backup gets a new
+   * one where it can run. It should keep the PersistentVolume, since somebody may have copied files
+   * onto it. Succeeds if the claim with {@code uid} no longer exists.
    *
    * <p>Refused if the StatefulSet differs from {@code seen} or runs any ordinal, if any of its pods
    * exists, or if the membership is not sealed. Also refused if the claim has marks or a data

@@ -18,8 +18,8 @@ import java.util.Optional;
  * What follows if no node can run the pod of a try.
  *
  * <p>The StatefulSet gives a member that lost its volume a new one wherever it finds room, which
- * may be in another zone than the volume with the backups. That claim is deleted if it never had
- * data. The next try creates it again, and the scheduler then places it for the restore.
+ * may be in another zone than the volume with the backups. That claim is deleted if no member has
+ * used it. The next try creates it again, and the scheduler then places it for the restore.
  */
 record UnscheduledRestore(RebuildContext context, RestoreView pod, RestoreTry tried) {
 
@@ -33,7 +33,7 @@ record UnscheduledRestore(RebuildContext context, RestoreView pod, RestoreTry tr
 
     return context
         .volume()
-        .filter(claim -> anotherClaimHelps && neverHadData(claim))
+        .filter(claim -> anotherClaimHelps && isUnused(claim))
         .flatMap(this::discard)
         .or(this::report);
   }
@@ -42,7 +42,7 @@ record UnscheduledRestore(RebuildContext context, RestoreView pod, RestoreTry tr
    * The claim took the place of the one that the voter was last seen with, so the seal kept etcd
    * from starting on it. No rebuild has used it, because each marks the claim first.
    */
-  private boolean neverHadData(VolumeView claim) {
+  private boolean isUnused(VolumeView claim) {
     Optional<String> own =
         context.known.member(context.survivor.id()).flatMap(KnownMember::volumeUid);
     return own.filter(uid -> !claim.isOf(uid)).isPresent()
@@ -55,7 +55,7 @@ record UnscheduledRestore(RebuildContext context, RestoreView pod, RestoreTry tr
     return context.act(
         new Action.DiscardEmptyVolume(context.statefulSet, claim.member(), claim.uid()),
         Reason.RESTORING,
-        "Deleting claim %s, which never had data: pod %s cannot run where its volume is"
+        "Deleting claim %s, which no member has used: pod %s cannot run where its volume is"
             .formatted(claim.claim(), pod.pod()));
   }
 
