@@ -117,6 +117,25 @@ class RestoreTroubleTest implements BackupSource {
     assertThat(kubectl.claim("demo-0").get().isMarkedForDeletion()).isFalse();
   }
 
+  @Test
+  @DisplayName("keeps the PersistentVolume of a claim that it discards")
+  void keepsVolume() {
+    String volume = kubectl.claim("demo-0").get().getSpec().getVolumeName();
+
+    Outcome outcome = restoration.discardEmptyVolume(cluster, set(), "demo-0", claimUid());
+
+    assertThat(outcome.isDone()).isTrue();
+    assertThat(world.workloads().keeps(volume)).isTrue();
+  }
+
+  @Test
+  @DisplayName("says when the API server has created its pod")
+  void made() {
+    assertThat(view().made())
+        .map(Object::toString)
+        .contains(kubectl.pod("demo-restore").get().getMetadata().getCreationTimestamp());
+  }
+
   private void putClaimsInDifferentZones() {
     String zoneOf = "node-of-" + cluster.namespace() + "-demo-";
     String own = kubectl.claim("demo-0").get().getSpec().getVolumeName();

@@ -52,7 +52,7 @@ class StartFailuresTest {
     assertFails(
         world.as("nobody"), "list etcdclusters in namespace " + namespace, "deploy/install.yaml");
     operator.set("LEADER_ELECTION", "true").set("POD_NAMESPACE", namespace);
-    assertFails(world.operator(), "needs the rights [create, get, patch, update] for Lease");
+    assertFails(world.operator(), "needs the rights [create, patch, update] for Lease");
   }
 
   @Test

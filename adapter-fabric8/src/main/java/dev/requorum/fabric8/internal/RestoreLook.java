@@ -60,22 +60,22 @@ public record RestoreLook(ClusterReader objects, BackupSource backups, Pod pod) 
           case FAILED -> failed(run);
           case STALLED, SUCCEEDED -> new Trouble(Cause.OTHER, run.detail());
         };
+    Instant made = Instant.parse(pod.getMetadata().getCreationTimestamp());
     return new RestoreView(
-        pod.getMetadata().getName(),
-        pod.getMetadata().getUid(),
-        RestorePod.directory(pod),
-        run.state(),
-        Optional.ofNullable(pod.getSpec().getNodeName()).filter(node -> !node.isBlank()),
-        pod.isMarkedForDeletion(),
-        trouble.detail(),
-        trouble.cause(),
-        obstacle
-            .filter(any -> TaskResult.started(pod).isEmpty())
-            .map(any -> Instant.parse(pod.getMetadata().getCreationTimestamp())),
-        RestorePod.drains(pod),
-        SessionEnd.count(pod),
-        SnapshotFetch.replayed(pod).or(() -> SnapshotFetch.withoutLog(pod)),
-        RestorePod.topsUp(pod));
+            pod.getMetadata().getName(),
+            pod.getMetadata().getUid(),
+            RestorePod.directory(pod),
+            run.state(),
+            Optional.ofNullable(pod.getSpec().getNodeName()).filter(node -> !node.isBlank()),
+            pod.isMarkedForDeletion(),
+            trouble.detail(),
+            trouble.cause(),
+            obstacle.filter(any -> TaskResult.started(pod).isEmpty()).map(any -> made),
+            RestorePod.drains(pod),
+            SessionEnd.count(pod),
+            SnapshotFetch.replayed(pod).or(() -> SnapshotFetch.withoutLog(pod)),
+            RestorePod.topsUp(pod))
+        .withMade(Optional.of(made));
   }
 
   /** A pod is also Pending while it fetches a backup. Its Events are of no use then. */

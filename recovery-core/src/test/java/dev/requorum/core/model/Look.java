@@ -82,7 +82,7 @@ public final class Look {
   final Map<MemberId, DataHash> hashes = new TreeMap<>();
   final Set<WorkloadPart> unreadable = EnumSet.noneOf(WorkloadPart.class);
   final Map<String, String> nodesOfFormerVolumes = new TreeMap<>();
-  final Map<String, Instant> earlierHeartbeats = new TreeMap<>();
+  final Map<String, Optional<Instant>> otherHeartbeats = new TreeMap<>();
   boolean mayListNodes = true;
   Instant at = AT;
   Optional<Instant> readingsStarted = Optional.empty();
@@ -307,7 +307,7 @@ public final class Look {
   private Map<String, Instant> heartbeats() {
     Map<String, Instant> all = new TreeMap<>();
     nodes.values().stream().filter(NodeView::reporting).forEach(node -> all.put(node.name(), at));
-    all.putAll(earlierHeartbeats);
+    otherHeartbeats.forEach((node, time) -> all.compute(node, (any, was) -> time.orElse(null)));
     return all;
   }
 

@@ -154,7 +154,9 @@ record MemberPhrases(Look look, int member, Phrases.Phrase phrase) {
       case "node silent" -> look.node(member, false, false);
       case "node off" -> look.node(member, false, true);
       case "heartbeat # s ago" ->
-          look.earlierHeartbeats.put("node-" + member, look.at.minusSeconds(phrase.number()));
+          look.otherHeartbeats.put(
+              "node-" + member, Optional.of(Look.AT.minusSeconds(phrase.number())));
+      case "heartbeat unknown" -> look.otherHeartbeats.put("node-" + member, Optional.empty());
       default -> ofItsVolume();
     }
   }

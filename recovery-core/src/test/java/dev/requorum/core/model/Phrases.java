@@ -19,6 +19,7 @@ import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.Strategy;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -152,6 +153,10 @@ final class Phrases {
                         "demo-2-restore", "uid", "i-1-1", State.UNDER_WAY, node, false, "")));
       }
       case "restored" -> restore(look.but("restoring"), "state", State.SUCCEEDED);
+      case "restore pod made # s ago" -> {
+        Optional<Instant> made = Optional.of(Look.AT.minusSeconds(phrase.number()));
+        look.restore = look.restore.map(found -> found.map(pod -> pod.withMade(made)));
+      }
       case "restore stalls" -> restore(look.but("restoring"), "state", State.STALLED);
       case "restore failed" -> restore(look.but("restoring"), "state", State.FAILED);
       case "into:" -> restore(look, "directory", phrase.text());

@@ -307,6 +307,7 @@ record KubePorts(World world, ControlPlane kube, OperatorProcess operator)
     RestorePod pod = new RestorePod(order, uid, kube.ensureClaim(order.survivor()), kube.template);
     pod.logLocation =
         order.timeline().flatMap(any -> world.logs.chain()).map(LogRecord.Chain::location);
+    pod.made = Optional.of(world.timeOnMachines());
     kube.restore = Optional.of(pod);
     return done();
   }
@@ -343,7 +344,9 @@ record KubePorts(World world, ControlPlane kube, OperatorProcess operator)
       return refused("the claim of " + member + " may have data");
     }
     world.report.count("empty volumes discarded");
-    world.forbid(claim.volume.hadMember, "discarded the volume of %s, which had data", member);
+    boolean hadOwnData = claim.volume.hadMember && !claim.holds(data -> data.foreign);
+    world.forbid(hadOwnData, "discarded the volume of %s, which had data", member);
+    claim.volume.kept = true;
     kube.claims.remove(member);
     return done();
   }

@@ -45,20 +45,21 @@ final class RestorePod extends Pod {
 
   RestoreView view() {
     return new RestoreView(
-        name,
-        uid,
-        order.directory(),
-        state,
-        node,
-        terminating,
-        detail,
-        cause,
-        Optional.empty(),
-        order.drains(),
-        state == State.SUCCEEDED && order.longestSession().isPresent()
-            ? OptionalInt.of(SESSIONS)
-            : OptionalInt.empty(),
-        replayed,
-        logLocation.isPresent());
+            name,
+            uid,
+            order.directory(),
+            state,
+            node,
+            terminating,
+            detail,
+            cause,
+            Optional.empty(),
+            order.drains(),
+            state == State.SUCCEEDED && order.longestSession().isPresent()
+                ? OptionalInt.of(SESSIONS)
+                : OptionalInt.empty(),
+            replayed,
+            logLocation.isPresent())
+        .withMade(made);
   }
 }

@@ -1,5 +1,6 @@
 package dev.requorum.ports.kubernetes;
 
+import dev.requorum.ports.Additions;
 import dev.requorum.ports.record.Replayed;
 import java.time.Instant;
 import java.util.Optional;
@@ -21,6 +22,7 @@ import java.util.OptionalInt;
  * @param replayed how far it has got with a continuous log, which for a backup without one is the
  *     revision of that backup; empty if it has not said so
  * @param topsUp whether it tries to top up the member's data from that log
+ * @param additions holds {@link #made}
  */
 public record RestoreView(
     String pod,
@@ -35,7 +37,42 @@ public record RestoreView(
     boolean drains,
     OptionalInt endedSessions,
     Optional<Replayed> replayed,
-    boolean topsUp) {
+    boolean topsUp,
+    Additions additions) {
+
+  private static final Additions.Key<Instant> MADE = new Additions.Key<>("made", Instant.class);
+
+  /** Creates a view without additions. */
+  public RestoreView(
+      String pod,
+      String uid,
+      String directory,
+      State state,
+      Optional<String> node,
+      boolean terminating,
+      String detail,
+      Cause cause,
+      Optional<Instant> stuckSince,
+      boolean drains,
+      OptionalInt endedSessions,
+      Optional<Replayed> replayed,
+      boolean topsUp) {
+    this(
+        pod,
+        uid,
+        directory,
+        state,
+        node,
+        terminating,
+        detail,
+        cause,
+        stuckSince,
+        drains,
+        endedSessions,
+        replayed,
+        topsUp,
+        Additions.none());
+  }
 
   /** Creates a view of a pod that tops up nothing. */
   public RestoreView(
@@ -162,6 +199,31 @@ public record RestoreView(
 
   public boolean isUnschedulable() {
     return cause == Cause.UNSCHEDULABLE || cause == Cause.EMPTY_VOLUME_MISPLACED;
+  }
+
+  /**
+   * When the pod was created, by the clock of the API server. Empty if the adapter does not say.
+   */
+  public Optional<Instant> made() {
+    return additions.get(MADE);
+  }
+
+  public RestoreView withMade(Optional<Instant> time) {
+    return new RestoreView(
+        pod,
+        uid,
+        directory,
+        state,
+        node,
+        terminating,
+        detail,
+        cause,
+        stuckSince,
+        drains,
+        endedSessions,
+        replayed,
+        topsUp,
+        additions.with(MADE, time));
   }
 
   /** The kinds of trouble that have a remedy of their own. */

@@ -6,6 +6,7 @@ import dev.requorum.core.internal.MemberVolume;
 import dev.requorum.core.internal.quorum.QuorumRule;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.kubernetes.RestoreView;
+import dev.requorum.ports.kubernetes.VolumeView;
 import dev.requorum.ports.record.KnownMember;
 import java.time.Duration;
 import java.time.Instant;
@@ -14,7 +15,8 @@ import java.util.Optional;
 
 /**
  * The voters whose pods are gone. If those were deleted by force behind a cut, a majority may serve
- * or start again there, while its nodes seem to report.
+ * or start again there, while its nodes seem to report. The operator's clock may jump, so it is
+ * used only if the adapter gives no times.
  *
  * @param context at the step that makes the new directory, which began when the last pod was gone
  * @param restorePod has succeeded
@@ -24,10 +26,7 @@ record StoppedMajority(RebuildContext context, RestoreView restorePod) {
   /** Kubernetes keeps whole seconds, and the clocks of nodes differ a little. */
   private static final Duration MARGIN = Duration.ofSeconds(1);
 
-  /**
-   * Waits until so many kubelets were heard from that the other voters are no majority, or until
-   * Kubernetes would have noticed their silence.
-   */
+  /** Waits until so many kubelets were heard from that the other voters are no majority. */
   Optional<Decision> mustHaveEnded() {
     List<KnownMember> voters = context.known.voters();
     List<String> unheard = voters.stream().filter(this::mayRun).map(KnownMember::name).toList();
@@ -35,36 +34,43 @@ record StoppedMajority(RebuildContext context, RestoreView restorePod) {
         ? Optional.empty()
         : context.holdBriefly(
             Reason.RESTORING,
-            "Waiting up to %d s for a heartbeat from the nodes of %s, since a member runs on if its pod was deleted by force"
-                .formatted(toNotice().toSeconds(), Messages.names(unheard)));
+            "Waiting for a heartbeat from the nodes of %s, since a member runs on if its pod was deleted by force"
+                .formatted(Messages.names(unheard)));
   }
 
   private boolean mayRun(KnownMember voter) {
+    Optional<VolumeView> newClaim = MemberVolume.newClaim(voter, context.workload);
+    Instant podGoneBy =
+        newClaim.flatMap(VolumeView::made).filter(fenced()::isAfter).orElse(fenced());
     return voter.volumeUid().filter(context.plan.unusableVolumes()::contains).isEmpty()
-        && voter
-            .node()
-            .filter(this::isInService)
-            .flatMap(node -> podGoneBy(voter).filter(time -> !hasHeard(node, time)))
-            .isPresent();
+        && newClaim.filter(this::isOld).isEmpty()
+        && voter.node().filter(node -> isInService(node) && !wasHeard(node, podGoneBy)).isPresent();
   }
 
-  /** Empty if it has another claim, of an age that the adapter does not tell. */
-  private Optional<Instant> podGoneBy(KnownMember voter) {
-    Instant fenced = context.incident.progress().since();
-    return MemberVolume.newClaim(voter, context.workload)
-        .map(claim -> claim.made().map(made -> made.isBefore(fenced) ? made : fenced))
-        .orElse(Optional.of(fenced));
+  /** The restore pod is ordered only when all other pods are gone. */
+  private Instant fenced() {
+    return restorePod.made().orElse(context.incident.progress().since());
+  }
+
+  /** Kubernetes would have noticed a silent node since. True if the adapter tells no age. */
+  private boolean isOld(VolumeView claim) {
+    return claim.made().filter(made -> made.plus(toNotice()).isAfter(fenced())).isEmpty();
   }
 
   private boolean isInService(String node) {
     return context.workload.node(node).filter(found -> !found.outOfService()).isPresent();
   }
 
-  /** Whether its kubelet was in touch after this time. The fence has shown that it reports. */
-  private boolean hasHeard(String node, Instant after) {
+  /** A known heartbeat needs no time limit: it is renewed, or its node becomes silent. */
+  private boolean wasHeard(String node, Instant after) {
+    Duration waited =
+        Duration.between(context.incident.progress().since(), context.now.seen().at());
     return restorePod.node().equals(Optional.of(node))
-        || context.workload.heartbeat(node).filter(after.plus(MARGIN)::isBefore).isPresent()
-        || Duration.between(after, context.now.seen().at()).abs().compareTo(toNotice()) >= 0;
+        || context
+            .workload
+            .heartbeat(node)
+            .map(after.plus(MARGIN)::isBefore)
+            .orElse(waited.abs().compareTo(toNotice()) >= 0);
   }
 
   private Duration toNotice() {

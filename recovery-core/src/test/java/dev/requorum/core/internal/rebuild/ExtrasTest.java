@@ -129,7 +129,7 @@ class ExtrasTest {
   @DisplayName("and a late operator creates it after all, the record says that it has drained")
   void createdLate() {
     RecoveryRecord less = decide(look("after 60 s"), waiting(), 3, ACCEPTED).next();
-    Look look = Rebuilds.look("made", Strategy.RESTORE);
+    Look look = Rebuilds.look("made; after 62 s", Strategy.RESTORE);
     look.restore = look.restore.map(found -> found.map(pod -> with(pod, "drains", true)));
 
     assertThat(tried(look.decide(less)))

@@ -27,16 +27,20 @@ class StoppedMajorityTest {
 
   @Table(
       """
-      0 1 2 heartbeat 1 s ago              | wait        | RESTORING | Waiting up to 55 s for a heartbeat from the nodes of demo-0, demo-1...
+      0 1 2 heartbeat 1 s ago              | wait        | RESTORING | Waiting for a heartbeat from the nodes of demo-0, demo-1...
       0 2 heartbeat 1 s ago                | MarkVolumes | ADOPTING
-      0 1 heartbeat 9 s ago; after 52 s    | wait        | RESTORING
-      0 1 heartbeat 9 s ago; after 53 s    | MarkVolumes | ADOPTING
+      0 1 heartbeat 9 s ago; after 99 s    | wait        | RESTORING
+      0 1 heartbeat unknown; after 52 s    | wait        | RESTORING
+      0 1 heartbeat unknown; after 53 s    | MarkVolumes | ADOPTING
       0 1 heartbeat 9 s ago; 1 node off    | MarkVolumes | ADOPTING
       0 1 heartbeat 9 s ago; 1 no node     | MarkVolumes | ADOPTING
+      # by the clock of the API server, the restore pod was made earlier
+      0 1 heartbeat 9 s ago; restore pod made 11 s ago | MarkVolumes | ADOPTING
       # the pod of a voter with a new claim was gone when that was made
       0 1 heartbeat 9 s ago; 1 new volume; 1 claim made 10 s ago  | wait        | RESTORING
       0 1 heartbeat 9 s ago; 1 new volume; 1 claim made 11 s ago  | MarkVolumes | ADOPTING
-      0 1 heartbeat 99 s ago; 1 new volume; 1 claim made 55 s ago | MarkVolumes | ADOPTING
+      0 1 heartbeat unknown; 1 new volume; 1 claim made 56 s ago  | wait        | RESTORING
+      0 1 heartbeat unknown; 1 new volume; 1 claim made 57 s ago  | MarkVolumes | ADOPTING
       # an adapter that does not tell the age of claims
       0 1 heartbeat 9 s ago; 1 new volume  | MarkVolumes | ADOPTING
       """)
