@@ -1,5 +1,6 @@
 package dev.requorum.e2e.stage;
 
+import dev.requorum.e2e.fixture.ClusterSite;
 import dev.requorum.e2e.fixture.OperatorDeployment;
 import dev.requorum.e2e.fixture.OperatorHandle;
 import dev.requorum.e2e.fixture.Site;
@@ -39,8 +40,9 @@ final class HostOperator implements OperatorHandle {
     builder.command().addAll(List.of("-Xmx96m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
     builder.command().addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
     builder.redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
-    builder.environment().putAll(settings);
     builder.environment().putAll(SHORT_WAITS);
+    builder.environment().putAll(settings);
+    builder.environment().put("OPERATOR_IMAGE", ((ClusterSite) site).installed().image());
     builder.environment().put("WATCH_NAMESPACES", namespace);
     builder.environment().put("POD_NAME", "host");
     builder.environment().put("LEASE_NAMESPACE", OperatorDeployment.NAMESPACE);
