@@ -58,7 +58,7 @@ public record Rebuild(RebuildContext context) {
   }
 
   Decision next() {
-    return first(this::removeFlag, context.source()::obstacle, this::mustHaveItsData)
+    return first(this::removeFlag, context.source()::obstacle, this::resume, this::mustHaveItsData)
         .orElseGet(this::followPlan);
   }
 
@@ -113,6 +113,20 @@ public record Rebuild(RebuildContext context) {
                 .flatMap(
                     any -> context.mustBeKnown("The restore pod", context.now.seen().restore())),
         () -> context.mustHaveNoRestorePod(why));
+  }
+
+  /**
+   * The quorum may be lost again before a rebuild that is called off has ended. It then goes on
+   * under another mark, so that calling it off again also refuses its pending actions.
+   */
+  private Optional<Decision> resume() {
+    String id = context.incident.id();
+    return context.statefulSet.calledOff().equals(Optional.of(id))
+        ? context.act(
+            new Action.CallOff(context.statefulSet, id + "-resumed"),
+            Reason.FENCING,
+            "Going on with the rebuild, since the former quorum is no longer seen")
+        : Optional.empty();
   }
 
   /** Nothing more is done for a survivor whose volume is lost. */

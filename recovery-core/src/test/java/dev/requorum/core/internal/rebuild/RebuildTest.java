@@ -70,6 +70,7 @@ class RebuildTest {
       3 voters                              | FENCE    | both | CallOff | FENCE   | HEALED
       3 voters; flag set now                | FENCE    | both | Disarm  | FENCE   | DISARMING
       3 voters; called off                  | FENCE    | both | wait    |         | HEALED
+      lost; called off                      | FENCE    | both | CallOff | FENCE   | FENCING
       # Stop: nor can the survivor
       fenced                                             | STOP  | both | Resize | STOP  | STOPPING
       fenced; 2 new volume                               | STOP  | both | block  | STOP  | NO_SURVIVOR
