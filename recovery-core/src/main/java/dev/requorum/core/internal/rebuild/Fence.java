@@ -116,12 +116,9 @@ record Fence(RebuildContext context) {
   }
 
   private boolean hasNewClaim(PodView pod) {
-    return context.workload.volume(pod.name()).isPresent()
-        && context.known.members().stream()
-            .filter(member -> member.name().equals(pod.name()))
-            .anyMatch(
-                member ->
-                    MemberVolume.claimIsGone(pod.name(), Optional.of(member), context.workload));
+    return context.known.members().stream()
+        .filter(member -> member.name().equals(pod.name()))
+        .anyMatch(member -> MemberVolume.newClaim(member, context.workload).isPresent());
   }
 
   Optional<Decision> mustNotBeRefused() {
