@@ -344,7 +344,8 @@ record KubePorts(World world, ControlPlane kube, OperatorProcess operator)
       return refused("the claim of " + member + " may have data");
     }
     world.report.count("empty volumes discarded");
-    boolean hadOwnData = claim.volume.hadMember && !claim.holds(data -> data.foreign);
+    boolean onlyForeign = claim.holds(data -> data.foreign) && !claim.holds(data -> !data.foreign);
+    boolean hadOwnData = claim.volume.hadMember && !onlyForeign;
     world.forbid(hadOwnData, "discarded the volume of %s, which had data", member);
     claim.volume.kept = true;
     kube.claims.remove(member);
