@@ -4739,6 +4739,24 @@ spec:
                     description: 'What was last known good: the membership that a
                       quorum confirmed.'
                     properties:
+                      admitted:
+                        description: Pods of learners that may have a ticket and have
+                          not joined.
+                        items:
+                          properties:
+                            goneSince:
+                              description: The last heartbeat of that node when the
+                                pod was first missed there, or else the time of that
+                                look.
+                              type: string
+                            name:
+                              description: The name of the pod.
+                              type: string
+                            node:
+                              description: The node where it was seen.
+                              type: string
+                          type: object
+                        type: array
                       bootstrapped:
                         description: Whether the cluster once had all its members
                           healthy. Never becomes false again.

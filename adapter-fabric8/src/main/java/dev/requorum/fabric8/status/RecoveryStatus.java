@@ -94,6 +94,25 @@ public class RecoveryStatus extends IncidentStatus {
     @JsonPropertyDescription("Former members that may still run.")
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public List<RemovedMember> removed = new ArrayList<>();
+
+    @JsonPropertyDescription("Pods of learners that may have a ticket and have not joined.")
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    public List<AdmittedPod> admitted = new ArrayList<>();
+  }
+
+  /** A pod of a learner that has not answered yet. */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public static class AdmittedPod {
+
+    @JsonPropertyDescription("The name of the pod.")
+    public String name;
+
+    @JsonPropertyDescription("The node where it was seen.")
+    public String node;
+
+    @JsonPropertyDescription(
+        "The last heartbeat of that node when the pod was first missed there, or else the time of that look.")
+    public String goneSince;
   }
 
   /** A former member whose process may not have ended. */

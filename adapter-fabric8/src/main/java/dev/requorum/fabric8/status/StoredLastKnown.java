@@ -1,6 +1,7 @@
 package dev.requorum.fabric8.status;
 
 import dev.requorum.ports.etcd.ClusterId;
+import dev.requorum.ports.record.AdmittedPod;
 import dev.requorum.ports.record.KnownMember;
 import dev.requorum.ports.record.LastKnown;
 import dev.requorum.ports.record.RemovedMember;
@@ -16,7 +17,8 @@ record StoredLastKnown(
     List<KnownMember> members,
     Optional<String> directory,
     Optional<Boolean> diverged,
-    List<RemovedMember> removed) {
+    List<RemovedMember> removed,
+    List<AdmittedPod> admitted) {
 
   static StoredLastKnown of(LastKnown known) {
     return new StoredLastKnown(
@@ -25,11 +27,13 @@ record StoredLastKnown(
         known.members(),
         known.dataDirectory(),
         known.diverged() ? Optional.of(true) : Optional.empty(),
-        known.removed());
+        known.removed(),
+        known.admitted());
   }
 
   LastKnown read() {
     return new LastKnown(bootstrapped, clusterId, members, directory, diverged.orElse(false))
-        .withRemoved(removed);
+        .withRemoved(removed)
+        .withAdmitted(admitted);
   }
 }

@@ -135,10 +135,17 @@ final class EtcdRuntime {
               own.getHost().startsWith(pod.name)
                   ? Optional.of(bootstrap(pod.name, told))
                   : Optional.empty();
-          case EXISTING -> join(pod, machine, own, Set.copyOf(told.values()));
+          case EXISTING ->
+              join(pod, machine, own, Set.copyOf(told.values()))
+                  .filter(data -> !(data.isVoter() && cameAndWentUnseen(pod)));
         };
     fresh.ifPresent(data -> mustBeANewMember(data, pod.name));
     return fresh;
+  }
+
+  /** No operator can wait for such a pod before it promotes the next one of that name. */
+  private boolean cameAndWentUnseen(Pod pod) {
+    return !pod.shown && !world.kube.has(pod);
   }
 
   private void mustBeANewMember(DataDir fresh, String pod) {

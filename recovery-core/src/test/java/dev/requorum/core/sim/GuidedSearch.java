@@ -30,8 +30,14 @@ public final class GuidedSearch {
   /** The end takes more turns than all that comes before it. */
   private static final int ENDED_ONCE_IN = 4;
 
-  private static final int[] TURNS_BETWEEN_FAULTS = {0, 0, 0, 1, 1, 2, 4, 10};
-  private static final int[] TURNS_AFTER_FAULTS = {3, 6, 16, 36};
+  private static final Pace FEW =
+      new Pace(1, 3, List.of(0, 0, 0, 1, 1, 2, 4, 10), List.of(3, 6, 16, 36));
+
+  /** Some defects need many faults between two looks of the operator. */
+  private static final Pace BURST =
+      new Pace(4, 8, List.of(0, 0, 0, 0, 0, 0, 0, 0, 1, 1, 2, 5), List.of(16, 36, 50));
+
+  private static final int BURST_ONCE_IN = 3;
 
   /** They are no faults. */
   private static final Set<Kind> ALWAYS = EnumSet.of(Kind.TURN, Kind.UNTIL, Kind.READ_DISKS);
@@ -41,6 +47,9 @@ public final class GuidedSearch {
       EnumSet.of(Kind.SNAPSHOT, Kind.ROLL_BACK, Kind.RECREATE, Kind.NEGLECT_LOG);
 
   record Played(Story story, Report report) {}
+
+  /** How many faults are added, and the turns of the operator that are drawn from. */
+  private record Pace(int fewest, int most, List<Integer> turnsBetween, List<Integer> turnsAfter) {}
 
   private record Arrival(Story story, long turns) {}
 
@@ -121,14 +130,15 @@ public final class GuidedSearch {
 
   private static void disturb(
       Playthrough played, Set<Kind> kinds, SplittableRandom chance, Consumer<Playthrough> watcher) {
-    for (int left = chance.nextInt(3); left >= 0; left--) {
+    Pace pace = chance.nextInt(BURST_ONCE_IN) == 0 ? BURST : FEW;
+    for (int left = chance.nextInt(pace.fewest(), pace.most() + 1); left > 0; left--) {
       List<Event> events =
           chance.nextInt(12) == 0
               ? piece(StoryGenerator.of(chance.nextLong(), played.world.setup).events(), chance)
               : Disturbance.of(played.world, chance);
       played.happen(events.stream().filter(one -> kinds.contains(one.kind())).toList(), watcher);
-      int[] turns = left > 0 ? TURNS_BETWEEN_FAULTS : TURNS_AFTER_FAULTS;
-      played.happen(Event.turns(turns[chance.nextInt(turns.length)]), watcher);
+      List<Integer> turns = left > 1 ? pace.turnsBetween() : pace.turnsAfter();
+      played.happen(Event.turns(StoryBuilder.any(turns, chance)), watcher);
     }
   }
 

@@ -92,6 +92,25 @@ class LearnerProperties extends OperatedCluster {
   @Example
   @Tag("S04")
   @Label(
+      "If a learner's node falls silent before it has joined, the next learner of that name does not vote until that node is gone")
+  void podWithTicketMayRun() {
+    givenHealthy(2).askForSize(3);
+    world.mute(2);
+    operator.until("its pod", () -> !world.record().lastKnown().admitted().isEmpty());
+
+    world.cutOff(2);
+    world.loseVolume(2);
+    operator.steps(30);
+    assertThat(doesNothingFor(30).message())
+        .startsWith("Not promoting demo-2, since a former pod demo-2 could still join");
+
+    world.deleteNode(2);
+    endsWellAfterAttempts(0);
+  }
+
+  @Example
+  @Tag("S04")
+  @Label(
       "After a member on a silent node was replaced, no further learner is added until that node is gone")
   void removedMemberMayRun() {
     givenHealthy(3).cutOff(0);

@@ -28,7 +28,12 @@ public record LastKnown(
   private static final Additions.Key<Removed> REMOVED =
       new Additions.Key<>("removed", Removed.class);
 
+  private static final Additions.Key<Admitted> ADMITTED =
+      new Additions.Key<>("admitted", Admitted.class);
+
   private record Removed(List<RemovedMember> members) {}
+
+  private record Admitted(List<AdmittedPod> pods) {}
 
   /** Creates a state without additions. */
   public LastKnown(
@@ -68,15 +73,24 @@ public record LastKnown(
   }
 
   public LastKnown withRemoved(List<RemovedMember> next) {
-    Optional<Removed> removed =
-        next.isEmpty() ? Optional.empty() : Optional.of(new Removed(List.copyOf(next)));
-    return new LastKnown(
-        bootstrapped,
-        clusterId,
-        members,
-        dataDirectory,
-        diverged,
-        additions.with(REMOVED, removed));
+    return with(additions.with(REMOVED, unlessEmpty(next).map(Removed::new)));
+  }
+
+  /** The pods that may have a ticket and have not joined, in the order of their appearance. */
+  public List<AdmittedPod> admitted() {
+    return additions.get(ADMITTED).map(Admitted::pods).orElse(List.of());
+  }
+
+  public LastKnown withAdmitted(List<AdmittedPod> next) {
+    return with(additions.with(ADMITTED, unlessEmpty(next).map(Admitted::new)));
+  }
+
+  private LastKnown with(Additions next) {
+    return new LastKnown(bootstrapped, clusterId, members, dataDirectory, diverged, next);
+  }
+
+  private static <T> Optional<List<T>> unlessEmpty(List<T> all) {
+    return all.isEmpty() ? Optional.empty() : Optional.of(List.copyOf(all));
   }
 
   public static LastKnown nothing() {

@@ -183,6 +183,7 @@ record Learners(GrowthContext context, Seal seal, LostVolumes lostVolumes) {
           : GrowthContext.unreadable("The claim of learner " + pod);
     }
     return seal.close()
+        .or(() -> new FormerNamesakes(context).holdUpPromotion(pod))
         .or(() -> status.flatMap(own -> catchingUp(pod, own.revision())))
         .orElse(
             act(new Action.Promote(learner.id()), Reason.PROMOTING, "Promoting learner " + pod));

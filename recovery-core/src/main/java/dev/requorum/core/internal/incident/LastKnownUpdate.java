@@ -1,6 +1,8 @@
 package dev.requorum.core.internal.incident;
 
 import dev.requorum.core.Observation;
+import dev.requorum.core.RecoveryPolicy;
+import dev.requorum.core.internal.AdmittedPods;
 import dev.requorum.core.internal.MemberVolume;
 import dev.requorum.core.internal.RemovedMembers;
 import dev.requorum.core.quorum.Assessment;
@@ -34,10 +36,11 @@ public final class LastKnownUpdate {
    * silent, before a quorum confirms the members again.
    */
   public static LastKnown withNodes(Observation seen, LastKnown before) {
-    return before.withMembers(
+    List<KnownMember> members =
         before.members().stream()
             .map(m -> m.on(node(m.name(), Optional.of(m), seen.workload())))
-            .toList());
+            .toList();
+    return new AdmittedPods(seen, before.withMembers(members)).updated();
   }
 
   /**
@@ -61,15 +64,26 @@ public final class LastKnownUpdate {
             .or(before::clusterId);
     boolean bootstrapped = before.bootstrapped() || complete(seen, members, assessment);
     LastKnown listed = new LastKnown(bootstrapped, clusterId, known, dataDirectory(seen, before));
-    LastKnown after = new RemovedMembers(seen, listed).since(before);
+    LastKnown after = new AdmittedPods(seen, following(before, listed, seen)).updated();
     boolean worthIt =
         !withoutProgress(after).equals(withoutProgress(before)) || hasFallen(after, before);
     return worthIt || progressIsDue(seen.at(), after, before, interval) ? after : before;
   }
 
+  /** Keeps what may still run of the membership that was known before. */
+  static LastKnown following(LastKnown before, LastKnown next, Observation seen) {
+    return new RemovedMembers(seen, next.withAdmitted(before.admitted())).since(before);
+  }
+
+  /** Forgets the removed members and admitted pods that cannot run any more. */
+  public static LastKnown withoutEnded(Observation seen, LastKnown before, RecoveryPolicy policy) {
+    return new AdmittedPods(seen, new RemovedMembers(seen, before).withoutEnded(policy))
+        .withoutEnded(policy.silentNodeDelay());
+  }
+
   /**
-   * A voter that was added by hand for one of the pods never gets past the seal. On record, it
-   * would count as one whose data may be on any volume.
+   * A voter that was added by hand for one of the pods never gets a ticket. On record, it would
+   * count as one whose data may be on any volume.
    */
   private static boolean cannotStart(Member member, LastKnown before, Observation seen) {
     return before.bootstrapped()
@@ -77,7 +91,7 @@ public final class LastKnownUpdate {
         && !member.learner()
         && member.name().isEmpty()
         && seen.goal().cluster().ordinalOf(member.podName()).isPresent()
-        && seen.workload().told().filter(InitialCluster::isSealed).isPresent();
+        && seen.workload().told().filter(told -> told.names(member.podName())).isEmpty();
   }
 
   /** Whether the records differ at most in the members' progress. */

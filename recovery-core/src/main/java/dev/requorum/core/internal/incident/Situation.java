@@ -6,7 +6,6 @@ import dev.requorum.core.RecoveryPolicy;
 import dev.requorum.core.disk.MemberDisks;
 import dev.requorum.core.internal.MemberVolume;
 import dev.requorum.core.internal.NextStep;
-import dev.requorum.core.internal.RemovedMembers;
 import dev.requorum.core.internal.account.Announcements;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.ports.Announcement;
@@ -86,7 +85,7 @@ public record Situation(
 
   /** Records the membership that a rebuild has made, and the other members as removed. */
   public Situation rebuiltTo(LastKnown next) {
-    return knowing(new RemovedMembers(seen, next).since(known()));
+    return knowing(LastKnownUpdate.following(known(), next, seen));
   }
 
   /** Returns a copy with a change to the incident that is stored before anything else is done. */

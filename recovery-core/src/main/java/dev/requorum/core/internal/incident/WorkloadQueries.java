@@ -3,8 +3,10 @@ package dev.requorum.core.internal.incident;
 import dev.requorum.ports.kubernetes.WorkloadQuery;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.KnownMember;
+import dev.requorum.ports.record.LastKnown;
 import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.Step;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -16,13 +18,14 @@ public final class WorkloadQueries {
 
   private WorkloadQueries() {}
 
-  /** Heartbeats cost a request each, and only one step of a rebuild needs them. */
+  /** Heartbeats cost a request each. Only admitted pods and one step of a rebuild need them. */
   public static WorkloadQuery of(RecoveryRecord record) {
-    boolean needsHeartbeats =
+    boolean restores =
         Incidents.rebuilding(record).flatMap(Incident::step).equals(Optional.of(Step.RESTORE));
-    return WorkloadQuery.of(
-        all(record.lastKnown().members(), KnownMember::volumeUid),
-        needsHeartbeats ? all(record.lastKnown().voters(), KnownMember::node) : Set.of());
+    LastKnown known = record.lastKnown();
+    Set<String> nodes = new HashSet<>(restores ? all(known.voters(), KnownMember::node) : Set.of());
+    known.admitted().forEach(pod -> nodes.add(pod.node()));
+    return WorkloadQuery.of(all(known.members(), KnownMember::volumeUid), nodes);
   }
 
   private static Set<String> all(

@@ -4,7 +4,6 @@ import dev.requorum.core.Decision;
 import dev.requorum.core.Messages;
 import dev.requorum.core.RecoveryPolicy;
 import dev.requorum.core.internal.NextStep;
-import dev.requorum.core.internal.RemovedMembers;
 import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.internal.growth.OwnMembers;
 import dev.requorum.core.internal.growth.StoppedVoters;
@@ -141,7 +140,7 @@ public record Move(MoveLook look, RecoveryRecord stored, RecoveryPolicy policy) 
   private RecoveryRecord withMembersOfNow() {
     LastKnown before =
         stored.lastKnown().bootstrapped()
-            ? new RemovedMembers(look.seen(), stored.lastKnown()).withoutEnded(policy)
+            ? LastKnownUpdate.withoutEnded(look.seen(), stored.lastKnown(), policy)
             : new LastKnown(true, Optional.empty(), List.of());
     return (stored.ongoing().isPresent() ? Incidents.forget(stored) : stored)
         .withLastKnown(

@@ -8,7 +8,6 @@ import dev.requorum.core.Messages;
 import dev.requorum.core.Observation;
 import dev.requorum.core.RecoveryPolicy;
 import dev.requorum.core.internal.NextStep;
-import dev.requorum.core.internal.RemovedMembers;
 import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.internal.growth.Growth;
 import dev.requorum.core.internal.growth.HashChecks;
@@ -84,7 +83,7 @@ public final class Recovery {
     this.assessment = assessment;
     this.policy = policy;
     this.health = health;
-    LastKnown known = new RemovedMembers(seen, stored.lastKnown()).withoutEnded(policy);
+    LastKnown known = LastKnownUpdate.withoutEnded(seen, stored.lastKnown(), policy);
     RecoveryRecord record =
         Incidents.acknowledge(stored, seen.goal().acknowledgedIncident(), seen.at())
             .withLastKnown(LastKnownUpdate.withNodes(seen, known));

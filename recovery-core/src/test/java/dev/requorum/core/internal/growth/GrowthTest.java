@@ -13,6 +13,7 @@ import dev.requorum.core.quorum.Assessment;
 import dev.requorum.ports.ClusterGoal;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.kubernetes.InitialCluster;
+import dev.requorum.ports.record.AdmittedPod;
 import dev.requorum.ports.record.LastKnown;
 import dev.requorum.ports.record.RemovedMember;
 import java.util.List;
@@ -240,6 +241,26 @@ class GrowthTest {
     Look look = Look.of("2 alone; on record; " + given);
     LastKnown known =
         look.lastKnown().withRemoved(List.of(new RemovedMember(name, "node-7", Look.AT)));
+
+    assertStep(look.decide(look.record().withLastKnown(known)), act, reason, message);
+  }
+
+  @Table(
+      """
+      demo-2 | 7 node silent | block | MEMBER_UNREACHABLE | Not promoting demo-2, since a former pod demo-2 could still join: its node node-7 does not report...
+      demo-2 | 7 node back   | wait  | PROMOTING | Not promoting demo-2, since a former pod demo-2 could still join: waiting for a heartbeat from node node-7
+      demo-0 | 7 node back   | wait  | PROMOTING | Not promoting demo-2, since a former pod demo-0 could still join...
+      demo-2 | NODES hidden  | wait  | EVIDENCE_INCOMPLETE | The nodes cannot be read
+      demo-2 | 7 node back; after 1 s | Promote | PROMOTING
+      demo-2 | 7 node off    | Promote | PROMOTING
+      # its ticket fits no member
+      demo-3 | 7 node silent | Promote | PROMOTING
+      """)
+  @DisplayName("no learner is promoted while a deleted pod may join under the name of a member:")
+  void admittedPod(String name, String given, String act, Reason reason, String message) {
+    Look look = Look.of("2 a learner; on record; " + given);
+    AdmittedPod former = new AdmittedPod(name, "node-7", Optional.of(Look.AT));
+    LastKnown known = look.lastKnown().withAdmitted(List.of(former));
 
     assertStep(look.decide(look.record().withLastKnown(known)), act, reason, message);
   }

@@ -98,18 +98,18 @@ class LastKnownUpdateTest {
   @Table(
       """
       3 voters, 3 added by hand                            | false
+      3 voters, 3 added by hand; 1 admitted                | false
+      3 voters, 3 added by hand; INITIAL_CLUSTER hidden    | false
       # it can start: before the seal, with a ticket, or outside of the pods
       2 down, 2 down; 3 added by hand                      | true
-      3 voters, 3 added by hand; unsealed                  | true
       3 voters, 3 added by hand; 3 admitted                | true
       3 voters, 3 a new learner                            | true
       3 voters, 3 added elsewhere                          | true
       # it has started, or may have started since it was recorded
       3 voters, 3 a member                                 | true
-      3 voters, 3 added by hand; unsealed, 3 added by hand | true
+      3 voters, 3 added by hand; 3 admitted, 3 added by hand | true
       """)
-  @DisplayName(
-      "a fourth member is recorded, unless it is a voter that the seal keeps from starting")
+  @DisplayName("a fourth member is recorded, unless it is a voter that has no ticket to start with")
   void fourthMember(String looks, boolean recorded) {
     assertThat(after(looks).members()).hasSize(recorded ? 4 : 3);
   }

@@ -1,0 +1,89 @@
+package dev.requorum.core.internal;
+
+import dev.requorum.core.Observation;
+import dev.requorum.ports.kubernetes.NodeView;
+import dev.requorum.ports.kubernetes.PodView;
+import dev.requorum.ports.kubernetes.WorkloadView;
+import dev.requorum.ports.record.AdmittedPod;
+import dev.requorum.ports.record.KnownMember;
+import dev.requorum.ports.record.LastKnown;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Remembers where a learner's pod was before it joined. A kubelet that is cut off hears neither of
+ * the seal nor of a deletion by force. Its pod can still join, with an empty disk, as whichever
+ * member has its name by then.
+ */
+public record AdmittedPods(Observation seen, LastKnown known) {
+
+  /** Adds the pod of a learner that has yet to answer, and notes which pods have left or joined. */
+  public LastKnown updated() {
+    if (!seen.workload().pods().isKnown()) {
+      return known;
+    }
+    Stream<AdmittedPod> added =
+        known.members().stream()
+            .filter(member -> member.learner() && member.seenAt().isEmpty())
+            .flatMap(learner -> podOf(learner).stream());
+    return known.withAdmitted(
+        Stream.concat(known.admitted().stream(), added)
+            .map(this::asOfNow)
+            .filter(pod -> pod.goneSince().isPresent() || !hasJoined(pod.name()))
+            .distinct()
+            .toList());
+  }
+
+  private Optional<AdmittedPod> podOf(KnownMember learner) {
+    return nodeOf(learner.name())
+        .map(node -> new AdmittedPod(learner.name(), node, Optional.empty()));
+  }
+
+  /** A kubelet that starts another pod of that name has heard of the former one's deletion. */
+  private AdmittedPod asOfNow(AdmittedPod pod) {
+    Optional<Instant> goneSince =
+        pod.goneSince()
+            .or(() -> seen.workload().heartbeat(pod.node()))
+            .or(() -> Optional.of(seen.at()))
+            .filter(any -> !nodeOf(pod.name()).equals(Optional.of(pod.node())));
+    return new AdmittedPod(pod.name(), pod.node(), goneSince);
+  }
+
+  private boolean hasJoined(String pod) {
+    return seen.etcd().status(pod).flatMap(own -> known.member(own.id())).isPresent()
+        || seen.etcd().servesPeersOnly(pod, known.clusterId());
+  }
+
+  private Optional<String> nodeOf(String pod) {
+    return seen.workload().pod(pod).flatMap(PodView::node);
+  }
+
+  /** Forgets the pods that are gone from a node which is off, or has been heard from since. */
+  public LastKnown withoutEnded(Duration silentNodeDelay) {
+    return known.withAdmitted(
+        known.admitted().stream()
+            .filter(
+                pod ->
+                    pod.goneSince()
+                        .map(since -> mayRun(pod.node(), since, silentNodeDelay))
+                        .orElse(true))
+            .toList());
+  }
+
+  /** An operator that may never see the nodes still has to replace members. */
+  private boolean mayRun(String name, Instant goneSince, Duration toNotice) {
+    WorkloadView workload = seen.workload();
+    if (!workload.nodes().isKnown()) {
+      return workload.nodesMayBeReadLater();
+    }
+    boolean heard =
+        workload
+            .heartbeat(name)
+            .map(goneSince::isBefore)
+            .orElse(Duration.between(goneSince, seen.at()).abs().compareTo(toNotice) >= 0);
+    Optional<NodeView> node = workload.node(name);
+    return node.filter(found -> found.isSilent() || (found.reporting() && !heard)).isPresent();
+  }
+}
