@@ -53,7 +53,7 @@ public record RemovedMembers(Observation seen, LastKnown known) {
 
   private boolean mayRun(RemovedMember member, RecoveryPolicy policy) {
     Duration toNotice = policy.silentNodeDelay();
-    boolean recent = isWithin(policy.gracePeriod(), member) || isWithin(toNotice, member);
+    boolean recent = isWithin(policy.gracePeriod(), member) || mayBeCutOff(member, toNotice);
     return node(member)
         .filter(
             node ->
@@ -72,10 +72,8 @@ public record RemovedMembers(Observation seen, LastKnown known) {
     boolean onSameNode =
         seen.workload().pod(name).flatMap(PodView::node).equals(Optional.of(member.node()));
     boolean onOldClaim =
-        seen.workload()
-            .volume(name)
-            .flatMap(VolumeView::made)
-            .filter(made -> !made.plus(toNotice).isAfter(seen.at()))
+        claimMade(member)
+            .filter(made -> !made.plus(toNotice).isAfter(seen.at()) && !isUnheard(member, made))
             .isPresent();
     return successorAnswers && (onSameNode || onOldClaim);
   }
@@ -85,8 +83,23 @@ public record RemovedMembers(Observation seen, LastKnown known) {
         .filter(member -> node(member).filter(NodeView::isSilent).isPresent());
   }
 
-  public Stream<RemovedMember> within(Duration time) {
-    return known.removed().stream().filter(member -> isWithin(time, member));
+  /** Those whose node may only seem to report. */
+  public Stream<RemovedMember> perhapsCutOff(Duration toNotice) {
+    return known.removed().stream().filter(member -> mayBeCutOff(member, toNotice));
+  }
+
+  private boolean mayBeCutOff(RemovedMember member, Duration toNotice) {
+    Instant leftBy = claimMade(member).filter(member.since()::isBefore).orElse(member.since());
+    return isWithin(toNotice, member) || isUnheard(member, leftBy);
+  }
+
+  /** The operator's clock may have jumped, so a wait also needs a heartbeat, if one is known. */
+  private boolean isUnheard(RemovedMember member, Instant since) {
+    return !new Heartbeats(seen.workload()).heardAfter(member.node(), since).orElse(true);
+  }
+
+  private Optional<Instant> claimMade(RemovedMember member) {
+    return seen.workload().volume(member.name()).flatMap(VolumeView::made);
   }
 
   private boolean isWithin(Duration time, RemovedMember member) {

@@ -3,6 +3,7 @@ package dev.requorum.core.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.core.RecoveryPolicy;
+import dev.requorum.core.internal.incident.WorkloadQueries;
 import dev.requorum.core.model.Look;
 import dev.requorum.core.model.Table;
 import dev.requorum.ports.record.LastKnown;
@@ -52,7 +53,11 @@ class RemovedMembersTest {
       1 no node                  | false | false
       after 900 s; NODES hidden  | true  | false
       # a clock that was set back does not prolong the wait
-      after -60 s | false | false
+      after -60 s; 1 heartbeat unknown | false | false
+      # a clock that has jumped ahead does not end it
+      after 900 s; 1 heartbeat -1 s ago | true  | false
+      after 900 s; 1 heartbeat -2 s ago | false | false
+      after 900 s; 1 heartbeat -2 s ago; 1 claim made -5 s ago | true | false
       """)
   @DisplayName("stays on record until its node is gone or off, or reports after the grace period:")
   void forgotten(Look look, boolean stays, boolean unseen) {
@@ -85,12 +90,23 @@ class RemovedMembersTest {
       1 pod on node-7                        | true
       1 pod on node-7; 1 claim made 54 s ago | true
       1 pod on node-7; 1 claim made 55 s ago | false
+      1 pod on node-7; 1 claim made 55 s ago; 1 heartbeat 54 s ago | true
       """)
   @DisplayName(
       "is forgotten once its successor answers on its node, or on a claim that is old enough:")
   void successor(Look look, boolean stays) {
     assertThat(removedIn(look).withoutEnded(RecoveryPolicy.defaults()).removed())
         .isEqualTo(stays ? List.of(REMOVED) : List.of());
+  }
+
+  @Test
+  @DisplayName("has the heartbeat of its node read")
+  void heartbeatIsRead() {
+    Look look = Look.of("3 voters");
+    LastKnown known = look.lastKnown().withRemoved(List.of(REMOVED));
+
+    assertThat(WorkloadQueries.of(look.record().withLastKnown(known)).nodes())
+        .containsExactly("node-1");
   }
 
   private static RemovedMembers removedIn(Look look) {

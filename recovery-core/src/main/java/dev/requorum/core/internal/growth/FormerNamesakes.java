@@ -35,7 +35,7 @@ record FormerNamesakes(GrowthContext context) {
         .or(
             () ->
                 removed
-                    .within(context.policy.silentNodeDelay())
+                    .perhapsCutOff(context.policy.silentNodeDelay())
                     .findFirst()
                     .map(former -> awaitNotice(learner, former)));
   }

@@ -18,12 +18,16 @@ public final class WorkloadQueries {
 
   private WorkloadQueries() {}
 
-  /** Heartbeats cost a request each. Only admitted pods and one step of a rebuild need them. */
+  /**
+   * Heartbeats cost a request each. Only pods that may run on, and one step of a rebuild, need
+   * them.
+   */
   public static WorkloadQuery of(RecoveryRecord record) {
     boolean restores =
         Incidents.rebuilding(record).flatMap(Incident::step).equals(Optional.of(Step.RESTORE));
     LastKnown known = record.lastKnown();
     Set<String> nodes = new HashSet<>(restores ? all(known.voters(), KnownMember::node) : Set.of());
+    known.removed().forEach(member -> nodes.add(member.node()));
     known.admitted().forEach(pod -> nodes.add(pod.node()));
     return WorkloadQuery.of(all(known.members(), KnownMember::volumeUid), nodes);
   }

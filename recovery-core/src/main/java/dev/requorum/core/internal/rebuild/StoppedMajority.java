@@ -2,6 +2,7 @@ package dev.requorum.core.internal.rebuild;
 
 import dev.requorum.core.Decision;
 import dev.requorum.core.Messages;
+import dev.requorum.core.internal.Heartbeats;
 import dev.requorum.core.internal.MemberVolume;
 import dev.requorum.core.internal.quorum.QuorumRule;
 import dev.requorum.ports.Reason;
@@ -22,9 +23,6 @@ import java.util.Optional;
  * @param restorePod has succeeded
  */
 record StoppedMajority(RebuildContext context, RestoreView restorePod) {
-
-  /** Kubernetes keeps whole seconds, and the clocks of nodes differ a little. */
-  private static final Duration MARGIN = Duration.ofSeconds(1);
 
   /** Waits until so many kubelets were heard from that the other voters are no majority. */
   Optional<Decision> mustHaveEnded() {
@@ -66,10 +64,8 @@ record StoppedMajority(RebuildContext context, RestoreView restorePod) {
     Duration waited =
         Duration.between(context.incident.progress().since(), context.now.seen().at());
     return restorePod.node().equals(Optional.of(node))
-        || context
-            .workload
-            .heartbeat(node)
-            .map(after.plus(MARGIN)::isBefore)
+        || new Heartbeats(context.workload)
+            .heardAfter(node, after)
             .orElse(waited.abs().compareTo(toNotice()) >= 0);
   }
 

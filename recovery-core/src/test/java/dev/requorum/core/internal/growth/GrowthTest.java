@@ -228,6 +228,7 @@ class GrowthTest {
       demo-2 | 7 node silent | block             | MEMBER_UNREACHABLE | Not adding demo-1, since it could join a former demo-2: ...node-7...
       demo-2 | 7 node back   | wait              | ADDING_LEARNER | Waiting up to 55 s to add demo-1, since it could join a former demo-2: ...node-7...
       demo-2 | 7 node back; after 55 s | AddLearner demo-1 | ADDING_LEARNER
+      demo-2 | 7 node back; after 55 s; 7 heartbeat 0 s ago | wait | ADDING_LEARNER | ...Kubernetes needs time to notice if node node-7 is silent
       demo-2 | 7 node off    | AddLearner demo-1 | ADDING_LEARNER
       demo-2 | no right to list nodes | AddLearner demo-1 | ADDING_LEARNER
       demo-2 | NODES hidden; after 900 s | wait | EVIDENCE_INCOMPLETE | The nodes cannot be read
