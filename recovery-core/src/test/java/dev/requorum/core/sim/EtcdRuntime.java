@@ -86,6 +86,7 @@ final class EtcdRuntime {
     }
     claim.directories.put(directory.orElse(""), data);
     claim.volume.hadMember = true;
+    claim.volume.hadOwnMember |= !data.foreign;
     data.walDamaged &= !data.repaired;
     data.databaseDamaged &= !data.repaired;
     if (data.wentBack) {

@@ -344,9 +344,7 @@ record KubePorts(World world, ControlPlane kube, OperatorProcess operator)
       return refused("the claim of " + member + " may have data");
     }
     world.report.count("empty volumes discarded");
-    boolean onlyForeign = claim.holds(data -> data.foreign) && !claim.holds(data -> !data.foreign);
-    boolean hadOwnData = claim.volume.hadMember && !onlyForeign;
-    world.forbid(hadOwnData, "discarded the volume of %s, which had data", member);
+    world.forbid(claim.volume.hadOwnMember, "discarded the volume of %s, which had data", member);
     claim.volume.kept = true;
     kube.claims.remove(member);
     return done();

@@ -35,6 +35,9 @@ final class Volume {
   /** An etcd was started on it. */
   boolean hadMember;
 
+  /** That member was not of another cluster. */
+  boolean hadOwnMember;
+
   /** Somebody has deleted a data directory on it. */
   boolean lostFiles;
 
