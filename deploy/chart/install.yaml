@@ -4205,6 +4205,9 @@ spec:
                       lastLook:
                         description: When the loss was last seen.
                         type: string
+                      leaderKnown:
+                        description: True while a voter still knows a leader.
+                        type: boolean
                       missing:
                         description: The voters that did not answer at the last look.
                         items:
@@ -4369,6 +4372,9 @@ spec:
                             lastLook:
                               description: When the loss was last seen.
                               type: string
+                            leaderKnown:
+                              description: True while a voter still knows a leader.
+                              type: boolean
                             missing:
                               description: The voters that did not answer at the last
                                 look.

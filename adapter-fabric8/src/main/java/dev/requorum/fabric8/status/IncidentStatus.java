@@ -225,6 +225,9 @@ public class IncidentStatus {
 
     @JsonPropertyDescription("The voters that the fence has given time to elect a leader.")
     public List<String> electing;
+
+    @JsonPropertyDescription("True while a voter still knows a leader.")
+    public Boolean leaderKnown;
   }
 
   /** The fields that name a member, wherever the status lists one. */

@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /**
  * {@link LossEvidence} with its additions as fields. {@code electing} is stored only if it has a
- * name.
+ * name, and {@code leaderKnown} only if it is true.
  */
 record StoredLossEvidence(
     Duration observedLost,
@@ -17,7 +17,8 @@ record StoredLossEvidence(
     long raftIndex,
     List<MissingVoter> missing,
     Optional<Instant> newestPod,
-    Optional<List<String>> electing) {
+    Optional<List<String>> electing,
+    Optional<Boolean> leaderKnown) {
 
   static StoredLossEvidence of(LossEvidence evidence) {
     return new StoredLossEvidence(
@@ -26,12 +27,14 @@ record StoredLossEvidence(
         evidence.raftIndex(),
         evidence.missing(),
         evidence.newestPod(),
-        Optional.of(evidence.electing()).filter(names -> !names.isEmpty()));
+        Optional.of(evidence.electing()).filter(names -> !names.isEmpty()),
+        evidence.leaderKnown() ? Optional.of(true) : Optional.empty());
   }
 
   LossEvidence read() {
     return new LossEvidence(observedLost, lastLook, raftIndex, missing)
         .withNewestPod(newestPod)
-        .withElecting(electing.orElse(List.of()));
+        .withElecting(electing.orElse(List.of()))
+        .withLeaderKnown(leaderKnown.orElse(false));
   }
 }

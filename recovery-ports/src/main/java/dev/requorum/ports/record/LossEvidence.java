@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param raftIndex the highest committed raft index of any voter seen during this loss: a rise
  *     means that a quorum existed in between
  * @param missing the voters that did not answer in the last observation, sorted by member id
- * @param additions holds {@link #newestPod} and {@link #electing}
+ * @param additions holds {@link #newestPod}, {@link #electing} and {@link #leaderKnown}
  */
 public record LossEvidence(
     Duration observedLost,
@@ -30,6 +30,9 @@ public record LossEvidence(
 
   private static final Additions.Key<Electing> ELECTING =
       new Additions.Key<>("electing", Electing.class);
+
+  private static final Additions.Key<Boolean> LEADER_KNOWN =
+      new Additions.Key<>("leaderKnown", Boolean.class);
 
   private record Electing(List<String> names) {}
 
@@ -58,6 +61,17 @@ public record LossEvidence(
   public LossEvidence withNewestPod(Optional<Instant> made) {
     return new LossEvidence(
         observedLost, lastLook, raftIndex, missing, additions.with(NEWEST_POD, made));
+  }
+
+  /** Whether a voter still knew a leader at the last look at which any voter answered. */
+  public boolean leaderKnown() {
+    return additions.get(LEADER_KNOWN).isPresent();
+  }
+
+  public LossEvidence withLeaderKnown(boolean known) {
+    Optional<Boolean> ifTrue = known ? Optional.of(true) : Optional.empty();
+    return new LossEvidence(
+        observedLost, lastLook, raftIndex, missing, additions.with(LEADER_KNOWN, ifTrue));
   }
 
   /** The names of the voters that the fence has given time to elect a leader. */

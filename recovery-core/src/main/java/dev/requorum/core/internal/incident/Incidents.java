@@ -195,7 +195,8 @@ public final class Incidents {
   public static LossEvidence evidence(
       Assessment loss, Duration observedLost, Instant at, long highestBefore) {
     List<MissingVoter> missing = loss.missing().stream().map(Incidents::missing).toList();
-    return new LossEvidence(observedLost, at, Math.max(highestBefore, highestIndex(loss)), missing);
+    return new LossEvidence(observedLost, at, Math.max(highestBefore, highestIndex(loss)), missing)
+        .withLeaderKnown(isLeaderKnown(loss));
   }
 
   /**
@@ -208,17 +209,24 @@ public final class Incidents {
     Stream<MissingVoter> unlisted =
         before.missing().stream().filter(voter -> loss.voter(voter.id()).isEmpty());
     return new LossEvidence(
-        observedLost,
-        at,
-        now.raftIndex(),
-        Stream.concat(now.missing().stream(), unlisted)
-            .sorted(Comparator.comparing(MissingVoter::id))
-            .toList());
+            observedLost,
+            at,
+            now.raftIndex(),
+            Stream.concat(now.missing().stream(), unlisted)
+                .sorted(Comparator.comparing(MissingVoter::id))
+                .toList())
+        .withLeaderKnown(loss.up().isEmpty() ? before.leaderKnown() : now.leaderKnown());
   }
 
   private static MissingVoter missing(Voter voter) {
     WhyMissing why = voter.whyMissing().orElseThrow();
     return new MissingVoter(voter.id(), voter.name(), why.kind(), why.detail());
+  }
+
+  /** Whether a voter that answers names a leader, as it does for a moment after the last one. */
+  public static boolean isLeaderKnown(Assessment assessment) {
+    return assessment.up().stream()
+        .anyMatch(voter -> voter.status().orElseThrow().leader().isPresent());
   }
 
   /** The highest committed raft index of the voters that answer; 0 if none does. */

@@ -42,6 +42,8 @@ import java.util.Optional;
  * <ul>
  *   <li>the committed raft index is higher than any seen during this loss, or the first that is
  *       seen;
+ *   <li>a voter knows a leader, and none did before. One that keeps naming a leader shows nothing:
+ *       it may not have applied its promotion, and then never campaigns;
  *   <li>a voter that was down answers now, and etcd serves no clients until it has seen a leader;
  *   <li>Kubernetes calls the pod of a missing voter Ready, which etcd says only with a quorum;
  *   <li>a majority may be alive in pods that are being deleted, whose containers still run;
@@ -175,6 +177,7 @@ record GraceWindow(Duration observed, Duration length) {
   private static boolean startsAnew(LossEvidence before, Situation situation) {
     Assessment now = situation.assessment();
     boolean committed = Incidents.highestIndex(now) > before.raftIndex();
+    boolean elected = Incidents.isLeaderKnown(now) && !before.leaderKnown();
     boolean sawALeader =
         before.missing().stream()
             .filter(voter -> voter.missing() == Missing.DOWN)
@@ -185,6 +188,7 @@ record GraceWindow(Duration observed, Duration length) {
             : now.missing().stream().anyMatch(voter -> mayServe(voter, situation));
     return committed
         || sawALeader
+        || elected
         || unseen
         || new ReplacedPods(situation).mayHaveQuorum()
         || fresherHasStopped(before, situation);

@@ -4,11 +4,17 @@ import static dev.requorum.core.model.Expected.assertSays;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.core.RecoveryPolicy;
+import dev.requorum.core.internal.incident.Incidents;
+import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.model.Look;
 import dev.requorum.core.model.Recorded;
 import dev.requorum.core.model.Table;
+import dev.requorum.ports.record.LossEvidence;
 import dev.requorum.ports.record.RecoveryRecord;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -62,6 +68,33 @@ class GraceWindowTest {
 
   @Table(
       """
+      # the last looks, in which 0 and 1 are gone | seconds
+      no leader, 2 runs              | 0
+      2 runs, no leader, 2 runs      | 0
+      2 runs, 2 runs                 | 31
+      2 runs, no leader              | 31
+      # a look without an answer changes nothing
+      2 runs, 2 unreachable, 2 runs    | 31
+      no leader, 2 unreachable, 2 runs | 0
+      """)
+  @DisplayName("starts again if a voter knows a leader, and did not when it last answered")
+  void leaderIsKnownAgain(String phrases, long seconds) {
+    List<Look> looks =
+        Stream.of(phrases.split(", "))
+            .map(look -> Look.of("member list fails; 0 1 gone; " + look))
+            .toList();
+    Duration observed = Duration.ofSeconds(30);
+    Instant before = Look.AT.minusSeconds(1);
+    LossEvidence evidence = Incidents.evidence(looks.get(0).assess(), observed, before, 50);
+    for (Look look : looks.subList(1, looks.size() - 1)) {
+      evidence = Incidents.evidenceAfter(evidence, look.assess(), observed, before);
+    }
+
+    assertThat(observedAfter(evidence, looks.get(looks.size() - 1))).hasSeconds(seconds);
+  }
+
+  @Table(
+      """
       # before | now                  | seconds
       4 runs   | 4 down               | 0
       4 down   | 4 down               | 31
@@ -106,6 +139,11 @@ class GraceWindowTest {
   void unseenMajority(String given, boolean waits) {
     assertThat(length(Look.of("no leader; survivor 2; " + given)))
         .isEqualTo(waits ? TO_NOTICE : Duration.ZERO);
+  }
+
+  private static Duration observedAfter(LossEvidence evidence, Look look) {
+    Situation now = look.situation().with(Recorded.overdue(look));
+    return GraceWindow.after(now.noting(draft -> draft.withEvidence(evidence))).observed();
   }
 
   private static Duration length(Look look) {
