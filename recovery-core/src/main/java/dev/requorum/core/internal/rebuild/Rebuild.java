@@ -115,17 +115,20 @@ public record Rebuild(RebuildContext context) {
         () -> context.mustHaveNoRestorePod(why));
   }
 
-  /**
-   * The quorum may be lost again before a rebuild that is called off has ended. It then goes on
-   * under another mark, so that calling it off again also refuses its pending actions.
-   */
+  /** The quorum may be lost again before a rebuild that is called off has ended. */
   private Optional<Decision> resume() {
+    return markAnew(
+        Reason.FENCING, "Going on with the rebuild, since the former quorum is no longer seen");
+  }
+
+  /**
+   * A rebuild that was called off goes on under another mark, so that calling it off again also
+   * refuses its pending actions.
+   */
+  Optional<Decision> markAnew(Reason reason, String message) {
     String id = context.incident.id();
     return context.statefulSet.calledOff().equals(Optional.of(id))
-        ? context.act(
-            new Action.CallOff(context.statefulSet, id + "-resumed"),
-            Reason.FENCING,
-            "Going on with the rebuild, since the former quorum is no longer seen")
+        ? context.act(new Action.CallOff(context.statefulSet, id + "-resumed"), reason, message)
         : Optional.empty();
   }
 

@@ -108,8 +108,12 @@ public record ReturnedDirectory(RebuildContext context) {
     if (context.hasFormerQuorum()) {
       return Optional.empty();
     }
-    Fence fence = new Fence(context);
     String message = isBack(context.incident);
+    return new Rebuild(context).markAnew(Reason.ADOPTING, message).or(() -> stopAndPoint(message));
+  }
+
+  private Optional<Decision> stopAndPoint(String message) {
+    Fence fence = new Fence(context);
     if (!fence.runsNobody()) {
       return first(
           () -> context.mustBeLost("stopping"),
