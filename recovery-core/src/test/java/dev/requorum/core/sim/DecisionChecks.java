@@ -70,10 +70,18 @@ final class DecisionChecks {
 
   void leads(Etcd leader) {
     for (Etcd one : world.etcd.running) {
-      if (one.leader.equals(leader.leader)) {
+      if (one.leader.equals(leader.leader) && showsItsTerm(one.data)) {
         leaderLastHeard.put(one.data.id, world.kube.second);
       }
     }
+  }
+
+  /**
+   * etcd reports the term of the last entry that it applied. So once a member has forgotten a
+   * leader, its status shows that one only if it has learned of a commit in that term.
+   */
+  private static boolean showsItsTerm(DataDir data) {
+    return data.position(data.commit).term() == data.term;
   }
 
   /** Nobody can know of a leader behind a cut before the silence of its node is noticed. */
