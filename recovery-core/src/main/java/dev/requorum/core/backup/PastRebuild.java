@@ -30,21 +30,28 @@ record PastRebuild(Incident incident, RecoveryPlan plan) {
   }
 
   /**
-   * A requested restore that lost all disks before the operator saw it serve still counts, unless a
-   * former disk came back.
+   * A requested restore that lost all disks before the operator saw it serve still counts, unless
+   * the cluster has turned to a former disk since.
    */
   private static boolean wentBackUnseen(Incident restore, RecoveryRecord record) {
-    return restore.request().isPresent()
-        && restore.abandoned()
-        && !restore.calledOff()
-        && record
-            .incidents()
-            .filter(one -> one.detectedAt().equals(restore.detectedAt()))
-            .anyMatch(
-                one ->
-                    one.served()
-                        ? one.plan().flatMap(RecoveryPlan::backup).isPresent()
-                        : record.ongoing().equals(Optional.of(one)));
+    if (restore.request().isEmpty() || !restore.abandoned() || restore.calledOff()) {
+      return false;
+    }
+    List<Incident> sameLoss =
+        record.incidents().filter(one -> one.detectedAt().equals(restore.detectedAt())).toList();
+    boolean formerQuorumCameBack =
+        sameLoss.stream()
+            .noneMatch(one -> one.served() || record.ongoing().equals(Optional.of(one)));
+    return !formerQuorumCameBack && sameLoss.stream().noneMatch(one -> overrules(one, restore));
+  }
+
+  /** Past its point of no return, a rebuild from a disk may have served, and been backed up. */
+  private static boolean overrules(Incident rebuild, Incident restore) {
+    boolean lostLater =
+        rebuild.hasLostDirectory()
+            && rebuild.progress().since().isAfter(restore.progress().since());
+    return (rebuild.served() || lostLater)
+        && rebuild.plan().flatMap(RecoveryPlan::backup).isEmpty();
   }
 
   /**

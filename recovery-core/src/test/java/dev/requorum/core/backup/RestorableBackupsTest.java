@@ -157,6 +157,20 @@ class RestorableBackupsTest extends LogFixture {
         .isEqualTo("50");
   }
 
+  @Test
+  @DisplayName("follows whichever was lost last, of a restore and a rebuild from a former disk")
+  void bothLostUnseen() {
+    Incident ongoing = Recorded.overdue(Look.of("lost")).incident().orElseThrow();
+    Incident fromDisk = fromDisk(Recorded.plan(Strategy.RESTORE, 2));
+    Incident neverStarted = Copy.with(lostAt(2, fromDisk), "dataLoss", Optional.empty());
+
+    assertThat(restorable("50", lostAt(1, WENT_BACK), lostAt(2, fromDisk), ongoing))
+        .isEqualTo("50");
+    assertThat(restorable("50", lostAt(1, fromDisk), lostAt(2, WENT_BACK), ongoing))
+        .isEqualTo("33");
+    assertThat(restorable("50", lostAt(1, WENT_BACK), neverStarted, ongoing)).isEqualTo("33");
+  }
+
   @Table(
       """
       # The revisions of the backups, and those that can be restored.
@@ -224,6 +238,13 @@ class RestorableBackupsTest extends LogFixture {
             "noReturnAt",
             Optional.of(file(afterBackup).takenAt()));
     return Copy.with(rebuild, "commitment", Optional.of(commitment));
+  }
+
+  private static Incident lostAt(int second, Incident rebuild) {
+    return Copy.with(
+        abandoned(rebuild),
+        "progress",
+        Copy.with(rebuild.progress(), "since", NOW.plusSeconds(second)));
   }
 
   private static Incident abandoned(Incident rebuild) {

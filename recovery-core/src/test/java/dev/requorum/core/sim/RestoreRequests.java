@@ -77,9 +77,12 @@ final class RestoreRequests {
     orders.put(life, order);
   }
 
-  /** A request can no longer be called off. It counts even if its member never gets to lead. */
+  /**
+   * A request, or a rebuild from a disk, can no longer be called off. It counts even if its member
+   * never gets to lead, which no later look could show.
+   */
   void adopted(RestorePod pod) {
-    if (pod.order.upToRevision().isPresent()) {
+    if (pod.order.upToRevision().isPresent() || pod.order.backup().isEmpty()) {
       discarded.andNot(pod.writes);
     }
   }
