@@ -1,6 +1,7 @@
 package dev.requorum.core.database;
 
 import dev.requorum.core.engine.Turn;
+import dev.requorum.core.internal.Elapsed;
 import dev.requorum.core.quorum.Voter;
 import dev.requorum.ports.disk.DiskMetrics;
 import dev.requorum.ports.disk.DiskTimes;
@@ -34,7 +35,7 @@ public final class DiskWatch {
   /** Asks the voters of a calm cluster if it is time. After one that fails, it asks no others. */
   public DiskSpeeds measure(Turn turn) {
     Instant now = turn.observation().at();
-    if (turn.isCalm() && Duration.between(known.askedAt(), now).abs().compareTo(interval) >= 0) {
+    if (turn.isCalm() && Elapsed.atLeast(interval, known.askedAt(), now)) {
       Map<MemberId, DiskTimes> answers = new HashMap<>();
       for (Voter voter : turn.assessment().up()) {
         Optional<DiskTimes> times = metrics.times(endpoint(turn, voter.id())).value();

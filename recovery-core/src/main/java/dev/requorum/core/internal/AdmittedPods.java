@@ -41,7 +41,9 @@ public record AdmittedPods(Observation seen, LastKnown known) {
         .map(node -> new AdmittedPod(learner.name(), node, Optional.empty()));
   }
 
-  /** A kubelet that starts another pod of that name has heard of the former one's deletion. */
+  /**
+   * Another pod of that name on the same node takes its place, and stays on record until it joins.
+   */
   private AdmittedPod asOfNow(AdmittedPod pod) {
     Optional<Instant> goneSince =
         pod.goneSince()
@@ -78,11 +80,12 @@ public record AdmittedPods(Observation seen, LastKnown known) {
     if (!workload.nodes().isKnown()) {
       return workload.nodesMayBeReadLater();
     }
+    // Two heartbeats of one node come from one clock, so they need no margin.
     boolean heard =
         workload
             .heartbeat(name)
             .map(goneSince::isBefore)
-            .orElse(Duration.between(goneSince, seen.at()).abs().compareTo(toNotice) >= 0);
+            .orElse(Elapsed.atLeast(toNotice, goneSince, seen.at()));
     Optional<NodeView> node = workload.node(name);
     return node.filter(found -> found.isSilent() || (found.reporting() && !heard)).isPresent();
   }

@@ -103,7 +103,7 @@ public record RemovedMembers(Observation seen, LastKnown known) {
   }
 
   private boolean isWithin(Duration time, RemovedMember member) {
-    return Duration.between(member.since(), seen.at()).abs().compareTo(time) < 0;
+    return !Elapsed.atLeast(time, member.since(), seen.at());
   }
 
   private Optional<NodeView> node(RemovedMember member) {

@@ -1,5 +1,6 @@
 package dev.requorum.core.pace;
 
+import dev.requorum.core.internal.Elapsed;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -58,6 +59,6 @@ public record StartQueue<C>(List<C> waiting, List<Instant> starts, boolean rebui
 
   /** A start in the far future means that the clock was set back. */
   private static boolean holdsPlace(Instant start, Instant now) {
-    return Duration.between(start, now).abs().compareTo(LONGEST_START) < 0;
+    return !Elapsed.atLeast(LONGEST_START, start, now);
   }
 }

@@ -1,6 +1,7 @@
 package dev.requorum.core.internal.growth;
 
 import dev.requorum.core.Observation;
+import dev.requorum.core.internal.Elapsed;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.core.quorum.DataComparison;
 import dev.requorum.core.quorum.Voter;
@@ -102,7 +103,7 @@ public record HashChecks(Observation seen, Assessment assessment, RecoveryRecord
   }
 
   private boolean hasPassed(Duration pause, HashCheck last) {
-    return Duration.between(last.at(), seen.at()).abs().compareTo(pause) >= 0;
+    return Elapsed.atLeast(pause, last.at(), seen.at());
   }
 
   /** The record with the comparison that has ended, if one has. */

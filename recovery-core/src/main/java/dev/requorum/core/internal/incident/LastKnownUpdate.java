@@ -3,6 +3,7 @@ package dev.requorum.core.internal.incident;
 import dev.requorum.core.Observation;
 import dev.requorum.core.RecoveryPolicy;
 import dev.requorum.core.internal.AdmittedPods;
+import dev.requorum.core.internal.Elapsed;
 import dev.requorum.core.internal.MemberVolume;
 import dev.requorum.core.internal.RemovedMembers;
 import dev.requorum.core.quorum.Assessment;
@@ -239,8 +240,7 @@ public final class LastKnownUpdate {
       Instant at, LastKnown after, LastKnown before, Duration interval) {
     Optional<Instant> written =
         before.members().stream().flatMap(m -> m.seenAt().stream()).max(Instant::compareTo);
-    boolean due =
-        written.map(w -> Duration.between(w, at).abs().compareTo(interval) >= 0).orElse(true);
+    boolean due = written.map(w -> Elapsed.atLeast(interval, w, at)).orElse(true);
     return due && !revisions(after).equals(revisions(before));
   }
 

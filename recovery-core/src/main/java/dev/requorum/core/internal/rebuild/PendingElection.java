@@ -2,6 +2,7 @@ package dev.requorum.core.internal.rebuild;
 
 import dev.requorum.core.Decision;
 import dev.requorum.core.Messages;
+import dev.requorum.core.internal.Elapsed;
 import dev.requorum.core.internal.quorum.QuorumRule;
 import dev.requorum.core.quorum.Voter;
 import dev.requorum.ports.Reason;
@@ -33,8 +34,7 @@ record PendingElection(RebuildContext context) {
     }
     Instant now = context.now.seen().at();
     RebuildContext waiting = withTimeFor(running, now);
-    Duration waited = Duration.between(waiting.incident.progress().since(), now);
-    return waited.abs().compareTo(ELECTION) < 0
+    return !Elapsed.atLeast(ELECTION, waiting.incident.progress().since(), now)
         ? waiting.hold(
             Reason.WAITING_GRACE_PERIOD,
             "Waiting %d s for an election, since %s may know of a member that was removed"

@@ -4,6 +4,7 @@ import static dev.requorum.core.internal.NextStep.first;
 
 import dev.requorum.core.Action;
 import dev.requorum.core.Decision;
+import dev.requorum.core.internal.Elapsed;
 import dev.requorum.core.internal.NextStep;
 import dev.requorum.core.internal.incident.Incidents;
 import dev.requorum.core.internal.incident.Situation;
@@ -59,7 +60,7 @@ record RequestedRestore(RebuildContext context) {
   Optional<Decision> awaitSilentNodes() {
     Instant begun = context.incident.detectedAt();
     Duration gracePeriod = context.now.policy().gracePeriod();
-    if (Duration.between(begun, context.now.seen().at()).abs().compareTo(gracePeriod) >= 0) {
+    if (Elapsed.atLeast(gracePeriod, begun, context.now.seen().at())) {
       return Optional.empty();
     }
     return Stream.concat(
@@ -187,10 +188,8 @@ record RequestedRestore(RebuildContext context) {
   private Optional<Decision> awaitQuorum() {
     boolean starting =
         context.assessment.verdict() != Verdict.QUORATE
-            && Duration.between(context.incident.progress().since(), context.now.seen().at())
-                    .abs()
-                    .compareTo(RETURN)
-                < 0;
+            && !Elapsed.atLeast(
+                RETURN, context.incident.progress().since(), context.now.seen().at());
     return starting
         ? context.hold(context.incident.reason(), "Waiting for the members to start again")
         : Optional.empty();

@@ -2,6 +2,7 @@ package dev.requorum.core.internal.rebuild;
 
 import dev.requorum.core.Decision;
 import dev.requorum.core.Messages;
+import dev.requorum.core.internal.Elapsed;
 import dev.requorum.core.internal.Heartbeats;
 import dev.requorum.core.internal.MemberVolume;
 import dev.requorum.core.internal.quorum.QuorumRule;
@@ -61,12 +62,10 @@ record StoppedMajority(RebuildContext context, RestoreView restorePod) {
 
   /** A known heartbeat needs no time limit: it is renewed, or its node becomes silent. */
   private boolean wasHeard(String node, Instant after) {
-    Duration waited =
-        Duration.between(context.incident.progress().since(), context.now.seen().at());
+    boolean waited =
+        Elapsed.atLeast(toNotice(), context.incident.progress().since(), context.now.seen().at());
     return restorePod.node().equals(Optional.of(node))
-        || new Heartbeats(context.workload)
-            .heardAfter(node, after)
-            .orElse(waited.abs().compareTo(toNotice()) >= 0);
+        || new Heartbeats(context.workload).heardAfter(node, after).orElse(waited);
   }
 
   private Duration toNotice() {
