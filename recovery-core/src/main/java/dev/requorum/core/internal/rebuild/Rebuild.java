@@ -98,12 +98,8 @@ public record Rebuild(RebuildContext context) {
    * the restore pod.
    */
   Optional<Decision> undo(Reason reason, String why) {
-    String id = context.incident.id();
-    if (!context.statefulSet.calledOff().equals(Optional.of(id))) {
-      Action callOff = new Action.CallOff(context.statefulSet, id);
-      return context.act(callOff, reason, "Calling the rebuild off");
-    }
     return first(
+        () -> new CallOffMark(context).callOff(reason),
         new LostDirectory(context)::leave,
         () -> new Adoption(context).pointBack(reason),
         () ->
@@ -117,19 +113,9 @@ public record Rebuild(RebuildContext context) {
 
   /** The quorum may be lost again before a rebuild that is called off has ended. */
   private Optional<Decision> resume() {
-    return markAnew(
-        Reason.FENCING, "Going on with the rebuild, since the former quorum is no longer seen");
-  }
-
-  /**
-   * A rebuild that was called off goes on under another mark, so that calling it off again also
-   * refuses its pending actions.
-   */
-  Optional<Decision> markAnew(Reason reason, String message) {
-    String id = context.incident.id();
-    return context.statefulSet.calledOff().equals(Optional.of(id))
-        ? context.act(new Action.CallOff(context.statefulSet, id + "-resumed"), reason, message)
-        : Optional.empty();
+    return new CallOffMark(context)
+        .resume(
+            Reason.FENCING, "Going on with the rebuild, since the former quorum is no longer seen");
   }
 
   /** Nothing more is done for a survivor whose volume is lost. */

@@ -109,7 +109,9 @@ public record ReturnedDirectory(RebuildContext context) {
       return Optional.empty();
     }
     String message = isBack(context.incident);
-    return new Rebuild(context).markAnew(Reason.ADOPTING, message).or(() -> stopAndPoint(message));
+    return new CallOffMark(context)
+        .resume(Reason.ADOPTING, message)
+        .or(() -> stopAndPoint(message));
   }
 
   private Optional<Decision> stopAndPoint(String message) {
@@ -169,19 +171,15 @@ public record ReturnedDirectory(RebuildContext context) {
             .isPresent();
   }
 
-  /**
-   * Another mark on the StatefulSet refuses the acts that a process which hung has decided for the
-   * abandoned rebuild.
-   */
   private Optional<Decision> withdrawReport() {
-    String mark = context.incident.id() + "-abandoned";
     String message = isBack(context.incident);
-    if (!context.statefulSet.calledOff().equals(Optional.of(mark))) {
-      return context.act(new Action.CallOff(context.statefulSet, mark), Reason.ADOPTING, message);
-    }
-    return context
-        .at(Step.ADOPT)
-        .noting(draft -> draft.resumed(context.now.seen().at()).outdatingDirectory())
-        .holdBriefly(Reason.ADOPTING, message);
+    return new CallOffMark(context)
+        .endAbandonment(message)
+        .or(
+            () ->
+                context
+                    .at(Step.ADOPT)
+                    .noting(draft -> draft.resumed(context.now.seen().at()).outdatingDirectory())
+                    .holdBriefly(Reason.ADOPTING, message));
   }
 }
