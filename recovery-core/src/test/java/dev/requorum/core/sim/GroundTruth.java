@@ -58,7 +58,9 @@ record GroundTruth(boolean majorityLives, boolean witnessesAllowIt, boolean sile
   /** The same for an operator that is shown what Kubernetes said at a former instant. */
   GroundTruth shownAs(GroundTruth former) {
     return new GroundTruth(
-        majorityLives, witnessesAllowIt && former.witnessesAllowIt, silenceNoticed);
+        majorityLives,
+        witnessesAllowIt && former.witnessesAllowIt,
+        silenceNoticed && former.silenceNoticed);
   }
 
   /**
