@@ -5,15 +5,10 @@ import dev.requorum.ports.etcd.Member;
 import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.ports.kubernetes.RestoreOrder;
 import dev.requorum.ports.kubernetes.RestoreView.Cause;
-import dev.requorum.ports.kubernetes.VolumeMarks;
-import dev.requorum.ports.kubernetes.VolumeMarks.KeptDirectory;
-import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.Replayed;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -178,33 +173,5 @@ final class Disks {
     DataDir.Base base = new DataDir.Base(revision, List.of(alone), from.flushedWrites());
     return new DataDir(id, new ClusterId(cluster.token().hashCode()), base, epoch)
         .withVersionOf(from);
-  }
-
-  /** Removes the directories of acknowledged losses, as the operator does beside its engine. */
-  void cleanUp() {
-    RecoveryRecord record = world.record();
-    boolean calm = record.lastKnown().bootstrapped() && record.ongoing().isEmpty();
-    if (calm && world.directory().equals(record.lastKnown().dataDirectory())) {
-      world.kube.claims.values().stream()
-          .filter(claim -> !claim.marks.kept().isEmpty())
-          .filter(claim -> !claim.terminating && !record.volumesToKeep().contains(claim.uid))
-          .forEach(this::cleanUp);
-    }
-  }
-
-  private void cleanUp(Claim claim) {
-    List<KeptDirectory> kept = claim.marks.kept();
-    Set<Optional<String>> unneeded = new HashSet<>();
-    kept.forEach(one -> unneeded.add(one.directory()));
-    kept.stream()
-        .filter(one -> !world.record().isAcknowledged(one.incident(), Optional.empty()))
-        .forEach(one -> unneeded.remove(one.directory()));
-    if (!unneeded.isEmpty() && !world.leaders().isEmpty()) {
-      world.report.count("former directories removed");
-      var still = kept.stream().filter(one -> !unneeded.contains(one.directory())).toList();
-      claim.mark(new VolumeMarks(claim.marks.directory(), claim.marks.member(), still));
-      unneeded.remove(world.directory());
-      unneeded.forEach(directory -> claim.directories.remove(directory.orElse("")));
-    }
   }
 }

@@ -199,6 +199,8 @@ record Disturbance(World world, StoryBuilder story) {
     repairOf(Kind.WAKE, one -> one.process().filter(etcd -> etcd.hangs).isPresent())
         .ifPresent(repairs::add);
     repairOf(Kind.BRING_BACK, one -> one.formerVolume().isPresent()).ifPresent(repairs::add);
+    repairOf(Kind.BRING_BACK_LATE, one -> one.volumeFromBeforeRebuild().isPresent())
+        .ifPresent(repairs::add);
     repairs.add(this::repairInfrastructure);
     if (world.lastDecision.blocked()) {
       repairs.add(() -> story.event(story.oneOf(Kind.APPROVE, Kind.APPROVE_ASKED)));

@@ -11,6 +11,7 @@ import dev.requorum.ports.record.Kept;
 import dev.requorum.ports.record.RecoveryRecord;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -212,6 +213,26 @@ final class DurabilityChecks {
     int first = missing.nextSetBit(0);
     world.forbid(
         first >= 0, "%s leads %s without acknowledged write %d", leader.name, epoch, first);
+  }
+
+  /** Until a human has acknowledged the loss of a write, the operator must leave a copy of it. */
+  void mustNotBeLastCopy(String act, Collection<DataDir> deleted) {
+    BitSet lost = new BitSet();
+    for (Epoch life : world.unacknowledged().flatMap(incident -> of(incident).stream()).toList()) {
+      BitSet its = (BitSet) life.origin.orElseThrow().parent().required.clone();
+      its.andNot(life.required);
+      lost.or(its);
+    }
+    world
+        .kube
+        .claimsWithVolume()
+        .flatMap(claim -> claim.directories.values().stream())
+        .filter(data -> !deleted.contains(data) && !data.databaseDamaged)
+        .forEach(left -> lost.andNot(left.writes));
+    world.forbid(
+        deleted.stream().anyMatch(data -> data.writes.intersects(lost)),
+        "%s, which has writes whose loss nobody has acknowledged",
+        act);
   }
 
   void mustBeUnseen(Epoch epoch, long revision) {

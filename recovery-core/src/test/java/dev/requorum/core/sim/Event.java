@@ -75,6 +75,9 @@ record Event(Kind kind, int a, int b, int c) {
     BRING_BACK(
         "the disk that member %d had is found, and has a volume and a claim again",
         member(Replica::bringBack)),
+    BRING_BACK_LATE(
+        "the disk that member %d lost before a rebuild is found, and has a claim again",
+        member(Replica::bringBackLate)),
     REPLACE_VOLUME("the owner wants another volume for member %d", member(Replica::rejectVolume)),
     DELETE_POD("the pod of member %d is deleted", member(m -> m.pod().ifPresent(Pod::delete))),
     FORCE_DELETE_POD("the pod of member %d is deleted by force", member(Replica::deletePodByForce)),

@@ -69,7 +69,10 @@ record GrowthChecks(World world) {
               .filter(
                   one ->
                       isNeeded(one, leader.data, operator)
-                          && !operator.missedReturnOfVolume(one.podName()));
+                          && operator
+                              .staleView
+                              .filter(world.member(one.podName())::wasBoundAgainAfter)
+                              .isEmpty());
       needed.ifPresent(
           one -> world.report.wrong("removed %s, which has its volume", one.podName()));
     }
@@ -132,5 +135,6 @@ record GrowthChecks(World world) {
     boolean led = !world.leaders().isEmpty() || operator.decidedUnderLeader;
     world.forbid(!led && !claim.directories.isEmpty(), "%s while nobody leads", act);
     world.forbid(toKeep || hasLostLife, "%s, which was to be kept", act);
+    world.durability.mustNotBeLastCopy(act, claim.directories.values());
   }
 }

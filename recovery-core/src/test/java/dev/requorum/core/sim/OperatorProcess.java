@@ -59,6 +59,9 @@ final class OperatorProcess implements TurnListener, Interceptor {
   /** Its last look at Kubernetes, if that was stale. */
   Optional<WorkloadView> staleView = Optional.empty();
 
+  /** The look of its last decision, which a turn can take over from the one before. */
+  Optional<WorkloadView> decidedOn = Optional.empty();
+
   /** A round of turns keeps the size that it began with. */
   int sizeOfTurn = Integer.MAX_VALUE;
 
@@ -119,16 +122,6 @@ final class OperatorProcess implements TurnListener, Interceptor {
   void lookStale(int seconds, int looks) {
     staleSeconds = seconds;
     staleLooks = looks;
-  }
-
-  /** A human has bound the member's volume to a new claim after the instant that its look shows. */
-  boolean missedReturnOfVolume(String member) {
-    Claim claim = world.member(member).claim().orElseThrow();
-    return world.kube.claimsOf(claim.volume).count() > 1
-        && staleView
-            .filter(
-                shown -> shown.volume(member).filter(one -> one.uid().equals(claim.uid)).isEmpty())
-            .isPresent();
   }
 
   /** Uses up one stale look, if any is due. */
@@ -238,6 +231,7 @@ final class OperatorProcess implements TurnListener, Interceptor {
   @Override
   public void decided(Observation observation, RecoveryRecord before, Decision decision) {
     last = decision;
+    decidedOn = Optional.of(observation.workload());
     decidedUnderLeader = !world.leaders().isEmpty();
     sizeOfTurn = observation.goal().size();
     world.lastDecision = decision;

@@ -20,7 +20,12 @@ record Owner(World world) {
 
   /** Does at once what needs no search for a cause. */
   void doWhatIsAsked() {
-    world.acknowledgeLoss();
+    // As late as possible, since no check protects the writes of an acknowledged loss.
+    if (world.record().ongoing().isEmpty()
+        || world.lastDecision.blocked()
+        || world.lastDecision.reason() == Reason.VOLUME_KEPT) {
+      world.acknowledgeLoss();
+    }
     if (world
         .record()
         .ongoing()

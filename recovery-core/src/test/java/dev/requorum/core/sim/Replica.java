@@ -5,6 +5,7 @@ import dev.requorum.ports.etcd.ClusterId;
 import dev.requorum.ports.etcd.Member;
 import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.ports.kubernetes.InitialCluster;
+import dev.requorum.ports.kubernetes.WorkloadView;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
@@ -36,6 +37,13 @@ record Replica(World world, String name) {
   /** Whether it has the volume that this claim has or had. */
   boolean hasVolumeOf(String claimUid) {
     return volume().equals(Optional.of(world.kube.everyClaim.get(claimUid).volume));
+  }
+
+  /** A human has bound its volume to a new claim after the instant that this look shows. */
+  boolean wasBoundAgainAfter(WorkloadView look) {
+    Claim claim = claim().orElseThrow();
+    return world.kube.claimsOf(claim.volume).count() > 1
+        && look.volume(name).filter(one -> one.uid().equals(claim.uid)).isEmpty();
   }
 
   void kill() {
@@ -160,6 +168,25 @@ record Replica(World world, String name) {
         .map(claim -> world.kube.everyClaim.get(claim).volume)
         .filter(volume -> !volume.destroyed && !volume().equals(Optional.of(volume)))
         .findFirst();
+  }
+
+  void bringBackLate() {
+    volumeFromBeforeRebuild().ifPresent(this::bindAgain);
+  }
+
+  /** A lost one that has only directories which the cluster has left for good. */
+  Optional<Volume> volumeFromBeforeRebuild() {
+    Optional<String> onRecord = world.record().lastKnown().dataDirectory();
+    return world.kube.everyClaim.values().stream()
+        .filter(claim -> !claim.volume.destroyed && !world.kube.claims.containsValue(claim))
+        .filter(claim -> claim.data(onRecord).or(() -> claim.data(world.directory())).isEmpty())
+        .filter(claim -> claim.holds(this::wasOwn))
+        .map(claim -> claim.volume)
+        .findFirst();
+  }
+
+  private boolean wasOwn(DataDir data) {
+    return data.listed(data.id).filter(own -> own.podName().equals(name)).isPresent();
   }
 
   private void bindAgain(Volume volume) {

@@ -167,7 +167,7 @@ final class RestoreRequests {
     boolean unmarked =
         claim != null
             && !claim.terminating
-            && !operator.missedReturnOfVolume(survivor)
+            && operator.decidedOn.filter(world.member(survivor)::wasBoundAgainAfter).isEmpty()
             && claim.marks.kept().stream()
                 .noneMatch(
                     kept ->

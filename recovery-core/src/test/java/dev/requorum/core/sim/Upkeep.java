@@ -15,6 +15,7 @@ import dev.requorum.core.engine.Turn;
 import dev.requorum.core.trust.CaEngine;
 import dev.requorum.core.trust.CaReplacement;
 import dev.requorum.core.trust.OwnCa;
+import dev.requorum.core.upkeep.CalmVolumes;
 import dev.requorum.ports.Fact;
 import dev.requorum.ports.backup.BackupPods;
 import dev.requorum.ports.backup.BackupRecord;
@@ -30,8 +31,8 @@ import java.util.Optional;
 
 /**
  * What one process of the operator does around the turns of its engine, in the order of the real
- * one: the CA before a turn, and a downgrade, backups, the log and defragmentation after it. A
- * subject is played once the story has asked for it.
+ * one: the CA before a turn, and the volumes, a downgrade, backups, the log and defragmentation
+ * after it. Each subject but the volumes is played once the story has asked for it.
  */
 final class Upkeep {
 
@@ -115,6 +116,9 @@ final class Upkeep {
 
   /** Returns whether work is under way, for which the next turn comes soon. */
   boolean afterTurn(Turn turn) {
+    CalmVolumes.of(turn)
+        .filter(any -> operator.reachesApiServer())
+        .ifPresent(calm -> new FormerDirectories(world, operator, calm).tend());
     boolean downgrades = world.versions.wanted.isPresent() && downgrade(turn);
     Optional<BackupTurn> backups = world.backsUp ? backUp(turn) : Optional.empty();
     boolean logChanges = world.keepsLog && keepLog(turn);

@@ -206,7 +206,6 @@ final class World {
     kube.control(now);
     kubelets.second();
     diskPods.second();
-    disks.cleanUp();
     raft.second();
     versions.second();
     etcd.running.forEach(one -> one.serves |= openEarly);

@@ -26,7 +26,8 @@ import java.util.stream.Stream;
  *   <li>a quorum confirmed the member list, and the member is not in it ({@link Growth});
  *   <li>all members answer, and a learner is to be added here;
  *   <li>no pod of that name exists;
- *   <li>the data loss of each incident that left a directory on it was acknowledged;
+ *   <li>the data loss of each incident that left a directory on it, or may have lost its volume,
+ *       was acknowledged;
  *   <li>no unacknowledged incident passed this volume over although it had later writes ({@link
  *       dev.requorum.ports.record.RecoveryRecord#volumesToKeep}).
  * </ul>
@@ -108,8 +109,8 @@ record FormerVolume(GrowthContext context, String name) {
   }
 
   /**
-   * Returns the last unacknowledged incident that keeps a directory on this claim. A volume that
-   * was lost with a new directory comes back under a claim without marks.
+   * Returns the last unacknowledged incident whose data may be on this claim. A lost volume comes
+   * back under a claim without marks.
    */
   private Optional<String> notAcknowledged(VolumeView volume) {
     Optional<String> named = context.seen.goal().acknowledgedIncident();
@@ -117,12 +118,22 @@ record FormerVolume(GrowthContext context, String name) {
         context
             .record
             .incidents()
-            .filter(Incident::hasLostDirectory)
-            .filter(one -> one.survivor().orElseThrow().name().equals(name))
-            .filter(any -> MemberVolume.mayBeOfAnotherClaim(volume))
+            .filter(one -> one.dataLoss().isPresent() && mayHaveLost(one, volume))
             .map(Incident::id);
     return Stream.concat(lostHere, volume.marks().kept().stream().map(KeptDirectory::incident))
         .filter(incident -> !context.record.isAcknowledged(incident, named))
         .reduce((earlier, later) -> later);
+  }
+
+  /**
+   * The name of a volume that was made by hand shows nothing. Keeping each of those would stop
+   * every recovery from a backup on such storage, so that is done only for a lost new directory.
+   */
+  private boolean mayHaveLost(Incident incident, VolumeView volume) {
+    boolean lostDirectoryHere =
+        incident.hasLostDirectory() && incident.survivor().orElseThrow().name().equals(name);
+    return lostDirectoryHere
+        ? MemberVolume.mayBeOfAnotherClaim(volume)
+        : MemberVolume.wasMadeForAnotherClaim(volume);
   }
 }

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Starts the survivor in the complete new directory. It first names the directory on the claims,
@@ -68,10 +69,7 @@ record Adoption(RebuildContext context) {
     Incident incident = context.incident;
     boolean survivors = volume.member().equals(context.survivor.name());
     Set<KeptDirectory> kept = new LinkedHashSet<>(volume.marks().kept());
-    if (Origin.of(context.plan).hasOriginal()
-        || context.plan.unusableVolumes().contains(volume.uid())) {
-      kept.add(new KeptDirectory(incident.id(), context.known.dataDirectory()));
-    }
+    formerData(volume).forEach(name -> kept.add(new KeptDirectory(incident.id(), name)));
     int tries = survivors ? incident.restore().orElseThrow().number() : 1;
     for (int failed = 1; failed < tries; failed++) {
       kept.add(new KeptDirectory(incident.id(), Optional.of(incident.newDirectory(failed))));
@@ -79,6 +77,22 @@ record Adoption(RebuildContext context) {
     Optional<MemberId> owner = survivors ? Optional.of(context.survivor.id()) : Optional.empty();
     return new VolumeMarks(
         context.newDirectory(), owner, List.copyOf(kept), volume.marks().cluster());
+  }
+
+  /**
+   * The directories that may have writes which this rebuild loses. A backup can be older than the
+   * data of a former member, and than what earlier rebuilds have kept.
+   */
+  private Stream<Optional<String>> formerData(VolumeView volume) {
+    Stream<Optional<String>> lastUsed = Stream.of(context.known.dataDirectory());
+    if (Origin.of(context.plan).hasOriginal()) {
+      return lastUsed;
+    }
+    Stream<Optional<String>> earlier = volume.marks().kept().stream().map(KeptDirectory::directory);
+    boolean ofVoter =
+        context.known.voters().stream().anyMatch(one -> one.name().equals(volume.member()));
+    boolean lost = ofVoter && !context.plan.unusableVolumes().contains(volume.uid());
+    return lost ? earlier : Stream.concat(earlier, lastUsed);
   }
 
   /** If the quorum is back, nothing was lost, so no claim keeps anything for this incident. */

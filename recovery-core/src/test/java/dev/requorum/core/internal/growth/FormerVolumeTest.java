@@ -100,13 +100,35 @@ class FormerVolumeTest {
       """
       1 | 1 volume MOUNTABLE   | wait                         | VOLUME_KEPT
       1 | 1 volume bound again | wait                         | VOLUME_KEPT
-      0 | 1 volume bound again | DiscardVolume demo-1 new     | DISCARDING_VOLUME
+      0 | 1 volume MOUNTABLE   | DiscardVolume demo-1 old     | DISCARDING_VOLUME
       """)
   @DisplayName("a claim without marks stays if it may have the volume that a survivor has lost")
   void lostDirectory(int survivor, String given, String act, Reason reason) {
     Look look = look(marks(null, null, null)).but(given);
 
     assertStep(look.decide(lostDirectoryOf(survivor, look)), act, reason, null);
+  }
+
+  @Test
+  @DisplayName("a volume that is bound again after a rebuild stays until the loss is acknowledged")
+  void boundAgain() {
+    Look look = look(marks(null, null, null)).but("1 volume bound again");
+    Incident rebuild = Recorded.in(look, Phase.COMPLETED, 2).incident().orElseThrow();
+    Incident acknowledged = with(rebuild, "acknowledgedAt", Optional.of(Look.AT));
+    Incident withoutLoss = with(rebuild, "dataLoss", Optional.empty());
+
+    assertStep(
+        look.decide(look.record().withHistory(List.of(rebuild))), "wait", Reason.VOLUME_KEPT, null);
+    assertStep(
+        look.decide(look.record().withHistory(List.of(acknowledged))),
+        "DiscardVolume demo-1 new",
+        Reason.DISCARDING_VOLUME,
+        null);
+    assertStep(
+        look.decide(look.record().withHistory(List.of(withoutLoss))),
+        "DiscardVolume demo-1 new",
+        Reason.DISCARDING_VOLUME,
+        null);
   }
 
   @Test

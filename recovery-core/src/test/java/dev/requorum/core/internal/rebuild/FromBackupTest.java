@@ -14,8 +14,10 @@ import dev.requorum.ports.Announcement;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.kubernetes.RestoreOrder;
 import dev.requorum.ports.kubernetes.VolumeMark;
+import dev.requorum.ports.kubernetes.VolumeMarks.KeptDirectory;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.KnownMember;
+import dev.requorum.ports.record.LastKnown;
 import dev.requorum.ports.record.LossEvidence;
 import dev.requorum.ports.record.Phase;
 import dev.requorum.ports.record.RecoveryPlan;
@@ -282,6 +284,36 @@ class FromBackupTest {
         .filteredOn(mark -> !mark.marks().kept().isEmpty())
         .map(VolumeMark::member)
         .containsExactly("demo-0", "demo-1");
+  }
+
+  @Test
+  @DisplayName("a former member's data is kept, since it may be newer than the backup")
+  void keepsFormerMember() {
+    Look look = look("0 new volume; restored; 2 own volume");
+    RecoveryRecord record = at(Step.RESTORE);
+    LastKnown firstTwo = record.lastKnown().withMembers(record.lastKnown().members().subList(0, 2));
+
+    assertThat(keptOn("demo-2", Rebuilds.next(look, record.withLastKnown(firstTwo))))
+        .containsExactly(new KeptDirectory(Recorded.INCIDENT, Optional.empty()));
+  }
+
+  @Test
+  @DisplayName("what an earlier rebuild has kept also waits for the acknowledgement of this one")
+  void keepsEarlierDirectory() {
+    Look look = look("0 new volume; restored; 0 keeps data");
+
+    assertThat(keptOn("demo-0", Rebuilds.next(look, at(Step.RESTORE))))
+        .containsExactly(
+            new KeptDirectory("i-0", Optional.empty()),
+            new KeptDirectory(Recorded.INCIDENT, Optional.empty()));
+  }
+
+  private static List<KeptDirectory> keptOn(String member, Decision marking) {
+    return ((Action.MarkVolumes) marking.action())
+        .marks().stream()
+            .filter(mark -> mark.member().equals(member))
+            .flatMap(mark -> mark.marks().kept().stream())
+            .toList();
   }
 
   @Test
