@@ -169,7 +169,7 @@ record KubePorts(World world, ControlPlane kube, OperatorProcess operator)
     if (found.filter(one -> !one.uid.equals(uid)).isPresent()) {
       return replaced("pod " + pod);
     }
-    world.rebuildChecks.restarts(operator, pod);
+    found.ifPresent(one -> world.rebuildChecks.restarts(operator, one));
     found.ifPresent(Pod::delete);
     found.filter(one -> one.node.isPresent()).filter(this::hasNoKubelet).ifPresent(kube::remove);
     return done();

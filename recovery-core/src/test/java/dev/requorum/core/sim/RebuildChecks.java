@@ -123,12 +123,11 @@ final class RebuildChecks {
     mustBeFenced(act, operator, Set.of());
   }
 
-  void restarts(OperatorProcess operator, String pod) {
-    boolean hadFlag = world.kube.pod(pod).filter(one -> one.template.forceFlag()).isPresent();
-    if (world.kube.template.forceFlag() && !hadFlag) {
-      String act = "restarted " + pod + " with the flag";
+  void restarts(OperatorProcess operator, Pod pod) {
+    if (world.kube.template.forceFlag() && !pod.template.forceFlag()) {
+      String act = "restarted " + pod.name + " with the flag";
       mustBeLost(act, operator);
-      mustBeFenced(act, operator, Set.of(pod));
+      mustBeFenced(act, operator, Set.of(pod.name));
     }
   }
 
