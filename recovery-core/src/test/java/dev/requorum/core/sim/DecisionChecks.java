@@ -60,6 +60,9 @@ final class DecisionChecks {
   /** Whether a human had approved the last rebuild when it began, or a later plan of it. */
   private boolean approved;
 
+  /** Whether the last turn saw an approval of the plan on record, whenever that was given. */
+  private boolean approvedByNow;
+
   private String committedPlan = "";
 
   private final World world;
@@ -159,16 +162,9 @@ final class DecisionChecks {
     if (decision.action() instanceof Action.Restore restore && !restore.order().replays()) {
       omitsLog(seen, decision.next().incident().flatMap(Incident::plan).orElseThrow());
     }
-    approved |=
-        before
-            .ongoing()
-            .flatMap(Incident::plan)
-            .map(RecoveryPlan::hash)
-            .filter(
-                hash ->
-                    !hash.equals(committedPlan)
-                        && seen.goal().recovery().approvedPlan().equals(Optional.of(hash)))
-            .isPresent();
+    Optional<String> plan = before.ongoing().flatMap(Incident::plan).map(RecoveryPlan::hash);
+    approvedByNow = plan.isPresent() && seen.goal().recovery().approvedPlan().equals(plan);
+    approved |= approvedByNow && !plan.equals(Optional.of(committedPlan));
     if (decision.next().attempts() > before.attempts()) {
       Decision next =
           new Recovery(seen, decision.next(), world.policy, SurvivorHealth.leadsItself()).decide();
@@ -292,7 +288,10 @@ final class DecisionChecks {
             !data.databaseDamaged
                 && data.writes.intersects(later)
                 && (data.epoch.established || data.seenMade || !logSeemsWhole);
-    Stream<Claim> claims = approved ? volumesOfMembers() : world.kube.claimsWithVolume();
+    Stream<Claim> claims =
+        approved
+            ? volumesOfMembers()
+            : world.kube.claimsWithVolume().filter(claim -> !isFoundAndGivenUp(claim));
     boolean left =
         claims.anyMatch(
             claim ->
@@ -316,6 +315,15 @@ final class DecisionChecks {
         .flatMap(pod -> pod.replayed)
         .filter(log -> log.stoppedBy().isEmpty() && log.revision() >= planned.revision())
         .isPresent();
+  }
+
+  /**
+   * A human has bound a volume that no member was last seen with, and approved a plan without it.
+   */
+  boolean isFoundAndGivenUp(Claim claim) {
+    return approvedByNow
+        && world.kube.claimsOf(claim.volume).count() > 1
+        && volumesOfMembers().noneMatch(claim::equals);
   }
 
   /** The volumes that members were last seen with or that were passed over, if they are left. */

@@ -114,6 +114,7 @@ final class DurabilityChecks {
   private boolean isShown(Epoch life, WorkloadView shown) {
     return world.kube.claims.entrySet().stream()
         .filter(one -> one.getValue().holds(data -> data.epoch == life && !data.isDamaged()))
+        .filter(one -> !world.decisionChecks.isFoundAndGivenUp(one.getValue()))
         .anyMatch(
             one ->
                 shown

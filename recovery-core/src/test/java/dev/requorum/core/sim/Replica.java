@@ -174,7 +174,7 @@ record Replica(World world, String name) {
     volumeFromBeforeRebuild().ifPresent(this::bindAgain);
   }
 
-  /** A lost one that has only directories which the cluster has left for good. */
+  /** A lost one that has neither the directory on record nor the one in use. */
   Optional<Volume> volumeFromBeforeRebuild() {
     Optional<String> onRecord = world.record().lastKnown().dataDirectory();
     return world.kube.everyClaim.values().stream()

@@ -23,10 +23,10 @@ import java.util.Optional;
  * Whether a plan may be carried out now: the owner wants recoveries, the cluster was not rebuilt
  * too often, and a human approved the plan if required.
  *
- * <p>Only the beginning of a rebuild needs this. It then continues even if the mode changes,
+ * <p>Only the beginning of a rebuild needs all of this. It then continues even if the mode changes,
  * because a half-finished rebuild is unsafe.
  */
-record Clearance(RecoveryPlan plan, Situation now) {
+public record Clearance(RecoveryPlan plan, Situation now) {
 
   /** What is missing; empty if the plan may be carried out. */
   Optional<NextStep> missing() {
@@ -39,7 +39,7 @@ record Clearance(RecoveryPlan plan, Situation now) {
               .formatted(settings));
     }
     Optional<NextStep> tooOften = tooOften(now.policy().attempts(), settings);
-    if (tooOften.isPresent() || wish.approvedPlan().equals(Optional.of(plan.hash()))) {
+    if (tooOften.isPresent() || isApproved()) {
       return tooOften;
     }
     return plan.backup()
@@ -69,10 +69,7 @@ record Clearance(RecoveryPlan plan, Situation now) {
     }
     Optional<String> volume = LastBackup.doubtfulVolume(now);
     if (volume.isPresent()) {
-      return Plan.blocked(
-          Reason.AWAITING_APPROVAL,
-          "PersistentVolume %s may have later writes than the last backup. To restore the backup anyway, %s"
-              .formatted(volume.get(), howToApprove()));
+      return askAbout(volume.get());
     }
     if (LastBackup.mayBeWrong(now)) {
       return Plan.blocked(
@@ -82,6 +79,25 @@ record Clearance(RecoveryPlan plan, Situation now) {
     }
     boolean tooOld = backup.takenAt().plus(wish.maxBackupAge()).isBefore(loss);
     return tooOld ? awaited(wish) : Optional.empty();
+  }
+
+  /**
+   * A human may find a lost disk, and bind it to a member's claim, while the backup is restored.
+   */
+  public Optional<NextStep> doubtAboutFoundVolume() {
+    boolean unasked = plan.followsLossOfAllData() && !isApproved();
+    return unasked ? LastBackup.boundAgain(now).flatMap(this::askAbout) : Optional.empty();
+  }
+
+  private boolean isApproved() {
+    return now.seen().goal().recovery().approvedPlan().equals(Optional.of(plan.hash()));
+  }
+
+  private Optional<NextStep> askAbout(String volume) {
+    return Plan.blocked(
+        Reason.AWAITING_APPROVAL,
+        "PersistentVolume %s may have later writes than the last backup. To restore the backup anyway, %s"
+            .formatted(volume, howToApprove()));
   }
 
   /** Without a quorum, no majority can confirm the data that all new members would copy. */

@@ -15,6 +15,7 @@ import dev.requorum.core.quorum.WhyMissing;
 import dev.requorum.ports.Fact;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.backup.LogBase;
+import dev.requorum.ports.kubernetes.PersistentVolumeView;
 import dev.requorum.ports.kubernetes.Remains;
 import dev.requorum.ports.kubernetes.VolumeView;
 import dev.requorum.ports.kubernetes.WorkloadView;
@@ -199,6 +200,20 @@ public final class LastBackup {
         .findFirst()
         .map(volumes::get)
         .or(() -> withOtherDirectory(remains, now));
+  }
+
+  /** A doubtful volume that was provisioned for another claim. No rebuild makes such a one. */
+  static Optional<String> boundAgain(Situation now) {
+    Remains remains = chosen(now).orElseThrow();
+    Map<String, String> volumes = usable(remains.volumes(), now);
+    return remains.usedSince().stream()
+        .sorted()
+        .flatMap(
+            claim ->
+                Stream.ofNullable(volumes.get(claim))
+                    .filter(
+                        name -> !PersistentVolumeView.firstClaim(name).orElse(claim).equals(claim)))
+        .findFirst();
   }
 
   /**

@@ -6,6 +6,7 @@ import dev.requorum.core.Action;
 import dev.requorum.core.Decision;
 import dev.requorum.core.internal.MemberVolume;
 import dev.requorum.core.internal.NextStep;
+import dev.requorum.core.internal.plan.Clearance;
 import dev.requorum.core.internal.plan.LastBackup;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.kubernetes.RestoreOrder;
@@ -159,7 +160,11 @@ record FromBackup(RebuildContext context) implements Source {
         () ->
             new BackupAlone(context).isPlanned()
                 ? Optional.empty()
-                : new EarlierDirectory(context).mustHaveNoMore(pod, result(pod, tried)));
+                : new EarlierDirectory(context).mustHaveNoMore(pod, result(pod, tried)),
+        () ->
+            new Clearance(context.plan, context.now)
+                .doubtAboutFoundVolume()
+                .map(context.now::within));
   }
 
   @Override

@@ -11,7 +11,9 @@ import dev.requorum.core.model.Look;
 import dev.requorum.core.model.Recorded;
 import dev.requorum.core.model.Table;
 import dev.requorum.ports.Announcement;
+import dev.requorum.ports.Fact;
 import dev.requorum.ports.Reason;
+import dev.requorum.ports.kubernetes.Remains;
 import dev.requorum.ports.kubernetes.RestoreOrder;
 import dev.requorum.ports.kubernetes.VolumeMark;
 import dev.requorum.ports.kubernetes.VolumeMarks.KeptDirectory;
@@ -27,7 +29,9 @@ import dev.requorum.ports.record.Strategy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -306,6 +310,22 @@ class FromBackupTest {
         .containsExactly(
             new KeptDirectory("i-0", Optional.empty()),
             new KeptDirectory(Recorded.INCIDENT, Optional.empty()));
+  }
+
+  @Table(
+      """
+      # The volume of the claim with the uid found, and whether the plan is approved.
+      pvc-former | false | block       | AWAITING_APPROVAL
+      pvc-former | true  | MarkVolumes | ADOPTING
+      pvc-found  | false | MarkVolumes | ADOPTING
+      by-hand    | false | MarkVolumes | ADOPTING
+      """)
+  @DisplayName("it needs an approval if a former volume was bound to a claim meanwhile")
+  void foundMeanwhile(String volume, boolean approved, String act, Reason reason) {
+    Look look = look("0 new volume; restored" + (approved ? "; approved: " + PLAN.hash() : ""));
+    look.remains = Fact.known(new Remains(PLAN.backup(), Map.of("found", volume), Set.of("found")));
+
+    assertStep(Rebuilds.next(look, at(Step.RESTORE)), act, reason, null);
   }
 
   private static List<KeptDirectory> keptOn(String member, Decision marking) {
