@@ -107,6 +107,7 @@ final class Buckets {
         Copy.with(
             store(backup, name.files(), snapshot, order.place()), "timeline", order.timeline());
     order.timeline().ifPresent(timeline -> timelines.put(backup.name(), timeline));
+    replaceOnRecord(stored.at(order.place()));
     Set<String> left = files(order.place());
     for (String file :
         new Retention(order.retention()).expired(left, name, world.logs.startsIn(order.place()))) {
@@ -120,6 +121,18 @@ final class Buckets {
         left.stream().anyMatch(file -> content.containsKey(file) && !damaged.contains(file));
     world.forbid(!anyGood, "deleted the last good backup");
     return stored;
+  }
+
+  /**
+   * {@link #backUp} takes no time, so a try of the same second can overwrite its file. The record
+   * must not describe another file than the bucket has.
+   */
+  private void replaceOnRecord(StoredBackup stored) {
+    record =
+        record.withBackups(
+            record.backups().stream()
+                .map(one -> one.backup().equals(stored.backup()) ? stored : one)
+                .toList());
   }
 
   private void pruneLog(BackupPlace place, Instant from, List<String> left) {
