@@ -71,7 +71,7 @@ public record VolumeUpkeep(Restoration claims, ApiServer api, String image) {
     WorkloadView seen = calm.turn().observation().workload();
     String member = former.volume().member();
     Optional<PodView> pod = seen.pod(member);
-    if (former.name().equals(calm.inUse())) {
+    if (calm.isInUse(former)) {
       forget(removal, calm, former);
       report.working(REMOVING_DIRECTORY, former + " stays, because it is in use");
     } else if (!seen.pods().isKnown()
@@ -91,7 +91,7 @@ public record VolumeUpkeep(Restoration claims, ApiServer api, String image) {
     String name = "Job " + removal.name();
     FormerDirectory former =
         calm.givenUp()
-            .filter(one -> RemovalJob.removes(job, one) && !one.name().equals(calm.inUse()))
+            .filter(one -> RemovalJob.removes(job, one) && !calm.isInUse(one))
             .findFirst()
             .orElse(null);
     Optional<RemovalJob.End> end = removal.end(job);
@@ -120,7 +120,8 @@ public record VolumeUpkeep(Restoration claims, ApiServer api, String image) {
   /** Takes the directory off the annotations of its claim. Returns whether that was done. */
   private boolean forget(RemovalJob removal, CalmVolumes calm, FormerDirectory former) {
     Versions versions = calm.turn().observation().workload().versions();
-    VolumeMark without = former.volume().keeping(kept -> !kept.directory().equals(former.name()));
-    return claims.mark(removal.api().cluster().ref(), List.of(without), versions).isDone();
+    return claims
+        .mark(removal.api().cluster().ref(), List.of(former.forgotten()), versions)
+        .isDone();
   }
 }

@@ -31,6 +31,11 @@ public record CalmVolumes(Turn turn, List<VolumeView> volumes, Optional<String> 
    * @param name empty for the top directory of the volume
    */
   public record FormerDirectory(VolumeView volume, Optional<String> name) {
+    /** The marks of its claim without it. */
+    public VolumeMark forgotten() {
+      return volume.keeping(kept -> !kept.directory().equals(name));
+    }
+
     @Override
     public String toString() {
       return name.map("directory "::concat).orElse("the former data")
@@ -97,6 +102,11 @@ public record CalmVolumes(Turn turn, List<VolumeView> volumes, Optional<String> 
     return volumes.stream()
         .filter(volume -> !turn.record().volumesToKeep().contains(volume.uid()))
         .flatMap(this::givenUp);
+  }
+
+  /** Whether the members use it again. It is then only forgotten, and never removed. */
+  public boolean isInUse(FormerDirectory former) {
+    return former.name().equals(inUse);
   }
 
   private Stream<FormerDirectory> givenUp(VolumeView volume) {

@@ -24,10 +24,9 @@ record FormerDirectories(World world, OperatorProcess operator, CalmVolumes calm
     world
         .kube
         .claim(former.volume().member())
-        .filter(
-            claim -> claim.uid.equals(former.volume().uid()) && !former.name().equals(calm.inUse()))
+        .filter(claim -> claim.uid.equals(former.volume().uid()) && !calm.isInUse(former))
         .ifPresent(claim -> remove(former, claim));
-    mark(List.of(former.volume().keeping(kept -> !kept.directory().equals(former.name()))));
+    mark(List.of(former.forgotten()));
   }
 
   private void remove(FormerDirectory former, Claim claim) {

@@ -121,6 +121,18 @@ class CalmVolumesTest {
   }
 
   @Test
+  @DisplayName("forget one directory at a time, and tell which one the members use")
+  void forgotten() {
+    KeptDirectory old = new KeptDirectory(ACKNOWLEDGED, OLD);
+    KeptDirectory used = new KeptDirectory(ACKNOWLEDGED, IN_USE);
+    CalmVolumes calm = calm(marks(IN_USE, old, used));
+
+    assertThat(calm.givenUp().map(calm::isInUse)).containsExactly(false, true);
+    assertThat(calm.givenUp().map(former -> former.forgotten().marks()))
+        .containsExactly(marks(IN_USE, used), marks(IN_USE, old));
+  }
+
+  @Test
   @DisplayName("keep all data of a member that an unacknowledged recovery passed over")
   void passedOver() {
     CalmVolumes calm = calm(marks(IN_USE, new KeptDirectory(ACKNOWLEDGED, OLD)));
