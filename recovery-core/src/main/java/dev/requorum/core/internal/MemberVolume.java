@@ -65,7 +65,14 @@ public final class MemberVolume {
 
   /** Whether the name of the claim's volume shows that it was provisioned for another one. */
   public static boolean wasMadeForAnotherClaim(VolumeView claim) {
-    return !claimToRecord(claim).equals(claim.uid());
+    return claim
+        .persistentVolume()
+        .filter(volume -> wasMadeForAnotherClaim(volume.name(), claim.uid()))
+        .isPresent();
+  }
+
+  public static boolean wasMadeForAnotherClaim(String volumeName, String claimUid) {
+    return !PersistentVolumeView.firstClaim(volumeName).orElse(claimUid).equals(claimUid);
   }
 
   /** Whether the claim has a volume that is not known to be provisioned for it. */

@@ -85,11 +85,10 @@ public record Clearance(RecoveryPlan plan, Situation now) {
    * A human may find a lost disk, and bind it to a member's claim, while the backup is restored.
    */
   public Optional<NextStep> doubtAboutFoundVolume() {
-    boolean unasked = plan.followsLossOfAllData() && !isApproved();
-    return unasked ? LastBackup.boundAgain(now).flatMap(this::askAbout) : Optional.empty();
+    return isApproved() ? Optional.empty() : LastBackup.boundAgain(now).flatMap(this::askAbout);
   }
 
-  private boolean isApproved() {
+  public boolean isApproved() {
     return now.seen().goal().recovery().approvedPlan().equals(Optional.of(plan.hash()));
   }
 

@@ -15,7 +15,6 @@ import dev.requorum.core.quorum.WhyMissing;
 import dev.requorum.ports.Fact;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.backup.LogBase;
-import dev.requorum.ports.kubernetes.PersistentVolumeView;
 import dev.requorum.ports.kubernetes.Remains;
 import dev.requorum.ports.kubernetes.VolumeView;
 import dev.requorum.ports.kubernetes.WorkloadView;
@@ -211,8 +210,7 @@ public final class LastBackup {
         .flatMap(
             claim ->
                 Stream.ofNullable(volumes.get(claim))
-                    .filter(
-                        name -> !PersistentVolumeView.firstClaim(name).orElse(claim).equals(claim)))
+                    .filter(name -> MemberVolume.wasMadeForAnotherClaim(name, claim)))
         .findFirst();
   }
 

@@ -154,17 +154,24 @@ record FromBackup(RebuildContext context) implements Source {
 
   @Override
   public Optional<Decision> check(RestoreView pod, RestoreTry tried) {
+    return first(() -> checkDirectory(pod, tried), this::ifVolumeWasFound);
+  }
+
+  private Optional<Decision> ifVolumeWasFound() {
+    return new Clearance(context.plan, context.now)
+        .doubtAboutFoundVolume()
+        .map(context.now::within);
+  }
+
+  /** What must hold for each directory that is made of a backup, whatever the reason. */
+  Optional<Decision> checkDirectory(RestoreView pod, RestoreTry tried) {
     return first(
         () -> new NewDirectory(context).mustHaveReadings(READINGS),
         () -> new Extras(context).mustHaveEndedSessions(pod, tried),
         () ->
             new BackupAlone(context).isPlanned()
                 ? Optional.empty()
-                : new EarlierDirectory(context).mustHaveNoMore(pod, result(pod, tried)),
-        () ->
-            new Clearance(context.plan, context.now)
-                .doubtAboutFoundVolume()
-                .map(context.now::within));
+                : new EarlierDirectory(context).mustHaveNoMore(pod, result(pod, tried)));
   }
 
   @Override

@@ -95,7 +95,7 @@ record FromRequest(RebuildContext context) implements Source {
 
   @Override
   public Optional<Decision> check(RestoreView pod, RestoreTry tried) {
-    return backup().check(pod, tried);
+    return backup().checkDirectory(pod, tried);
   }
 
   @Override

@@ -9,6 +9,7 @@ import dev.requorum.core.internal.PlannedData;
 import dev.requorum.core.internal.Recipient;
 import dev.requorum.core.internal.incident.IncidentDraft;
 import dev.requorum.core.internal.incident.Situation;
+import dev.requorum.core.internal.plan.Clearance;
 import dev.requorum.core.internal.plan.Plan;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.core.quorum.Verdict;
@@ -124,7 +125,7 @@ final class RebuildContext {
   }
 
   boolean isApproved() {
-    return now.seen().goal().recovery().approvedPlan().equals(Optional.of(plan.hash()));
+    return new Clearance(plan, now).isApproved();
   }
 
   boolean pointsToNewDirectory() {
