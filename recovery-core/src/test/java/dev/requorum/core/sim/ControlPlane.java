@@ -156,6 +156,10 @@ final class ControlPlane {
     return everyClaim.values().stream().filter(claim -> claim.volume == volume);
   }
 
+  boolean wasBoundAgain(Volume volume) {
+    return claimsOf(volume).count() > 1;
+  }
+
   /** The claims, present or deleted, whose PersistentVolume is left. */
   Stream<Claim> claimsWithVolume() {
     return everyClaim.values().stream().filter(one -> one.volume.kept || claims.containsValue(one));

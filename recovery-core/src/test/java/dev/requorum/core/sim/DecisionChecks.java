@@ -322,7 +322,7 @@ final class DecisionChecks {
    */
   boolean isFoundAndGivenUp(Claim claim) {
     return approvedByNow
-        && world.kube.claimsOf(claim.volume).count() > 1
+        && world.kube.wasBoundAgain(claim.volume)
         && volumesOfMembers().noneMatch(claim::equals);
   }
 

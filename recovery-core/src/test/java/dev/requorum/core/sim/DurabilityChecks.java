@@ -151,8 +151,7 @@ final class DurabilityChecks {
   /** Checks what a rebuild says that it is certain to have kept. */
   void mustHaveKept(Kept kept, String directory, Epoch epoch) {
     world.report.count("rebuilds that kept " + kept.word());
-    BitSet missing = (BitSet) epoch.origin.orElseThrow().parent().required.clone();
-    missing.andNot(epoch.required);
+    BitSet missing = epoch.lost();
     if (kept == Kept.ALL_OF_ITS_DISK) {
       missing.and(originals.get(directory).writes);
     }
@@ -219,11 +218,11 @@ final class DurabilityChecks {
   /** Until a human has acknowledged the loss of a write, the operator must leave a copy of it. */
   void mustNotBeLastCopy(String act, Collection<DataDir> deleted) {
     BitSet lost = new BitSet();
-    for (Epoch life : world.unacknowledged().flatMap(incident -> of(incident).stream()).toList()) {
-      BitSet its = (BitSet) life.origin.orElseThrow().parent().required.clone();
-      its.andNot(life.required);
-      lost.or(its);
-    }
+    world
+        .unacknowledged()
+        .flatMap(incident -> of(incident).stream())
+        .map(Epoch::lost)
+        .forEach(lost::or);
     world
         .kube
         .claimsWithVolume()
@@ -232,7 +231,7 @@ final class DurabilityChecks {
         .forEach(left -> lost.andNot(left.writes));
     world.forbid(
         deleted.stream().anyMatch(data -> data.writes.intersects(lost)),
-        "%s, which has writes whose loss nobody has acknowledged",
+        "%s, which has the last copy of lost writes",
         act);
   }
 

@@ -44,6 +44,13 @@ final class Epoch {
     return origin.filter(from -> from.incident.equals(incident)).isPresent();
   }
 
+  /** The acknowledged writes of the life before it that it lacks. */
+  BitSet lost() {
+    BitSet lost = (BitSet) origin.orElseThrow().parent.required.clone();
+    lost.andNot(required);
+    return lost;
+  }
+
   boolean isOrDescendsFrom(Epoch other) {
     return this == other || origin.filter(from -> from.parent.isOrDescendsFrom(other)).isPresent();
   }

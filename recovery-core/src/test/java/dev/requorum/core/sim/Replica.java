@@ -42,7 +42,7 @@ record Replica(World world, String name) {
   /** A human has bound its volume to a new claim after the instant that this look shows. */
   boolean wasBoundAgainAfter(WorkloadView look) {
     Claim claim = claim().orElseThrow();
-    return world.kube.claimsOf(claim.volume).count() > 1
+    return world.kube.wasBoundAgain(claim.volume)
         && look.volume(name).filter(one -> one.uid().equals(claim.uid)).isEmpty();
   }
 
