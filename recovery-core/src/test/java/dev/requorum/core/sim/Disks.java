@@ -144,6 +144,7 @@ final class Disks {
                             world.logs.topUp(
                                 copy, from, location, order.timeline().orElseThrow())));
     pod.writes = copy.flushedWrites();
+    pod.lifeOfDisk = Optional.of(from.epoch).filter(any -> order.backup().isEmpty());
     long committed =
         pod.replayed
             .filter(log -> log.revision() > 0)

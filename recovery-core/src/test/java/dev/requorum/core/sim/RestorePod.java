@@ -22,6 +22,9 @@ final class RestorePod extends Pod {
   /** Those of the directory that it has made. */
   BitSet writes = new BitSet();
 
+  /** The life of the disk that it has read; empty for a backup. */
+  Optional<Epoch> lifeOfDisk = Optional.empty();
+
   Optional<Replayed> replayed = Optional.empty();
 
   /** Where it reads the log from which it tops up; empty if it does not. */

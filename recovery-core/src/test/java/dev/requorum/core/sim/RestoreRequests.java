@@ -79,12 +79,14 @@ final class RestoreRequests {
 
   /**
    * A request, or a rebuild from a disk, can no longer be called off. It counts even if its member
-   * never gets to lead, which no later look could show.
+   * never gets to lead, which no later look could show. A disk stands for its whole life, of which
+   * the log may have more.
    */
   void adopted(RestorePod pod) {
     if (pod.order.upToRevision().isPresent() || pod.order.backup().isEmpty()) {
       discarded.andNot(pod.writes);
     }
+    pod.lifeOfDisk.ifPresent(life -> discarded.andNot(life.required));
   }
 
   /** A life has its first leader. Only a request takes discarded writes from a bucket. */
