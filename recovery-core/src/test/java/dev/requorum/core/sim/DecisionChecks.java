@@ -269,6 +269,7 @@ final class DecisionChecks {
 
   private boolean canComeBack(Member member) {
     return !member.learner()
+        && !world.removedMembers().contains(member.id())
         && world.dataOf(member).filter(data -> !data.isDamaged()).isPresent()
         && world.member(member.podName()).volume().filter(one -> !seemsGone(one)).isPresent();
   }
