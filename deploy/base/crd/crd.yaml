@@ -4653,6 +4653,9 @@ spec:
                               type: "string"
                           type: "object"
                         type: "array"
+                      raftIndex:
+                        description: "A raft index at which these were the voters."
+                        type: "integer"
                       removed:
                         description: "Former members that may still run."
                         items:

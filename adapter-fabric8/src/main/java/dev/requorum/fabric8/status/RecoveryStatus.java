@@ -98,6 +98,9 @@ public class RecoveryStatus extends IncidentStatus {
     @JsonPropertyDescription("Pods of learners that may have a ticket and have not joined.")
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public List<AdmittedPod> admitted = new ArrayList<>();
+
+    @JsonPropertyDescription("A raft index at which these were the voters.")
+    public Long raftIndex;
   }
 
   /** A pod of a learner that has not answered yet. */

@@ -18,7 +18,8 @@ record StoredLastKnown(
     Optional<String> directory,
     Optional<Boolean> diverged,
     List<RemovedMember> removed,
-    List<AdmittedPod> admitted) {
+    List<AdmittedPod> admitted,
+    Optional<Long> raftIndex) {
 
   static StoredLastKnown of(LastKnown known) {
     return new StoredLastKnown(
@@ -28,12 +29,14 @@ record StoredLastKnown(
         known.dataDirectory(),
         known.diverged() ? Optional.of(true) : Optional.empty(),
         known.removed(),
-        known.admitted());
+        known.admitted(),
+        known.raftIndex());
   }
 
   LastKnown read() {
     return new LastKnown(bootstrapped, clusterId, members, directory, diverged.orElse(false))
         .withRemoved(removed)
-        .withAdmitted(admitted);
+        .withAdmitted(admitted)
+        .withRaftIndex(raftIndex);
   }
 }

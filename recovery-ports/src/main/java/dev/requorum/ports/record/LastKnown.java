@@ -31,6 +31,9 @@ public record LastKnown(
   private static final Additions.Key<Admitted> ADMITTED =
       new Additions.Key<>("admitted", Admitted.class);
 
+  private static final Additions.Key<Long> RAFT_INDEX =
+      new Additions.Key<>("raftIndex", Long.class);
+
   private record Removed(List<RemovedMember> members) {}
 
   private record Admitted(List<AdmittedPod> pods) {}
@@ -83,6 +86,15 @@ public record LastKnown(
 
   public LastKnown withAdmitted(List<AdmittedPod> next) {
     return with(additions.with(ADMITTED, unlessEmpty(next).map(Admitted::new)));
+  }
+
+  /** A raft index at which these were the voters. Empty until a change of the voters was seen. */
+  public Optional<Long> raftIndex() {
+    return additions.get(RAFT_INDEX);
+  }
+
+  public LastKnown withRaftIndex(Optional<Long> next) {
+    return with(additions.with(RAFT_INDEX, next));
   }
 
   private LastKnown with(Additions next) {

@@ -9,6 +9,7 @@ import dev.requorum.core.internal.RemovedMembers;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.ports.etcd.ClusterId;
 import dev.requorum.ports.etcd.Member;
+import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.ports.etcd.MemberStatus;
 import dev.requorum.ports.kubernetes.InitialCluster;
 import dev.requorum.ports.kubernetes.NodeView;
@@ -65,10 +66,30 @@ public final class LastKnownUpdate {
             .or(before::clusterId);
     boolean bootstrapped = before.bootstrapped() || complete(seen, members, assessment);
     LastKnown listed = new LastKnown(bootstrapped, clusterId, known, dataDirectory(seen, before));
-    LastKnown after = new AdmittedPods(seen, following(before, listed, seen)).updated();
+    LastKnown after =
+        new AdmittedPods(seen, following(before, listed, seen))
+            .updated()
+            .withRaftIndex(raftIndex(assessment, before, listed));
     boolean worthIt =
         !withoutProgress(after).equals(withoutProgress(before)) || hasFallen(after, before);
     return worthIt || progressIsDue(seen.at(), after, before, interval) ? after : before;
+  }
+
+  /**
+   * A change of the voters raises no revision, so only the raft index shows who has missed it. The
+   * index falls if a human restores the same members from a snapshot.
+   */
+  private static Optional<Long> raftIndex(Assessment quorum, LastKnown before, LastKnown next) {
+    Optional<Long> applied =
+        quorum.up().stream()
+            .map(voter -> voter.status().orElseThrow().raftAppliedIndex())
+            .max(Long::compare);
+    boolean changed = !before.members().isEmpty() && !voterIds(before).equals(voterIds(next));
+    return changed ? applied : before.raftIndex().map(was -> Math.min(was, applied.orElse(was)));
+  }
+
+  private static List<MemberId> voterIds(LastKnown known) {
+    return known.voters().stream().map(KnownMember::id).toList();
   }
 
   /** Keeps what may still run of the membership that was known before. */

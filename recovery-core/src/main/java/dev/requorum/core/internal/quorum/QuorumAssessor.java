@@ -197,12 +197,13 @@ public final class QuorumAssessor {
 
   /** Such members know of no later membership, and each leader must have the confirmed one. */
   private boolean answersPrecedeRecord() {
-    long recorded = known.members().stream().mapToLong(KnownMember::revision).max().orElse(0);
+    long revision = known.members().stream().mapToLong(KnownMember::revision).max().orElse(0);
+    long raftIndex = known.raftIndex().orElse(0L);
     return !leaderKnown
         && etcd.answers().values().stream()
             .flatMap(answer -> answer.status().value().stream())
             .filter(this::isOurs)
-            .allMatch(status -> status.revision() < recorded);
+            .allMatch(status -> status.revision() < revision || status.raftIndex() < raftIndex);
   }
 
   /** The membership as the freshest member that answers knows it. */

@@ -85,6 +85,20 @@ class LastKnownUpdateTest {
         .contains(Look.AT.plusSeconds(2));
   }
 
+  @Table(
+      """
+      2 a learner, 0 at 3/60/40                   | 60
+      3 voters, 2 not a member; 0 at 3/60/40      | 60
+      2 a learner, 0 at 3/60/40, 0 at 3/99/40     | 60
+      2 a learner, 0 at 3/60/40, 0 1 2 at 1/7/40  | 7
+      3 voters, 3 a new learner; 0 at 3/60/40     | 0
+      """)
+  @DisplayName(
+      "the raft index is noted when the voters change, and can only fall until they do again")
+  void raftIndex(String looks, long noted) {
+    assertThat(after(looks).raftIndex().orElse(0L)).isEqualTo(noted);
+  }
+
   @Test
   @DisplayName("only a confirmed list tells the members; the cluster's id stays without a leader")
   void members() {

@@ -115,6 +115,19 @@ class QuorumAssessorTest {
 
   @Table(
       """
+      51 | LOST
+      50 | UNDETERMINED
+      """)
+  @DisplayName("without a later write, the raft index on record shows that a member list is older")
+  void quietPromotion(long recorded, Verdict verdict) {
+    Look look = Look.of("4 voters; 3 not a member; no leader; 0 3 gone; 1 restarted; 2 at 3/50/40");
+    LastKnown known = look.lastKnown().withRaftIndex(Optional.of(recorded));
+
+    assertThat(QuorumAssessor.assess(look.seen(), known).verdict()).isEqualTo(verdict);
+  }
+
+  @Table(
+      """
       1 leads                                                 | 3 | 1
       1 leads; no leader                                      | 3
       lost; 2 gone; nothing on record                         | 0
