@@ -68,7 +68,7 @@ record LivenessChecks(World world) {
   /** Takes turns until all is done, or the operator has long been blocked without any act. */
   private void settle() {
     // The operator's waits end after a time, however short the turns.
-    Instant pastWaits = world.now().plus(world.policy.stepLimit()).plus(PATIENCE);
+    Instant pastWaits = world.now().plus(world.policy.stepLimit()).plus(PATIENCE).plus(clockSkew());
     Instant lastProgress = world.now();
     for (int turn = 0;
         turn < 4 * TURNS
@@ -91,6 +91,13 @@ record LivenessChecks(World world) {
         return;
       }
     }
+  }
+
+  /** A wait that the operator with the later clock began lasts so much longer for the other. */
+  private Duration clockSkew() {
+    return Duration.ofSeconds(
+            world.operator(0).clockAheadSeconds - world.operator(1).clockAheadSeconds)
+        .abs();
   }
 
   /** The only advice that is left is to start a new cluster. */
