@@ -119,6 +119,13 @@ public final class Revisions {
         .orElse(0L);
   }
 
+  /** Whether the rebuild's data has a higher revision than the backup, before or after its bump. */
+  public static boolean isAhead(Incident rebuild, Backup backup) {
+    long kept = backup.revision();
+    return rebuild.plan().filter(plan -> new PlannedData(plan).revision() > kept).isPresent()
+        || rebuild.dataLoss().filter(loss -> raisesAbove(kept, loss)).isPresent();
+  }
+
   /** Revisions tell whether a rebuild came after a backup. The clocks of their times may differ. */
   private static boolean raisesAbove(long kept, DataLoss rebuild) {
     return rebuild.retainedRevision() + rebuild.revisionBump() > kept;

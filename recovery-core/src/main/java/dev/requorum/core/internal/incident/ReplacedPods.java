@@ -4,6 +4,7 @@ import dev.requorum.core.internal.quorum.QuorumRule;
 import dev.requorum.core.quorum.Voter;
 import dev.requorum.ports.kubernetes.PodView;
 import dev.requorum.ports.record.LossEvidence;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -19,11 +20,16 @@ public record ReplacedPods(Situation now) {
 
   /** False after a short gap, in which no volume is attached, used and deleted again. */
   public boolean mayHaveQuorum() {
-    Instant lastLook = now.incident().evidence().lastLook();
     List<Voter> voters = now.assessment().voters();
-    return now.seen().at().isAfter(lastLook.plus(now.policy().longestCredit()))
+    return gapMayBeLong()
         && voters.stream().filter(this::lostPodUnseen).count()
             >= QuorumRule.majority(voters.size());
+  }
+
+  /** A clock that was set back does not tell how long ago the last look was. */
+  private boolean gapMayBeLong() {
+    Duration gap = Duration.between(now.incident().evidence().lastLook(), now.seen().at());
+    return gap.isNegative() || gap.compareTo(now.policy().longestCredit()) > 0;
   }
 
   /** Adds what the next look needs to tell new pods from those of this one. */

@@ -6,6 +6,7 @@ import dev.requorum.core.Observation;
 import dev.requorum.core.internal.MemberVolume;
 import dev.requorum.core.internal.NextStep;
 import dev.requorum.core.internal.Recipient;
+import dev.requorum.core.internal.account.Revisions;
 import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.internal.incident.Incidents;
 import dev.requorum.core.internal.incident.Situation;
@@ -219,9 +220,8 @@ public final class LastBackup {
    * kept or made.
    */
   private static Optional<String> withOtherDirectory(Remains remains, Situation now) {
-    Instant backedUp = remains.backup().orElseThrow().takenAt();
-    List<Incident> since =
-        now.record().incidents().filter(one -> !lastOnFormerData(one).isBefore(backedUp)).toList();
+    Backup backup = remains.backup().orElseThrow();
+    List<Incident> since = now.record().incidents().filter(one -> mayFollow(backup, one)).toList();
     return now.known().voters().stream()
         .flatMap(
             member ->
@@ -239,6 +239,12 @@ public final class LastBackup {
         .filter(claim -> !usable(remains.volumes(), now).containsKey(claim.uid()))
         .flatMap(claim -> Optional.ofNullable(remains.volumes().get(claim.uid())).stream())
         .findFirst();
+  }
+
+  /** A clock may have been set back, and not every rebuild raises the revision. */
+  private static boolean mayFollow(Backup backup, Incident rebuild) {
+    return Revisions.isAhead(rebuild, backup)
+        || !lastOnFormerData(rebuild).isBefore(backup.takenAt());
   }
 
   /** A backup may be of the former data until then: a requested restore stops a live cluster. */

@@ -6,6 +6,7 @@ import dev.requorum.core.internal.incident.ReplacedPods;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.record.LossEvidence;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 
 /**
@@ -19,12 +20,19 @@ record UnnoticedSilence(RebuildContext context) {
     return observedFor(Duration.ZERO);
   }
 
+  /** Until then, the evidence is that of the look with which the rebuild began. */
   boolean hasBegun() {
-    return context
-        .incident
-        .evidence()
-        .lastLook()
-        .isAfter(context.incident.startedAt().orElseThrow());
+    return !isStart(context.incident.evidence().lastLook());
+  }
+
+  private boolean isStart(Instant look) {
+    return look.equals(context.incident.startedAt().orElseThrow());
+  }
+
+  /** A clock that was set back shows the time of the start again. */
+  private Instant thisLook() {
+    Instant at = context.now.seen().at();
+    return isStart(at) ? at.minusNanos(1) : at;
   }
 
   /** Empty once the time is over. */
@@ -45,8 +53,7 @@ record UnnoticedSilence(RebuildContext context) {
   private RebuildContext observedFor(Duration time) {
     LossEvidence was = context.incident.evidence();
     LossEvidence now =
-        new LossEvidence(
-            time, context.now.seen().at(), was.raftIndex(), was.missing(), was.additions());
+        new LossEvidence(time, thisLook(), was.raftIndex(), was.missing(), was.additions());
     return context.noting(draft -> draft.withEvidence(new ReplacedPods(context.now).notedIn(now)));
   }
 }

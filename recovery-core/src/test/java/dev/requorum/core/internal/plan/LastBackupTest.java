@@ -176,7 +176,7 @@ class LastBackupTest {
       "needs approval beside a damaged disk with a directory of a rebuild since the backup")
   void otherDirectory(String given, int age, int survivor, int tried, Reason ended, Reason reason) {
     Look look = Look.of(ALL_GONE + DAMAGED + "left: claim-1; " + given);
-    RecoveryPlan plan = Recorded.plan(Strategy.RESTORE, survivor);
+    RecoveryPlan plan = planAt(Recorded.backup(10).revision(), survivor);
     Incident earlier =
         Recorded.rebuilding(look, Step.ABANDON, plan, tried).incident().orElseThrow();
     Progress abandoned = with(earlier.progress(), "since", Look.AT.minusSeconds(age));
@@ -187,15 +187,31 @@ class LastBackupTest {
     assertThat(look.decide(record, Operator.POLICY).reason()).isEqualTo(reason);
   }
 
+  private static RecoveryPlan planAt(long revision, int survivor) {
+    RecoveryPlan plan = Recorded.plan(Strategy.RESTORE, survivor);
+    return with(plan, "survivor", with(plan.survivor(), "revision", revision));
+  }
+
+  /** The backup is 600 s old, and has revision 33. */
   @Table(
       """
-      600 | AWAITING_APPROVAL
-      601 | RECOVERY_STARTED
+      600 | 33 | 33 | AWAITING_APPROVAL
+      601 | 33 | 33 | RECOVERY_STARTED
+      # the clock was set back
+      601 | 34 | 33 | AWAITING_APPROVAL
+      601 | 33 | 34 | AWAITING_APPROVAL
       """)
-  @DisplayName("is newer than a finished rebuild from its point of no return on")
-  void afterPointOfNoReturn(int age, Reason reason) {
+  @DisplayName(
+      "is newer than a finished rebuild if it follows the point of no return, and has its revisions")
+  void afterPointOfNoReturn(int age, long planned, long retained, Reason reason) {
     Look look = Look.of(ALL_GONE + DAMAGED + "left: claim-1; 1 keeps data");
     Incident earlier = Recorded.begun("i-0", Look.AT.minusSeconds(700));
+    earlier = with(earlier, "plan", Optional.of(planAt(planned, 2)));
+    earlier =
+        with(
+            earlier,
+            "dataLoss",
+            earlier.dataLoss().map(loss -> with(loss, "retainedRevision", retained)));
     Commitment passed =
         with(
             earlier.commitment().orElseThrow(),

@@ -100,6 +100,25 @@ class ReplacedPodsTest {
   }
 
   @Test
+  @DisplayName(
+      "the fence also waits if the clock was set back, and passes the time of the plan again")
+  void clockSetBack() {
+    Instant begun = planned().incident().orElseThrow().startedAt().orElseThrow();
+    long planSecond = Duration.between(Look.AT, begun).toSeconds();
+    RecoveryRecord record =
+        Look.of(NEW_CLAIMS)
+            .but("0 1 no pod; after %d s".formatted(planSecond - 2))
+            .decide(planned())
+            .next();
+
+    for (long second = planSecond - 1; second <= planSecond + 1; second++) {
+      Decision wait = Look.of(STOPPED).but("after %d s".formatted(second)).decide(record);
+      assertStep(wait, "wait", Reason.STOPPING, "Waiting for...");
+      record = wait.next();
+    }
+  }
+
+  @Test
   @DisplayName("the rebuild goes on when Kubernetes would have noticed them")
   void goesOn() {
     RecoveryRecord record =
