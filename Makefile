@@ -38,7 +38,7 @@ rebuilds = scripts/bench rebuild scripts/on-cluster scripts/beside-release $(BES
 fleet = REQUORUM_BIN="$$(cat $(BIN_FILE))" scripts/bench fleet scripts/fleet $(FLEET) $(FLEET_NODES) $(FLEET_SECONDS)
 
 .PHONY: help demo picture check test bench bench-rebuild bench-fleet bench-log bench-keys bench-move binaries package ready image format lint clean tools world-tools cluster cluster-down cluster-tools e2e
-.PHONY: bench-backup release install-library assurance scenarios ipv6 recipes sim sim-faults sim-guided sim-mutants disks histories chaos crashpoints upgrades smallest mutation coverage api
+.PHONY: bench-backup release install-library assurance scenarios ipv6 recipes sim sim-faults sim-neighbors sim-guided sim-mutants disks histories chaos crashpoints upgrades smallest mutation coverage api
 
 help:
 	@echo 'make demo           a real cluster loses its quorum and comes back'
@@ -78,6 +78,7 @@ help:
 	@echo 'make recipes        Go clients, Patroni and a kube-apiserver through recoveries (docs/recipes.md). Needs what make cluster needs'
 	@echo 'make sim            10,000 simulated stories of failures. SEED=n tells one of them, SEEDS= and SEED_FROM= choose others'
 	@echo 'make sim-faults     simulates each fault and each pair of faults in a rebuild, in growth, in a replacement and in a downgrade. FAULTS=1 plays no pairs'
+	@echo 'make sim-neighbors  plays each story that once failed with one more fault, at each point'
 	@echo 'make sim-guided     goes on from stories that reached rare states, for MINUTES=10, and lists the code that none reached'
 	@echo 'make sim-mutants    plants mistakes, and measures how long the simulator takes to find them'
 	@echo 'make disks          compares the disk reader with real etcd on damaged files. CASES=2000 for each version, SEED=n is the first'
@@ -273,6 +274,9 @@ disks: tools
 
 sim-faults: tools
 	@scripts/sim faults
+
+sim-neighbors: tools
+	@scripts/sim neighbors
 
 sim-guided: tools
 	@scripts/sim guided

@@ -43,7 +43,7 @@ public final class GuidedSearch {
   private static final Set<Kind> ALWAYS = EnumSet.of(Kind.TURN, Kind.UNTIL, Kind.READ_DISKS);
 
   /** They are simulated only for a cluster to which nothing else has happened. */
-  private static final Set<Kind> ONLY_AT_FIRST =
+  static final Set<Kind> ONLY_AT_FIRST =
       EnumSet.of(Kind.SNAPSHOT, Kind.ROLL_BACK, Kind.RECREATE, Kind.NEGLECT_LOG);
 
   record Played(Story story, Report report) {}
