@@ -55,10 +55,13 @@ record GroundTruth(boolean majorityLives, boolean witnessesAllowIt, boolean sile
     return one.pod.shown || shownByVolume || world.records.toldLossOf(one.data.epoch);
   }
 
-  /** The same for an operator that is shown what Kubernetes said at a former instant. */
+  /**
+   * The same for an operator that is shown what Kubernetes said at a former instant. Pods that have
+   * started since are like those that start between its look and its act.
+   */
   GroundTruth shownAs(GroundTruth former) {
     return new GroundTruth(
-        majorityLives,
+        majorityLives && (former.majorityLives || former.witnessesAllowIt),
         witnessesAllowIt && former.witnessesAllowIt,
         silenceNoticed && former.silenceNoticed);
   }
