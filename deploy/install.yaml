@@ -4241,6 +4241,16 @@ spec:
                         description: The highest committed raft index of any voter
                           during this loss.
                         type: integer
+                      uptime:
+                        description: The operator's uptime at the last look.
+                        properties:
+                          elapsed:
+                            description: An ISO 8601 duration.
+                            type: string
+                          process:
+                            description: Differs with each start.
+                            type: string
+                        type: object
                     type: object
                   hashCheck:
                     description: The last comparison of the voters' hashes by the
@@ -4410,6 +4420,16 @@ spec:
                               description: The highest committed raft index of any
                                 voter during this loss.
                               type: integer
+                            uptime:
+                              description: The operator's uptime at the last look.
+                              properties:
+                                elapsed:
+                                  description: An ISO 8601 duration.
+                                  type: string
+                                process:
+                                  description: Differs with each start.
+                                  type: string
+                              type: object
                           type: object
                         id:
                           description: Names the incident in annotations and Events;

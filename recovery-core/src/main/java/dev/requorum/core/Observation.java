@@ -1,5 +1,6 @@
 package dev.requorum.core;
 
+import dev.requorum.ports.Additions;
 import dev.requorum.ports.ClusterGoal;
 import dev.requorum.ports.Fact;
 import dev.requorum.ports.backup.LogRecord;
@@ -11,6 +12,7 @@ import dev.requorum.ports.kubernetes.InitialCluster;
 import dev.requorum.ports.kubernetes.Remains;
 import dev.requorum.ports.kubernetes.RestoreView;
 import dev.requorum.ports.kubernetes.WorkloadView;
+import dev.requorum.ports.record.Uptime;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +21,7 @@ import java.util.Optional;
 /**
  * The input of one turn: the goal, and the state that Kubernetes and etcd reported.
  *
- * @param at when the observation ended; the only clock that a decision uses
+ * @param at when the observation ended. A decision reads no clock
  * @param restore the restore that is under way or has ended; unknown if it was not looked for
  * @param refusal why Kubernetes refuses what a rebuild creates; a known empty if it does not, or no
  *     rebuild is about to begin
@@ -27,6 +29,7 @@ import java.util.Optional;
  * @param disks the readings of the members' disks, including those that are out of date
  * @param hashes the voters' hashes at one revision, if a comparison has ended with this observation
  * @param log the continuous log. It is looked for only when a restore is about to be ordered
+ * @param additions holds {@link #uptime}
  */
 public record Observation(
     Instant at,
@@ -38,7 +41,25 @@ public record Observation(
     Fact<Remains> remains,
     Fact<List<DiskReading>> disks,
     Optional<Map<MemberId, DataHash>> hashes,
-    Fact<Optional<LogRecord.Chain>> log) {
+    Fact<Optional<LogRecord.Chain>> log,
+    Additions additions) {
+
+  private static final Additions.Key<Uptime> UPTIME = new Additions.Key<>("uptime", Uptime.class);
+
+  /** Creates an observation without additions. */
+  public Observation(
+      Instant at,
+      ClusterGoal goal,
+      WorkloadView workload,
+      EtcdView etcd,
+      Fact<Optional<RestoreView>> restore,
+      Fact<Optional<String>> refusal,
+      Fact<Remains> remains,
+      Fact<List<DiskReading>> disks,
+      Optional<Map<MemberId, DataHash>> hashes,
+      Fact<Optional<LogRecord.Chain>> log) {
+    this(at, goal, workload, etcd, restore, refusal, remains, disks, hashes, log, Additions.none());
+  }
 
   /** Creates an observation without a continuous log. */
   public Observation(
@@ -129,33 +150,58 @@ public record Observation(
   /** Returns a copy with a later view of etcd. */
   public Observation with(Instant now, EtcdView next) {
     return new Observation(
-        now, goal, workload, next, restore, refusal, remains, disks, Optional.empty(), log);
+        now,
+        goal,
+        workload,
+        next,
+        restore,
+        refusal,
+        remains,
+        disks,
+        Optional.empty(),
+        log,
+        additions);
   }
 
   /** Returns a copy with the result of a rebuild's dry run. */
   public Observation rehearsed(Fact<Optional<String>> answer) {
-    return new Observation(at, goal, workload, etcd, restore, answer, remains, disks, hashes, log);
+    return new Observation(
+        at, goal, workload, etcd, restore, answer, remains, disks, hashes, log, additions);
   }
 
   public Observation with(Fact<Remains> found) {
-    return new Observation(at, goal, workload, etcd, restore, refusal, found, disks, hashes, log);
+    return new Observation(
+        at, goal, workload, etcd, restore, refusal, found, disks, hashes, log, additions);
   }
 
   public Observation withDisks(Fact<List<DiskReading>> found) {
-    return new Observation(at, goal, workload, etcd, restore, refusal, remains, found, hashes, log);
+    return new Observation(
+        at, goal, workload, etcd, restore, refusal, remains, found, hashes, log, additions);
   }
 
   public Observation withHashes(Optional<Map<MemberId, DataHash>> found) {
-    return new Observation(at, goal, workload, etcd, restore, refusal, remains, disks, found, log);
+    return new Observation(
+        at, goal, workload, etcd, restore, refusal, remains, disks, found, log, additions);
   }
 
   public Observation withLog(Fact<Optional<LogRecord.Chain>> found) {
     return new Observation(
-        at, goal, workload, etcd, restore, refusal, remains, disks, hashes, found);
+        at, goal, workload, etcd, restore, refusal, remains, disks, hashes, found, additions);
+  }
+
+  /** That of the observing process when the observation ended. */
+  public Optional<Uptime> uptime() {
+    return additions.get(UPTIME);
+  }
+
+  public Observation withUptime(Optional<Uptime> uptime) {
+    Additions next = additions.with(UPTIME, uptime);
+    return new Observation(
+        at, goal, workload, etcd, restore, refusal, remains, disks, hashes, log, next);
   }
 
   private Observation with(WorkloadView next) {
     return new Observation(
-        at, goal, next, etcd, restore, refusal, remains, disks, Optional.empty(), log);
+        at, goal, next, etcd, restore, refusal, remains, disks, Optional.empty(), log, additions);
   }
 }

@@ -228,6 +228,19 @@ public class IncidentStatus {
 
     @JsonPropertyDescription("True while a voter still knows a leader.")
     public Boolean leaderKnown;
+
+    @JsonPropertyDescription("The operator's uptime at the last look.")
+    public Uptime uptime;
+  }
+
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public static class Uptime {
+
+    @JsonPropertyDescription("Differs with each start.")
+    public String process;
+
+    @JsonPropertyDescription("An ISO 8601 duration.")
+    public String elapsed;
   }
 
   /** The fields that name a member, wherever the status lists one. */

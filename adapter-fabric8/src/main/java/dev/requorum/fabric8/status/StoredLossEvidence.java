@@ -2,6 +2,7 @@ package dev.requorum.fabric8.status;
 
 import dev.requorum.ports.record.LossEvidence;
 import dev.requorum.ports.record.MissingVoter;
+import dev.requorum.ports.record.Uptime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.Optional;
 record StoredLossEvidence(
     Duration observedLost,
     Instant lastLook,
+    Optional<Uptime> uptime,
     long raftIndex,
     List<MissingVoter> missing,
     Optional<Instant> newestPod,
@@ -24,6 +26,7 @@ record StoredLossEvidence(
     return new StoredLossEvidence(
         evidence.observedLost(),
         evidence.lastLook(),
+        evidence.uptime(),
         evidence.raftIndex(),
         evidence.missing(),
         evidence.newestPod(),
@@ -33,6 +36,7 @@ record StoredLossEvidence(
 
   LossEvidence read() {
     return new LossEvidence(observedLost, lastLook, raftIndex, missing)
+        .withUptime(uptime)
         .withNewestPod(newestPod)
         .withElecting(electing.orElse(List.of()))
         .withLeaderKnown(leaderKnown.orElse(false));

@@ -61,7 +61,8 @@ public final class WatchedOperator {
         port(RecoveryRecords.class, "records", real.records()),
         port(Announcer.class, "announcer", real.announcer()),
         files::now,
-        real.disks().map(disks -> port(DiskReader.class, "disks", disks)));
+        real.disks().map(disks -> port(DiskReader.class, "disks", disks)),
+        real.additions());
   }
 
   private <T> T port(Class<T> type, String name, T real) {

@@ -44,6 +44,7 @@ import dev.requorum.operator.telemetry.TransitionLog;
 import dev.requorum.operator.volumes.VolumeUpkeep;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.record.RecoveryRecord;
+import dev.requorum.ports.record.UptimeClock;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
@@ -51,6 +52,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
@@ -128,6 +130,7 @@ public final class Wiring implements AutoCloseable {
                     new Fabric8RecoveryRecords(client),
                     new Fabric8Announcer(client, config.lease().identity()),
                     clock)
+                .timedBy(UptimeClock.start(UUID.randomUUID(), System::nanoTime))
                 .reading(new Fabric8DiskReader(client, image, this::taskPods)));
     List<TurnListener> all = new ArrayList<>(List.of(new TransitionLog(), metrics, rebuildsFirst));
     all.addAll(listeners);

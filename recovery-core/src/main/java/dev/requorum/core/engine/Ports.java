@@ -1,5 +1,6 @@
 package dev.requorum.core.engine;
 
+import dev.requorum.ports.Additions;
 import dev.requorum.ports.Announcer;
 import dev.requorum.ports.disk.DiskReader;
 import dev.requorum.ports.etcd.MemberProbe;
@@ -7,6 +8,7 @@ import dev.requorum.ports.etcd.Membership;
 import dev.requorum.ports.kubernetes.Restoration;
 import dev.requorum.ports.kubernetes.Workload;
 import dev.requorum.ports.record.RecoveryRecords;
+import dev.requorum.ports.record.UptimeClock;
 import java.time.InstantSource;
 import java.util.Optional;
 
@@ -15,6 +17,7 @@ import java.util.Optional;
  *
  * @param disks without it, no member is found damaged, only members that run are ranked, and a
  *     rebuild keeps only the survivor's database
+ * @param additions holds {@link #uptimeClock}
  */
 public record Ports(
     Workload workload,
@@ -24,7 +27,34 @@ public record Ports(
     RecoveryRecords records,
     Announcer announcer,
     InstantSource clock,
-    Optional<DiskReader> disks) {
+    Optional<DiskReader> disks,
+    Additions additions) {
+
+  private static final Additions.Key<UptimeClock> UPTIME_CLOCK =
+      new Additions.Key<>("uptimeClock", UptimeClock.class);
+
+  /** Creates ports without additions. */
+  public Ports(
+      Workload workload,
+      MemberProbe probe,
+      Membership membership,
+      Restoration restoration,
+      RecoveryRecords records,
+      Announcer announcer,
+      InstantSource clock,
+      Optional<DiskReader> disks) {
+    this(
+        workload,
+        probe,
+        membership,
+        restoration,
+        records,
+        announcer,
+        clock,
+        disks,
+        Additions.none());
+  }
+
   /** Creates the ports of an engine that reads no disks. */
   public Ports(
       Workload workload,
@@ -39,6 +69,25 @@ public record Ports(
 
   public Ports reading(DiskReader reader) {
     return new Ports(
-        workload, probe, membership, restoration, records, announcer, clock, Optional.of(reader));
+        workload,
+        probe,
+        membership,
+        restoration,
+        records,
+        announcer,
+        clock,
+        Optional.of(reader),
+        additions);
+  }
+
+  /** Without it, only {@link #clock} tells how long ago the last look was. */
+  public Optional<UptimeClock> uptimeClock() {
+    return additions.get(UPTIME_CLOCK);
+  }
+
+  public Ports timedBy(UptimeClock uptime) {
+    Additions next = additions.with(UPTIME_CLOCK, Optional.of(uptime));
+    return new Ports(
+        workload, probe, membership, restoration, records, announcer, clock, disks, next);
   }
 }

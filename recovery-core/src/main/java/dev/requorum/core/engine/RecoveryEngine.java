@@ -33,6 +33,7 @@ import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.RecoveryRecords.Versioned;
 import dev.requorum.ports.record.UnreadableRecord;
+import dev.requorum.ports.record.UptimeClock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -114,7 +115,7 @@ public final class RecoveryEngine {
     Action done = last.decision().action();
     if (done instanceof Action.Promote) {
       EtcdView etcd = probe(seen.goal().cluster(), seen.workload(), policy);
-      return Optional.of(seen.with(ports.clock().instant(), etcd));
+      return Optional.of(timed(seen.with(ports.clock().instant(), etcd)));
     }
     return seen.after(done);
   }
@@ -305,7 +306,7 @@ public final class RecoveryEngine {
    */
   public Optional<Turn> glance(Turn calm, RecoveryPolicy policy) {
     EtcdView etcd = ports.probe().probeAgain(calm.observation().etcd(), policy.probeLimits());
-    Observation seen = calm.observation().with(ports.clock().instant(), etcd);
+    Observation seen = timed(calm.observation().with(ports.clock().instant(), etcd));
     Recovery recovery = new Recovery(seen, calm.record(), policy, health);
     Decision decision = recovery.decide();
     Turn now =
@@ -329,7 +330,11 @@ public final class RecoveryEngine {
             ? ports.restoration().find(goal.cluster())
             : Fact.unknown("not looked for");
     return readers.find(
-        new Observation(ports.clock().instant(), goal, workload, etcd, restore), record);
+        timed(new Observation(ports.clock().instant(), goal, workload, etcd, restore)), record);
+  }
+
+  private Observation timed(Observation look) {
+    return look.withUptime(ports.uptimeClock().map(UptimeClock::now));
   }
 
   /** Looks for what is left of the cluster only if no member has its data. */

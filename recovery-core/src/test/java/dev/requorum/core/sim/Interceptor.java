@@ -68,7 +68,7 @@ public interface Interceptor {
 
   Object intercept(Call call) throws Throwable;
 
-  /** Intercepts all ports but the clock. */
+  /** Intercepts all ports but the clocks. */
   static Ports around(Ports ports, Interceptor interceptor) {
     return new Ports(
         interceptor.wrap(Workload.class, ports.workload()),
@@ -78,7 +78,8 @@ public interface Interceptor {
         interceptor.wrap(RecoveryRecords.class, ports.records()),
         interceptor.wrap(Announcer.class, ports.announcer()),
         ports.clock(),
-        ports.disks().map(disks -> interceptor.wrap(DiskReader.class, disks)));
+        ports.disks().map(disks -> interceptor.wrap(DiskReader.class, disks)),
+        ports.additions());
   }
 
   /** Intercepts one port. */

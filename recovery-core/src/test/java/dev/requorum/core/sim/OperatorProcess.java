@@ -16,6 +16,7 @@ import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.Phase;
 import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.Step;
+import dev.requorum.ports.record.Uptime;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -76,6 +77,7 @@ final class OperatorProcess implements TurnListener, Interceptor {
   private final String name;
 
   private Upkeep upkeep;
+  private int restarts;
   private int staleLooks;
   private int staleSeconds;
   private boolean busy;
@@ -96,6 +98,10 @@ final class OperatorProcess implements TurnListener, Interceptor {
 
   Instant now() {
     return world.now().plusSeconds(clockAheadSeconds);
+  }
+
+  private Uptime uptime() {
+    return new Uptime(name + restarts, Duration.between(Instant.EPOCH, world.now()));
   }
 
   boolean reachesApiServer() {
@@ -159,6 +165,7 @@ final class OperatorProcess implements TurnListener, Interceptor {
       if (next.takesPods() && next.place != other().place) {
         world.report.count("operators started on another machine");
         place = next.place;
+        restarts++;
         return;
       }
     }
@@ -197,7 +204,8 @@ final class OperatorProcess implements TurnListener, Interceptor {
     leads = true;
     other().leads = false;
     busy = true;
-    RecoveryEngine engine = new RecoveryEngine(Interceptor.around(ports(this::now), this), this);
+    RecoveryEngine engine =
+        new RecoveryEngine(Interceptor.around(ports(this::now).timedBy(this::uptime), this), this);
     try {
       if (before.isEmpty()) {
         upkeep.beforeTurn();
@@ -213,6 +221,7 @@ final class OperatorProcess implements TurnListener, Interceptor {
       boolean working = continued.isEmpty() && turn.filter(upkeep::afterTurn).isPresent();
       return working ? Collections.min(List.of(wait, WHILE_WORKING)) : wait;
     } catch (Death death) {
+      restarts++;
       upkeep = new Upkeep(world, this);
       world.report.count("deaths of an operator");
       world.report.detail("%s dies", name);

@@ -16,7 +16,8 @@ import java.util.Optional;
  * @param raftIndex the highest committed raft index of any voter seen during this loss: a rise
  *     means that a quorum existed in between
  * @param missing the voters that did not answer in the last observation, sorted by member id
- * @param additions holds {@link #newestPod}, {@link #electing} and {@link #leaderKnown}
+ * @param additions holds {@link #uptime}, {@link #newestPod}, {@link #electing} and {@link
+ *     #leaderKnown}
  */
 public record LossEvidence(
     Duration observedLost,
@@ -33,6 +34,8 @@ public record LossEvidence(
 
   private static final Additions.Key<Boolean> LEADER_KNOWN =
       new Additions.Key<>("leaderKnown", Boolean.class);
+
+  private static final Additions.Key<Uptime> UPTIME = new Additions.Key<>("uptime", Uptime.class);
 
   private record Electing(List<String> names) {}
 
@@ -61,6 +64,16 @@ public record LossEvidence(
   public LossEvidence withNewestPod(Optional<Instant> made) {
     return new LossEvidence(
         observedLost, lastLook, raftIndex, missing, additions.with(NEWEST_POD, made));
+  }
+
+  /** That of the process that took the {@link #lastLook}. */
+  public Optional<Uptime> uptime() {
+    return additions.get(UPTIME);
+  }
+
+  public LossEvidence withUptime(Optional<Uptime> uptime) {
+    return new LossEvidence(
+        observedLost, lastLook, raftIndex, missing, additions.with(UPTIME, uptime));
   }
 
   /** Whether a voter still knew a leader at the last look at which any voter answered. */

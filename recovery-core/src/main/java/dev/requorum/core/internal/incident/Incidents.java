@@ -18,7 +18,6 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -144,14 +143,6 @@ public final class Incidents {
         && incident.reason() != Reason.BACKUP_UNUSABLE
         && !wentBackToLog(incident)
         && incident.survivor().filter(one -> one.name().equals(member)).isPresent();
-  }
-
-  /** What the time since the last look adds to an observed loss. A clock may have jumped. */
-  public static Duration credit(LossEvidence before, Situation now) {
-    Duration since = Duration.between(before.lastLook(), now.seen().at());
-    return since.isNegative()
-        ? Duration.ZERO
-        : Collections.min(List.of(since, now.policy().longestCredit()));
   }
 
   /** Drops the current incident for one of the history. */

@@ -4,7 +4,6 @@ import dev.requorum.core.internal.quorum.QuorumRule;
 import dev.requorum.core.quorum.Voter;
 import dev.requorum.ports.kubernetes.PodView;
 import dev.requorum.ports.record.LossEvidence;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -21,25 +20,23 @@ public record ReplacedPods(Situation now) {
   /** False after a short gap, in which no volume is attached, used and deleted again. */
   public boolean mayHaveQuorum() {
     List<Voter> voters = now.assessment().voters();
-    return gapMayBeLong()
+    return new LookGap(now).mayBeLong()
         && voters.stream().filter(this::lostPodUnseen).count()
             >= QuorumRule.majority(voters.size());
   }
 
-  /** A clock that was set back does not tell how long ago the last look was. */
-  private boolean gapMayBeLong() {
-    Duration gap = Duration.between(now.incident().evidence().lastLook(), now.seen().at());
-    return gap.isNegative() || gap.compareTo(now.policy().longestCredit()) > 0;
-  }
-
-  /** Adds what the next look needs to tell new pods from those of this one. */
+  /**
+   * Adds what the next look needs to measure the gap, and to tell new pods from those of this one.
+   */
   public LossEvidence notedIn(LossEvidence ofThisLook) {
     Stream<Instant> made =
         now.workload().pods().value().orElse(List.of()).stream()
             .flatMap(pod -> pod.made().stream());
-    return ofThisLook.withNewestPod(
-        Stream.concat(now.incident().evidence().newestPod().stream(), made)
-            .max(Comparator.naturalOrder()));
+    return ofThisLook
+        .withUptime(now.seen().uptime())
+        .withNewestPod(
+            Stream.concat(now.incident().evidence().newestPod().stream(), made)
+                .max(Comparator.naturalOrder()));
   }
 
   private boolean lostPodUnseen(Voter voter) {

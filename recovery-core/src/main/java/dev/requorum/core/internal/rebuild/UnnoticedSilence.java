@@ -1,7 +1,7 @@
 package dev.requorum.core.internal.rebuild;
 
 import dev.requorum.core.Decision;
-import dev.requorum.core.internal.incident.Incidents;
+import dev.requorum.core.internal.incident.LookGap;
 import dev.requorum.core.internal.incident.ReplacedPods;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.record.LossEvidence;
@@ -38,7 +38,7 @@ record UnnoticedSilence(RebuildContext context) {
   /** Empty once the time is over. */
   Optional<Decision> await(Reason reason, String who) {
     LossEvidence before = context.incident.evidence();
-    Duration observed = before.observedLost().plus(Incidents.credit(before, context.now));
+    Duration observed = before.observedLost().plus(new LookGap(context.now).credit());
     Duration toNotice = context.now.policy().silentNodeDelay();
     if (before.observedLost().compareTo(toNotice) >= 0) {
       return Optional.empty();

@@ -8,6 +8,7 @@ import dev.requorum.core.disk.MemberDisks;
 import dev.requorum.core.internal.NextStep;
 import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.internal.incident.Incidents;
+import dev.requorum.core.internal.incident.LookGap;
 import dev.requorum.core.internal.incident.ReplacedPods;
 import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.internal.plan.SurvivorChoice;
@@ -65,7 +66,7 @@ record GraceWindow(Duration observed, Duration length) {
   static GraceWindow after(Situation now) {
     LossEvidence before = now.incident().evidence();
     Duration observed =
-        startsAnew(before, now) ? Duration.ZERO : before.observedLost().plus(credit(before, now));
+        startsAnew(before, now) ? Duration.ZERO : before.observedLost().plus(credit(now));
     return new GraceWindow(observed, length(now));
   }
 
@@ -170,8 +171,8 @@ record GraceWindow(Duration observed, Duration length) {
                 runs ? "Start other members until a majority runs" : "Start its pod to keep them"));
   }
 
-  private static Duration credit(LossEvidence before, Situation now) {
-    return isPaused(now.assessment()) ? Duration.ZERO : Incidents.credit(before, now);
+  private static Duration credit(Situation now) {
+    return isPaused(now.assessment()) ? Duration.ZERO : new LookGap(now).credit();
   }
 
   private static boolean startsAnew(LossEvidence before, Situation situation) {

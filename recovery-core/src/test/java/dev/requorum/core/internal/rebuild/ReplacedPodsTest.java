@@ -5,14 +5,19 @@ import static dev.requorum.ports.Copy.with;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.core.Decision;
+import dev.requorum.core.Observation;
+import dev.requorum.core.RecoveryPolicy;
+import dev.requorum.core.internal.recovery.Recovery;
 import dev.requorum.core.model.Look;
 import dev.requorum.core.model.Recorded;
 import dev.requorum.core.model.Table;
+import dev.requorum.core.rebuild.SurvivorHealth;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.LossEvidence;
 import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.Step;
+import dev.requorum.ports.record.Uptime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -70,6 +75,33 @@ class ReplacedPodsTest {
             .decide(Recorded.but(seen, "evidence", with(evidence(seen), "lastLook", lastLook)));
 
     assertThat(evidence(decision.next()).observedLost()).hasSeconds(observed);
+  }
+
+  @Table(
+      """
+      first  | 5 | 32
+      # the clock was set back
+      first  | 6 | 0
+      # the clock of another operator may be behind
+      second | 1 | 0
+      """)
+  @DisplayName("a gap of 1 s by the time of day is short only if the uptime of one process agrees")
+  void uptime(String process, int secondsUp, int observed) {
+    Look before = Look.of(NEW_CLAIMS).but("0 1 pod 9 s old");
+    RecoveryRecord record = Recorded.detecting(before, Duration.ofSeconds(30), 50);
+    record = recordAfter(before, new Uptime("first", Duration.ZERO), record);
+
+    Look after = Look.of(NEW_CLAIMS).but("0 1 pod 0 s old; after 1 s");
+    record = recordAfter(after, new Uptime(process, Duration.ofSeconds(secondsUp)), record);
+
+    assertThat(evidence(record).observedLost()).hasSeconds(observed);
+  }
+
+  private static RecoveryRecord recordAfter(Look look, Uptime uptime, RecoveryRecord before) {
+    Observation seen = look.seen().withUptime(Optional.of(uptime));
+    return new Recovery(seen, before, RecoveryPolicy.defaults(), SurvivorHealth.leadsItself())
+        .decide()
+        .next();
   }
 
   @Test

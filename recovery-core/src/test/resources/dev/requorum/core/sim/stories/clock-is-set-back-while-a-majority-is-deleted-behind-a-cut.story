@@ -20,5 +20,5 @@ DRAIN                # machine 0 is drained: its pods are to run elsewhere
 LOSE_VOLUME          # pod and claim of member 0 are deleted by force
 LOSE_VOLUME 1        # pod and claim of member 1 are deleted by force
 LOSE_VOLUME 2        # pod and claim of member 2 are deleted by force
-CLOCK 0 -90          # the clock of operator A jumps by -90 seconds
+CLOCK 0 -9           # the clock of operator A jumps by -9 seconds
 TURN x 17            # operator A takes a turn
