@@ -78,7 +78,7 @@ help:
 	@echo 'make recipes        Go clients, Patroni and a kube-apiserver through recoveries (docs/recipes.md). Needs what make cluster needs'
 	@echo 'make sim            10,000 simulated stories of failures. SEED=n tells one of them, SEEDS= and SEED_FROM= choose others'
 	@echo 'make sim-faults     simulates each fault and each pair of faults in a rebuild, in growth, in a replacement and in a downgrade. FAULTS=1 plays no pairs'
-	@echo 'make sim-neighbors  plays each story that once failed with one more fault, at each point'
+	@echo 'make sim-neighbors  plays each story that once failed with one more fault'
 	@echo 'make sim-guided     goes on from stories that reached rare states, for MINUTES=10, and lists the code that none reached'
 	@echo 'make sim-mutants    plants mistakes, and measures how long the simulator takes to find them'
 	@echo 'make disks          compares the disk reader with real etcd on damaged files. CASES=2000 for each version, SEED=n is the first'

@@ -5,6 +5,7 @@ import dev.requorum.core.sim.Interruption.How;
 import dev.requorum.core.sim.Interruption.Point;
 import dev.requorum.ports.kubernetes.WorkloadPart;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -26,24 +27,45 @@ public final class NeighborSearch {
           Event.of(Kind.CLOCK, 0, -90),
           Event.of(Kind.CLOCK, 0, 90));
 
+  private record Split(Story before, List<Event> rest) {}
+
   private NeighborSearch() {}
 
+  /** Takes how many faults are drawn at each point, and a seed. */
   public static void main(String[] arguments) {
-    List<Story> kept = List.copyOf(KeptStories.byName().values());
+    int draws = Integer.parseInt(arguments[0]);
+    long seed = Long.parseLong(arguments[1]);
+    List<Split> splits =
+        KeptStories.byName().values().stream().flatMap(NeighborSearch::splits).toList();
+    System.out.printf(
+        "sim: %d faults at each of %,d points%n", FAULTS.size() + draws, splits.size());
     Findings findings = new Findings();
-    for (Event fault : FAULTS) {
-      List<Story> stories = kept.stream().flatMap(story -> neighbors(story, fault)).toList();
-      System.out.printf("sim: %,d stories in which %s%n", stories.size(), fault);
-      stories.parallelStream().forEach(story -> findings.add(story, Simulator.play(story, false)));
-    }
+    IntStream.range(0, splits.size())
+        .parallel()
+        .forEach(at -> play(splits.get(at), draws, new SplittableRandom(seed + at), findings));
     System.exit(findings.finish().failed() ? 1 : 0);
+  }
+
+  private static void play(Split split, int draws, SplittableRandom chance, Findings findings) {
+    Playthrough start = Playthrough.of(split.before(), true, new Report(false));
+    List<List<Event>> faults =
+        Stream.concat(
+                FAULTS.stream().map(List::of),
+                Stream.generate(() -> Disturbance.of(start.world, chance)).limit(draws))
+            .toList();
+    for (List<Event> fault : faults) {
+      Playthrough played = DeepCopy.of(start);
+      fault.forEach(played::happen);
+      split.rest().forEach(played::happen);
+      findings.add(played.story(), played.end());
+    }
   }
 
   private static Event hide(WorkloadPart part) {
     return Event.of(Kind.HIDE, List.of(WorkloadPart.values()).indexOf(part));
   }
 
-  private static Stream<Story> neighbors(Story story, Event fault) {
+  private static Stream<Split> splits(Story story) {
     List<Event> events = story.events();
     int end = events.size();
     return IntStream.rangeClosed(1, end)
@@ -54,10 +76,10 @@ public final class NeighborSearch {
                     .skip(at)
                     .map(Event::kind)
                     .noneMatch(GuidedSearch.ONLY_AT_FIRST::contains))
-        .mapToObj(at -> story.first(at).then(List.of(fault)).then(events.subList(at, end)));
+        .mapToObj(at -> new Split(story.first(at), events.subList(at, end)));
   }
 
   private static boolean isTurn(Event event) {
-    return event.kind() == Kind.TURN;
+    return event.kind() == Kind.TURN || event.kind() == Kind.UNTIL;
   }
 }
