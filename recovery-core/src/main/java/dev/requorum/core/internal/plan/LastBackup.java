@@ -202,6 +202,20 @@ public final class LastBackup {
         .or(() -> withOtherDirectory(remains, now));
   }
 
+  /** A volume that was used since the backup, and that no member's claim has now. */
+  public static Optional<String> withoutClaim(Situation now) {
+    Remains remains = chosen(now).orElseGet(Remains::nothing);
+    Set<String> deleted = new TreeSet<>(remains.usedSince());
+    now.workload()
+        .volumes()
+        .value()
+        .orElse(List.of())
+        .forEach(claim -> deleted.remove(claim.uid()));
+    return deleted.stream()
+        .flatMap(claim -> Stream.ofNullable(remains.volumes().get(claim)))
+        .findFirst();
+  }
+
   /** A doubtful volume that was provisioned for another claim. No rebuild makes such a one. */
   static Optional<String> boundAgain(Situation now) {
     Remains remains = chosen(now).orElseThrow();
@@ -221,7 +235,7 @@ public final class LastBackup {
    */
   private static Optional<String> withOtherDirectory(Remains remains, Situation now) {
     Backup backup = remains.backup().orElseThrow();
-    List<Incident> since = now.record().incidents().filter(one -> mayFollow(backup, one)).toList();
+    List<Incident> since = now.record().incidents().filter(one -> mayFollow(one, backup)).toList();
     return now.known().voters().stream()
         .flatMap(
             member ->
@@ -242,7 +256,7 @@ public final class LastBackup {
   }
 
   /** A clock may have been set back, and not every rebuild raises the revision. */
-  private static boolean mayFollow(Backup backup, Incident rebuild) {
+  private static boolean mayFollow(Incident rebuild, Backup backup) {
     return Revisions.isAhead(rebuild, backup)
         || !lastOnFormerData(rebuild).isBefore(backup.takenAt());
   }

@@ -4,6 +4,7 @@ import dev.requorum.core.Decision;
 import dev.requorum.core.internal.Origin;
 import dev.requorum.core.internal.SameLoss;
 import dev.requorum.core.internal.incident.Incidents;
+import dev.requorum.core.internal.plan.LastBackup;
 import dev.requorum.core.internal.plan.PlanDraft;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.kubernetes.RestoreView;
@@ -79,7 +80,7 @@ record EarlierDirectory(RebuildContext context) {
     Predicate<Incident> mayHaveMore = one -> stoppedEarly || furthestRevision(one) > revision;
     return ofAbandonedRestore(mayHaveMore)
         .or(() -> mayHaveMore.test(context.incident) ? ofUnseenTry(result) : Optional.empty())
-        .flatMap(directory -> awaitApproval(pod, directory, revision));
+        .flatMap(place -> awaitApproval(pod, place, revision));
   }
 
   private Optional<String> ofAbandonedRestore(Predicate<Incident> mayHaveMore) {
@@ -91,18 +92,29 @@ record EarlierDirectory(RebuildContext context) {
         .filter(old -> old.plan().flatMap(RecoveryPlan::backup).isPresent())
         .filter(mayHaveMore)
         .findFirst()
-        .flatMap(Incident::newDirectory);
+        .flatMap(Incident::newDirectory)
+        .map(this::inWords);
   }
 
-  /** A try cannot succeed in a directory that is there, so its own first pod has made none. */
+  /**
+   * A try cannot succeed in a directory that is there. So its own first pod has made none, or made
+   * it on a volume that has lost its claim since.
+   */
   private Optional<String> ofUnseenTry(RestoreTry result) {
     return result
         .unseenTry()
-        .filter(number -> number < result.number())
-        .map(context.incident::newDirectory);
+        .flatMap(
+            number ->
+                number < result.number()
+                    ? Optional.of(inWords(context.incident.newDirectory(number)))
+                    : LastBackup.withoutClaim(context.now).map(name -> "PersistentVolume " + name));
   }
 
-  private Optional<Decision> awaitApproval(RestoreView pod, String directory, long revision) {
+  private String inWords(String directory) {
+    return "directory %s of %s".formatted(directory, context.survivor.name());
+  }
+
+  private Optional<Decision> awaitApproval(RestoreView pod, String place, long revision) {
     RecoveryPlan plan =
         new PlanDraft(context.now.policy(), context.incident.id()).endingAt(context.plan, revision);
     RebuildContext shorter = context.noting(draft -> draft.planning(Optional.of(plan)));
@@ -110,11 +122,10 @@ record EarlierDirectory(RebuildContext context) {
         ? Optional.empty()
         : shorter.block(
             Reason.AWAITING_APPROVAL,
-            "The restore ends at revision %d, and directory %s of %s may have more. Repair the bucket and delete pod %s, or %s"
+            "The restore ends at revision %d, and %s may have more. Repair the bucket and delete pod %s, or %s"
                 .formatted(
                     revision,
-                    directory,
-                    context.survivor.name(),
+                    place,
                     pod.pod(),
                     context.now.seen().goal().vocabulary().approval() + plan.hash()));
   }

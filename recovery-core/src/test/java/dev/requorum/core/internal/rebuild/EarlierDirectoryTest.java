@@ -76,6 +76,20 @@ class EarlierDirectoryTest {
         (gap ? withGap(look) : look).decide(trying(tried, Reason.RESTORING)), act, reason, message);
   }
 
+  @Test
+  @DisplayName(
+      "so does a try that ran again on a new claim, if the volume of its first pod is left")
+  void sameTryOnNewClaim() {
+    RestoreTry tried = new RestoreTry(1, OptionalLong.empty(), false).withUnseenTry(Optional.of(1));
+
+    Decision decision =
+        withGap(restored("left, used since: deleted-claim"))
+            .decide(trying(tried, Reason.RESTORING));
+
+    assertStep(
+        decision, "block", Reason.AWAITING_APPROVAL, "...PersistentVolume pv-1 may have more...");
+  }
+
   /** The columns: where the first try was seen to end. The plan says 33, as does the second. */
   @Table(
       """
