@@ -4241,6 +4241,11 @@ spec:
                         description: The highest committed raft index of any voter
                           during this loss.
                         type: integer
+                      statefulSetVersions:
+                        description: The expected uid/generation/replicas.
+                        items:
+                          type: string
+                        type: array
                       uptime:
                         description: The operator's uptime at the last look.
                         properties:
@@ -4420,6 +4425,11 @@ spec:
                               description: The highest committed raft index of any
                                 voter during this loss.
                               type: integer
+                            statefulSetVersions:
+                              description: The expected uid/generation/replicas.
+                              items:
+                                type: string
+                              type: array
                             uptime:
                               description: The operator's uptime at the last look.
                               properties:

@@ -4073,6 +4073,11 @@ spec:
                         description: "The highest committed raft index of any voter\
                           \ during this loss."
                         type: "integer"
+                      statefulSetVersions:
+                        description: "The expected uid/generation/replicas."
+                        items:
+                          type: "string"
+                        type: "array"
                       uptime:
                         description: "The operator's uptime at the last look."
                         properties:
@@ -4254,6 +4259,11 @@ spec:
                               description: "The highest committed raft index of any\
                                 \ voter during this loss."
                               type: "integer"
+                            statefulSetVersions:
+                              description: "The expected uid/generation/replicas."
+                              items:
+                                type: "string"
+                              type: "array"
                             uptime:
                               description: "The operator's uptime at the last look."
                               properties:

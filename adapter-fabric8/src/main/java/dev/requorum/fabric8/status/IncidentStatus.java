@@ -231,6 +231,9 @@ public class IncidentStatus {
 
     @JsonPropertyDescription("The operator's uptime at the last look.")
     public Uptime uptime;
+
+    @JsonPropertyDescription("The expected uid/generation/replicas.")
+    public List<String> statefulSetVersions;
   }
 
   @JsonInclude(JsonInclude.Include.NON_NULL)

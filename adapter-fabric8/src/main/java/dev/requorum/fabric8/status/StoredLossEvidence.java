@@ -9,13 +9,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * {@link LossEvidence} with its additions as fields. {@code electing} is stored only if it has a
- * name, and {@code leaderKnown} only if it is true.
+ * {@link LossEvidence} with its additions as fields. Their lists are stored only if they are not
+ * empty, and {@code leaderKnown} only if it is true.
  */
 record StoredLossEvidence(
     Duration observedLost,
     Instant lastLook,
     Optional<Uptime> uptime,
+    Optional<List<String>> statefulSetVersions,
     long raftIndex,
     List<MissingVoter> missing,
     Optional<Instant> newestPod,
@@ -27,6 +28,7 @@ record StoredLossEvidence(
         evidence.observedLost(),
         evidence.lastLook(),
         evidence.uptime(),
+        Optional.of(evidence.statefulSetVersions()).filter(all -> !all.isEmpty()),
         evidence.raftIndex(),
         evidence.missing(),
         evidence.newestPod(),
@@ -37,6 +39,7 @@ record StoredLossEvidence(
   LossEvidence read() {
     return new LossEvidence(observedLost, lastLook, raftIndex, missing)
         .withUptime(uptime)
+        .withStatefulSetVersions(statefulSetVersions.orElse(List.of()))
         .withNewestPod(newestPod)
         .withElecting(electing.orElse(List.of()))
         .withLeaderKnown(leaderKnown.orElse(false));

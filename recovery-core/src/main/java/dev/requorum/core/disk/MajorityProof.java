@@ -6,7 +6,6 @@ import dev.requorum.core.internal.quorum.QuorumRule;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.disk.DiskContent;
 import dev.requorum.ports.etcd.MemberId;
-import dev.requorum.ports.record.KnownMember;
 import dev.requorum.ports.record.RecoveryRecord;
 import java.util.List;
 import java.util.Optional;
@@ -49,7 +48,7 @@ record MajorityProof(MemberDisks disks, RecoveryRecord record) {
   }
 
   private List<MemberId> votersOnRecord() {
-    return record.lastKnown().voters().stream().map(KnownMember::id).toList();
+    return record.lastKnown().voterIds();
   }
 
   private boolean isBestOfMajority(DiskContent own) {

@@ -219,8 +219,7 @@ record HoldChecks(World world) {
    * have had data, or they differ in how many vote.
    */
   private boolean majorityLivesByTheRecord() {
-    List<MemberId> voters =
-        world.record().lastKnown().voters().stream().map(KnownMember::id).toList();
+    List<MemberId> voters = world.record().lastKnown().voterIds();
     List<Etcd> alive = voters.stream().flatMap(world::running).toList();
     Predicate<DataDir> agrees =
         data ->

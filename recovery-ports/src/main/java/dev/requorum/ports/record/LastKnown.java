@@ -114,6 +114,11 @@ public record LastKnown(
     return members.stream().filter(member -> !member.learner()).toList();
   }
 
+  /** In ascending order. */
+  public List<MemberId> voterIds() {
+    return voters().stream().map(KnownMember::id).toList();
+  }
+
   /** The member of this id; empty if none is known. */
   public Optional<KnownMember> member(MemberId id) {
     for (KnownMember member : members) {

@@ -16,8 +16,8 @@ import java.util.Optional;
  * @param raftIndex the highest committed raft index of any voter seen during this loss: a rise
  *     means that a quorum existed in between
  * @param missing the voters that did not answer in the last observation, sorted by member id
- * @param additions holds {@link #uptime}, {@link #newestPod}, {@link #electing} and {@link
- *     #leaderKnown}
+ * @param additions holds {@link #statefulSetVersions}, {@link #uptime}, {@link #newestPod}, {@link
+ *     #electing} and {@link #leaderKnown}
  */
 public record LossEvidence(
     Duration observedLost,
@@ -36,6 +36,11 @@ public record LossEvidence(
       new Additions.Key<>("leaderKnown", Boolean.class);
 
   private static final Additions.Key<Uptime> UPTIME = new Additions.Key<>("uptime", Uptime.class);
+
+  private static final Additions.Key<Versions> VERSIONS =
+      new Additions.Key<>("statefulSetVersions", Versions.class);
+
+  private record Versions(List<String> all) {}
 
   private record Electing(List<String> names) {}
 
@@ -74,6 +79,21 @@ public record LossEvidence(
   public LossEvidence withUptime(Optional<Uptime> uptime) {
     return new LossEvidence(
         observedLost, lastLook, raftIndex, missing, additions.with(UPTIME, uptime));
+  }
+
+  /**
+   * The StatefulSet as it was seen, and as the operator then resized it. Each is {@code
+   * uid/generation/replicas}.
+   */
+  public List<String> statefulSetVersions() {
+    return additions.get(VERSIONS).map(Versions::all).orElse(List.of());
+  }
+
+  public LossEvidence withStatefulSetVersions(List<String> all) {
+    Optional<Versions> versions =
+        all.isEmpty() ? Optional.empty() : Optional.of(new Versions(List.copyOf(all)));
+    return new LossEvidence(
+        observedLost, lastLook, raftIndex, missing, additions.with(VERSIONS, versions));
   }
 
   /** Whether a voter still knew a leader at the last look at which any voter answered. */

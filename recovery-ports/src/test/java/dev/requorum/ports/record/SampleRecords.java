@@ -248,6 +248,7 @@ public final class SampleRecords {
                 new MissingVoter(new MemberId(3), "demo-3", Missing.UNREACHABLE, "node n3")))
         .withNewestPod(Optional.of(T0.plusSeconds(3)))
         .withUptime(Optional.of(new Uptime("a-process", Duration.ofMillis(90_500))))
+        .withStatefulSetVersions(List.of("set-1/4/3", "set-1/5/1"))
         .withLeaderKnown(true)
         .withElecting(List.of("demo-2", "demo-4"));
   }

@@ -9,7 +9,6 @@ import dev.requorum.core.internal.RemovedMembers;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.ports.etcd.ClusterId;
 import dev.requorum.ports.etcd.Member;
-import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.ports.etcd.MemberStatus;
 import dev.requorum.ports.kubernetes.InitialCluster;
 import dev.requorum.ports.kubernetes.NodeView;
@@ -84,12 +83,8 @@ public final class LastKnownUpdate {
         quorum.up().stream()
             .map(voter -> voter.status().orElseThrow().raftAppliedIndex())
             .max(Long::compare);
-    boolean changed = !before.members().isEmpty() && !voterIds(before).equals(voterIds(next));
+    boolean changed = !before.members().isEmpty() && !before.voterIds().equals(next.voterIds());
     return changed ? applied : before.raftIndex().map(was -> Math.min(was, applied.orElse(was)));
-  }
-
-  private static List<MemberId> voterIds(LastKnown known) {
-    return known.voters().stream().map(KnownMember::id).toList();
   }
 
   /** Keeps what may still run of the membership that was known before. */

@@ -3,6 +3,7 @@ package dev.requorum.core.internal.incident;
 import dev.requorum.core.internal.quorum.QuorumRule;
 import dev.requorum.core.quorum.Voter;
 import dev.requorum.ports.kubernetes.PodView;
+import dev.requorum.ports.kubernetes.StatefulSetView;
 import dev.requorum.ports.record.LossEvidence;
 import java.time.Instant;
 import java.util.Comparator;
@@ -32,7 +33,11 @@ public record ReplacedPods(Situation now) {
     Stream<Instant> made =
         now.workload().pods().value().orElse(List.of()).stream()
             .flatMap(pod -> pod.made().stream());
-    return ofThisLook
+    return statefulSet()
+        .map(set -> new UnseenScaling(set, ofThisLook).expectingNoChange())
+        .orElseGet(
+            () ->
+                ofThisLook.withStatefulSetVersions(now.incident().evidence().statefulSetVersions()))
         .withUptime(now.seen().uptime())
         .withNewestPod(
             Stream.concat(now.incident().evidence().newestPod().stream(), made)
@@ -43,17 +48,22 @@ public record ReplacedPods(Situation now) {
     Instant newestSeen = now.incident().evidence().newestPod().orElse(Instant.MIN);
     Optional<PodView> pod = now.workload().pod(voter.name());
     return !voter.runs()
-        && isWanted(voter)
+        && mayHaveHadPod(voter)
         && (pod.isEmpty() || pod.flatMap(PodView::made).filter(newestSeen::isBefore).isPresent());
   }
 
-  private boolean isWanted(Voter voter) {
+  private boolean mayHaveHadPod(Voter voter) {
     OptionalInt ordinal = now.seen().goal().cluster().ordinalOf(voter.name());
-    return now.workload()
-        .statefulSet()
-        .value()
-        .flatMap(set -> set)
-        .filter(set -> ordinal.stream().anyMatch(set.window()::contains))
-        .isPresent();
+    return ordinal.isPresent()
+        && statefulSet()
+            .map(
+                set ->
+                    set.window().contains(ordinal.getAsInt())
+                        || new UnseenScaling(set, now.incident().evidence()).isPossible())
+            .orElse(true);
+  }
+
+  private Optional<StatefulSetView> statefulSet() {
+    return now.workload().statefulSet().value().flatMap(set -> set);
   }
 }

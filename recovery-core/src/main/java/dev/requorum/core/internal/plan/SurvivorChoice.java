@@ -192,7 +192,7 @@ public final class SurvivorChoice {
 
   /** Whether the voters match the record. No member answers that could report newer ones. */
   private static boolean isLastKnown(Assessment assessment, LastKnown known) {
-    List<MemberId> recorded = known.voters().stream().map(KnownMember::id).toList();
+    List<MemberId> recorded = known.voterIds();
     return assessment.voters().stream().map(Voter::id).toList().equals(recorded);
   }
 

@@ -9,6 +9,7 @@ import dev.requorum.core.internal.PlannedData;
 import dev.requorum.core.internal.Recipient;
 import dev.requorum.core.internal.incident.IncidentDraft;
 import dev.requorum.core.internal.incident.Situation;
+import dev.requorum.core.internal.incident.UnseenScaling;
 import dev.requorum.core.internal.plan.Clearance;
 import dev.requorum.core.internal.plan.Plan;
 import dev.requorum.core.quorum.Assessment;
@@ -27,6 +28,7 @@ import dev.requorum.ports.kubernetes.WorkloadView;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.KnownMember;
 import dev.requorum.ports.record.LastKnown;
+import dev.requorum.ports.record.LossEvidence;
 import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.RestoreTry;
 import dev.requorum.ports.record.Step;
@@ -263,12 +265,18 @@ final class RebuildContext {
 
   Optional<Decision> stopAll(String message) {
     OrdinalWindow none = new OrdinalWindow(survivor.ordinal(), 0);
-    return act(new Action.Resize(statefulSet, none), Reason.STOPPING, message);
+    return resize(none, Reason.STOPPING, message);
   }
 
   Optional<Decision> cutToSurvivor(Reason reason) {
-    Action cut = new Action.Resize(statefulSet, OrdinalWindow.only(survivor.ordinal()));
-    return act(cut, reason, "Cutting the StatefulSet to %s alone".formatted(survivor.name()));
+    String message = "Cutting the StatefulSet to %s alone".formatted(survivor.name());
+    return resize(OrdinalWindow.only(survivor.ordinal()), reason, message);
+  }
+
+  private Optional<Decision> resize(OrdinalWindow window, Reason reason, String message) {
+    LossEvidence evidence = new UnseenScaling(statefulSet, incident.evidence()).expecting(window);
+    return noting(draft -> draft.withEvidence(evidence))
+        .act(new Action.Resize(statefulSet, window), reason, message);
   }
 
   /** Restarts the survivor, or waits for its new pod. */

@@ -29,14 +29,15 @@ import org.junit.jupiter.api.Test;
 @DisplayName("S06: demo-0 and demo-1 are lost, and their pods may be deleted between two looks")
 class ReplacedPodsTest {
 
-  private static final String NEW_CLAIMS = "no leader; 0 1 down; 0 1 new volume";
-  private static final String STOPPED = "lost; pods 2 to 1; 2 no pod";
+  private static final String NEW_CLAIMS = "no leader; 0 1 down; 0 1 new volume; generation 4";
+  private static final String STOPPED = "lost; pods 2 to 1; 2 no pod; generation 5";
 
   /** The last look was one second before the time that the phrases count from. It saw a new pod. */
   @Table(
       """
       0 1 pod 0 s old; after 5 s                    | 0
       0 1 no pod; after 5 s                         | 0
+      0 1 no pod; STATEFUL_SET hidden; after 5 s    | 0
       # the gap is short
       0 1 pod 0 s old; after 4 s                    | 35
       # the pods of a majority were there all the time, or were not asked for
@@ -148,6 +149,21 @@ class ReplacedPodsTest {
       assertStep(wait, "wait", Reason.STOPPING, "Waiting for...");
       record = wait.next();
     }
+  }
+
+  @Table(
+      """
+      generation 5    | Restore | RESTORING
+      generation 7    | wait    | STOPPING
+      new StatefulSet | wait    | STOPPING
+      """)
+  @DisplayName("it also waits if somebody may have scaled the StatefulSet up and down again")
+  void scaledUnseen(String given, String act, Reason reason) {
+    Decision stop = Look.of(NEW_CLAIMS).but("0 1 pod 9 s old").decide(planned());
+
+    Decision next = Look.of(STOPPED).but(given).but("after 9 s").decide(stop.next());
+
+    assertStep(next, act, reason, null);
   }
 
   @Test
