@@ -49,8 +49,8 @@ final class DecisionChecks {
   /** When each operator's last look showed a quorum, until that turn's record is stored. */
   private final Map<OperatorProcess, Long> sightings = new HashMap<>();
 
-  /** A round of turns keeps the mode that it began with. Empty in a {@link Sandbox}. */
-  private Optional<RecoveryWish.Mode> modeOfTurn = Optional.empty();
+  /** A round of turns keeps the wish that it began with. Empty in a {@link Sandbox}. */
+  private Optional<RecoveryWish> wishOfTurn = Optional.empty();
 
   private Set<Volume> goneAtLook = Set.of();
 
@@ -150,7 +150,7 @@ final class DecisionChecks {
 
   /** Each rebuild uses up an attempt, so none may begin that the same look would end. */
   void decided(Observation seen, RecoveryRecord before, Decision decision) {
-    modeOfTurn = Optional.of(seen.goal().recovery().mode());
+    wishOfTurn = Optional.of(seen.goal().recovery());
     world.forbid(
         mode() == RecoveryWish.Mode.NEVER
             && !before.replacements().containsAll(decision.next().replacements()),
@@ -176,7 +176,7 @@ final class DecisionChecks {
   }
 
   private RecoveryWish.Mode mode() {
-    return modeOfTurn.orElse(world.mode);
+    return wishOfTurn.map(RecoveryWish::mode).orElse(world.mode);
   }
 
   void committed(Incident incident) {
@@ -185,7 +185,8 @@ final class DecisionChecks {
     RecoveryPlan plan = incident.plan().orElseThrow();
     // Only a member that answers can prove a quorum between two looks.
     boolean answered = survivor.basis() == Survivor.Basis.ANSWERED && plan.backup().isEmpty();
-    boolean chosen = world.chosen.equals(Optional.of(survivor.ordinal()));
+    Optional<Integer> choice = wishOfTurn.map(RecoveryWish::survivor).orElse(world.chosen);
+    boolean chosen = choice.equals(Optional.of(survivor.ordinal()));
     Answers answers = knowableAnswers();
     if (!chosen && !world.snapshots.hasNotServed()) {
       long knowable =
