@@ -169,6 +169,7 @@ final class RestoreRequests {
     boolean unmarked =
         claim != null
             && !claim.terminating
+            && !claim.directories.isEmpty()
             && operator.decidedOn.filter(world.member(survivor)::wasBoundAgainAfter).isEmpty()
             && claim.marks.kept().stream()
                 .noneMatch(
