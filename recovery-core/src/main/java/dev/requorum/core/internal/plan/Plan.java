@@ -118,7 +118,10 @@ public record Plan(Optional<RecoveryPlan> plan, Optional<NextStep> hold) {
             .toList();
     String names = Messages.names(unreachable.stream().map(Voter::name).toList());
     String why = silent.size() > 1 ? Words.silentNodes(silent) : unreachable.get(0).detail();
-    return mayBeAlive(names, why);
+    String named = mayBeAlive(names, why);
+    return silent.size() > 1 && named.length() > Words.LONGEST
+        ? mayBeAlive(unreachable.size() + " members", why)
+        : named;
   }
 
   public static String mayBeAlive(String names, String why) {
