@@ -23,8 +23,7 @@ final class Claim {
   /** Directories that were made of a database while its etcd ran. */
   final Set<String> torn = new HashSet<>();
 
-  /** Empty for a claim that no StatefulSet has made. */
-  Optional<Instant> made = Optional.empty();
+  final Instant made;
 
   Volume volume;
   VolumeMarks marks = VolumeMarks.none();
@@ -37,7 +36,8 @@ final class Claim {
   /** The node where it was mounted last. */
   Optional<String> lastNode = Optional.empty();
 
-  Claim(String uid, Volume.Kind kind) {
+  Claim(String uid, Volume.Kind kind, Instant made) {
+    this.made = made;
     this.uid = uid;
     this.volume = new Volume(kind, uid);
   }

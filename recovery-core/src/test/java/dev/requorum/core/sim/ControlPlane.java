@@ -132,17 +132,15 @@ final class ControlPlane {
   private void createIfMissing(int ordinal, Instant now) {
     String name = World.CLUSTER.memberName(ordinal);
     if (!refusesPods && !pods.containsKey(name)) {
-      boolean hasClaim = claims.containsKey(name);
-      Claim claim = ensureClaim(name);
-      claim.made = hasClaim ? claim.made : Optional.of(now);
+      Claim claim = ensureClaim(name, now);
       Pod pod = new Pod(name, ordinal, nextUid("pod"), claim, template);
       pod.made = Optional.of(now);
       pods.put(name, pod);
     }
   }
 
-  Claim ensureClaim(String member) {
-    Claim claim = claims.computeIfAbsent(member, any -> new Claim(nextUid("claim"), storage));
+  Claim ensureClaim(String member, Instant now) {
+    Claim claim = claims.computeIfAbsent(member, any -> new Claim(nextUid("claim"), storage, now));
     everyClaim.putIfAbsent(claim.uid, claim);
     return claim;
   }
@@ -334,7 +332,7 @@ final class ControlPlane {
             claim.marks,
             Optional.of(new PersistentVolumeView(volume.name, reach, attachedTo(volume))),
             claim.unwanted)
-        .withMade(claim.made);
+        .withMade(Optional.of(claim.made));
   }
 
   Reach reachOf(Volume volume) {

@@ -86,7 +86,11 @@ class EtcdPortsTest {
     private Pod pod(String name) {
       int number = Integer.parseInt(name.substring(1));
       return new Pod(
-          name, number, "pod-" + number, world.kube.ensureClaim(name), Pod.Template.FIRST);
+          name,
+          number,
+          "pod-" + number,
+          world.kube.ensureClaim(name, world.timeOnMachines()),
+          Pod.Template.FIRST);
     }
 
     private void start(String name, InitialCluster.State state, Map<String, URI> told) {

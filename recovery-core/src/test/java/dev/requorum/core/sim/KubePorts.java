@@ -304,7 +304,8 @@ record KubePorts(World world, ControlPlane kube, OperatorProcess operator)
     world.quota.created(order);
     world.rebuildChecks.restores(operator, order.survivor());
     String uid = kube.nextUid("uid");
-    RestorePod pod = new RestorePod(order, uid, kube.ensureClaim(order.survivor()), kube.template);
+    Claim claim = kube.ensureClaim(order.survivor(), world.timeOnMachines());
+    RestorePod pod = new RestorePod(order, uid, claim, kube.template);
     pod.logLocation =
         order.timeline().flatMap(any -> world.logs.chain()).map(LogRecord.Chain::location);
     pod.made = Optional.of(world.timeOnMachines());

@@ -56,7 +56,7 @@ final class OldCluster implements SourceObjects {
   }
 
   private Claim newClaim() {
-    Claim claim = new Claim(world.kube.nextUid("claim"), Volume.Kind.LOCAL);
+    Claim claim = new Claim(world.kube.nextUid("claim"), Volume.Kind.LOCAL, world.timeOnMachines());
     world.kube.everyClaim.put(claim.uid, claim);
     return claim;
   }

@@ -191,7 +191,7 @@ record Replica(World world, String name) {
 
   private void bindAgain(Volume volume) {
     loseVolume();
-    Claim claim = world.kube.ensureClaim(name);
+    Claim claim = world.kube.ensureClaim(name, world.timeOnMachines());
     for (Claim former : world.kube.claimsOf(volume).toList()) {
       claim.directories.putAll(former.directories);
       former.directories.clear();

@@ -314,6 +314,9 @@ public abstract class RestorationContract extends WorkloadFixture {
     assertThat(found().state()).isEqualTo(State.UNDER_WAY);
     assertDone(restore(ofBackup("")));
     assertThat(volume(last).uid()).isEqualTo(uid);
+    assertThat(volume(last).made().isPresent())
+        .as("it has a time of creation if other claims do")
+        .isEqualTo(volume(first).made().isPresent());
   }
 
   @Test

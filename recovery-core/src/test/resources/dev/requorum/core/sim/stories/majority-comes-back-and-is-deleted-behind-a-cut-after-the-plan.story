@@ -1,6 +1,7 @@
 # life 0 took a write although life 2 (rebuilt from demo-0) had begun
 seed 28009911
 setup size=3 strategy=FORCE_NEW_CLUSTER mode=AUTOMATIC openEarly=false busy=100 mended=true nodes=11 operator=4 storage=ZONAL
+HIDE_FORMER_VOLUMES  # the volume of a deleted claim cannot be found, as if it had been made by hand
 BACK_UP              # a backup is taken, if there is a quorum
 ASK_RESTORE          # a human asks for the backup that has 0 later ones, and 0 revisions of its log
 APPROVE_RESTORE      # a human approves the last request to go back
