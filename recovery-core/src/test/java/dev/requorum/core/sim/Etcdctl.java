@@ -17,6 +17,9 @@ record Etcdctl(World world) {
   void addVoter(boolean elsewhere, boolean started) {
     URI url =
         elsewhere ? URI.create("http://machine.example:2380") : world.goal().peerUrl(world.size);
+    if (world.leaders().stream().anyMatch(leader -> leader.data.peerUrls().contains(url))) {
+      return; // etcd refuses a peer URL that a member has.
+    }
     Member added =
         new Member(world.etcd.nextId(), elsewhere && started ? "machine" : "", List.of(url), false);
     change(led -> Stream.concat(led.members.stream(), Stream.of(added)).toList());
