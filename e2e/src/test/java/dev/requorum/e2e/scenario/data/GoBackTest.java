@@ -108,6 +108,10 @@ class GoBackTest extends Scenario {
     EtcdRestore.Status planned = restore.approve();
     cluster.awaitPhase("Rebuilding");
     operator().replace();
+    cluster.awaitPhase("ScalingOut");
+    // These claims are younger than the long delay, so a member that moves would hold up the next.
+    operator().close();
+    useOperator(Map.of());
 
     assertThat(restore.await("Succeeded").message)
         .contains("went back to revision " + planned.data.revision);
