@@ -51,9 +51,9 @@ record StoppedMajority(RebuildContext context, RestoreView restorePod) {
     return restorePod.made().orElse(context.incident.progress().since());
   }
 
-  /** Kubernetes would have noticed a silent node since. True if the adapter tells no age. */
+  /** Kubernetes would have noticed a silent node since. */
   private boolean isOld(VolumeView claim) {
-    return claim.made().filter(made -> made.plus(toNotice()).isAfter(fenced())).isEmpty();
+    return claim.made().filter(made -> !made.plus(toNotice()).isAfter(fenced())).isPresent();
   }
 
   private boolean isInService(String node) {

@@ -85,7 +85,8 @@ class BackupAloneTest {
         Recorded.rebuilding(look(""), Step.ABANDON, WITH_LOG, 1).incident().orElseThrow();
     RecoveryRecord before = orderedAlone().withHistory(List.of(with(earlier, "id", "i-0")));
 
-    Decision decision = look(approved + "restored; into: i-1-4").decide(before);
+    Decision decision =
+        look(approved + "restored; restore pod made 9 s ago; into: i-1-4").decide(before);
 
     assertStep(decision, "MarkVolumes", Reason.ADOPTING, null);
   }

@@ -42,7 +42,9 @@ class StoppedMajorityTest {
       0 1 heartbeat unknown; 1 new volume; 1 claim made 56 s ago  | wait        | RESTORING
       0 1 heartbeat unknown; 1 new volume; 1 claim made 57 s ago  | MarkVolumes | ADOPTING
       # an adapter that does not tell the age of claims
-      0 1 heartbeat 9 s ago; 1 new volume  | MarkVolumes | ADOPTING
+      0 1 heartbeat 9 s ago; 1 new volume             | wait        | RESTORING
+      0 1 heartbeat unknown; 1 new volume; after 52 s | wait        | RESTORING
+      0 1 heartbeat unknown; 1 new volume; after 53 s | MarkVolumes | ADOPTING
       """)
   @DisplayName("the new directory is used once no majority can run on in pods that are gone")
   void awaitsHeartbeats(String given, String act, Reason reason, String message) {
