@@ -27,6 +27,8 @@ public final class NeighborSearch {
           Event.of(Kind.CLOCK, 0, -90),
           Event.of(Kind.CLOCK, 0, 90));
 
+  private static final List<Kind> TURNS = List.of(Kind.TURN, Kind.UNTIL);
+
   private record Split(Story before, List<Event> rest) {}
 
   private NeighborSearch() {}
@@ -69,7 +71,8 @@ public final class NeighborSearch {
     List<Event> events = story.events();
     int end = events.size();
     return IntStream.rangeClosed(1, end)
-        .filter(at -> at == end || isTurn(events.get(at - 1)) != isTurn(events.get(at)))
+        .filter(
+            at -> at == end || turnsBeginOrEnd(events.get(at - 1).kind(), events.get(at).kind()))
         .filter(
             at ->
                 events.stream()
@@ -79,7 +82,7 @@ public final class NeighborSearch {
         .mapToObj(at -> new Split(story.first(at), events.subList(at, end)));
   }
 
-  private static boolean isTurn(Event event) {
-    return event.kind() == Kind.TURN || event.kind() == Kind.UNTIL;
+  private static boolean turnsBeginOrEnd(Kind before, Kind after) {
+    return before != after && (TURNS.contains(before) || TURNS.contains(after));
   }
 }
