@@ -47,8 +47,9 @@
     <logback.version>1.5.21</logback.version>
     <jspecify.version>1.0.0</jspecify.version>
     <!-- Tests -->
-    <!-- Test runs are short, and share few cores with the servers that they start. -->
-    <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m</argLine>
+    <!-- Test runs are short, and share few cores with the servers that they start. The heap is so large that no full
+         collection is needed: on busy cores, one can outlast the time limit of a request. -->
+    <argLine>-Xms2g -Xmn128m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m</argLine>
     <junit.version>5.14.1</junit.version>
     <jqwik.version>1.9.3</jqwik.version>
     <assertj.version>3.27.7</assertj.version>
