@@ -157,6 +157,7 @@ final class Phrases {
         Optional<Instant> made = Optional.of(Look.AT.minusSeconds(phrase.number()));
         look.restore = look.restore.map(found -> found.map(pod -> pod.withMade(made)));
       }
+      case "restore pod on node-#" -> restore(look, "node", Optional.of("node-" + phrase.number()));
       case "restore stalls" -> restore(look.but("restoring"), "state", State.STALLED);
       case "restore failed" -> restore(look.but("restoring"), "state", State.FAILED);
       case "into:" -> restore(look, "directory", phrase.text());

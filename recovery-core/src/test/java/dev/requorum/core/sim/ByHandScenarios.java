@@ -15,7 +15,7 @@ record ByHandScenarios(StoryBuilder story) {
       case 0, 1 -> differentMoments();
       case 2 -> rolledBack();
       case 3, 4 -> addedVoter();
-      case 5 -> story.event(story.oneOf(Kind.REMOVE_MEMBER, Kind.MISTYPE_URL), story.member());
+      case 5 -> changedMembers();
       case 6 -> lockedOut();
       case 7 -> neverReady();
       case 8 -> oldEtcd();
@@ -45,6 +45,14 @@ record ByHandScenarios(StoryBuilder story) {
     story.event(Kind.WRITE);
     story.turns(story.below(6), 0);
     story.event(Kind.ROLL_BACK, member);
+  }
+
+  private void changedMembers() {
+    story.event(story.oneOf(Kind.REMOVE_MEMBER, Kind.MISTYPE_URL), story.member());
+    if (story.onceIn(2)) {
+      story.event(Kind.WAIT, 2);
+      story.event(Kind.REMOVE_MEMBER, story.member());
+    }
   }
 
   private void addedVoter() {

@@ -32,6 +32,7 @@ record Etcdctl(World world) {
         .ifPresent(
             follower ->
                 change(
+                    follower.data.members.size(),
                     led ->
                         led.members.stream()
                             .filter(one -> !one.id().equals(follower.data.id))
@@ -51,7 +52,11 @@ record Etcdctl(World world) {
   }
 
   private void change(Function<DataDir, List<Member>> next) {
-    if (world.isWhole()
+    change(world.size, next);
+  }
+
+  private void change(int voters, Function<DataDir, List<Member>> next) {
+    if (world.isWholeWith(voters)
         && world.rebuilding().isEmpty()
         && !world.leaders().get(0).data.changesMembership()) {
       Etcd leader = world.leaders().get(0);

@@ -305,6 +305,10 @@ final class World {
 
   /** Whether each member that is asked for is a voter, runs, and follows one leader. */
   boolean isWhole() {
+    return isWholeWith(size);
+  }
+
+  boolean isWholeWith(int voters) {
     List<Etcd> leaders = leaders();
     if (leaders.size() != 1) {
       return false;
@@ -312,9 +316,9 @@ final class World {
     DataDir led = leaders.get(0).data;
     Stream<Etcd> followers = running().filter(one -> one.leader.equals(Optional.of(led.id)));
     return etcd.alarms.stream().allMatch(alarm -> led.listed(alarm.member()).isPresent())
-        && led.members.size() == size
-        && led.voters() == size
-        && followers.filter(one -> one.data.log.size() == led.log.size()).count() == size;
+        && led.members.size() == voters
+        && led.voters() == voters
+        && followers.filter(one -> one.data.log.size() == led.log.size()).count() == voters;
   }
 
   /** Whether it serves and votes, with sound data of the newest life on its claim. */

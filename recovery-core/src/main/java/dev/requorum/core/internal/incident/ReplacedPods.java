@@ -22,8 +22,8 @@ public record ReplacedPods(Situation now) {
   public boolean mayHaveQuorum() {
     List<Voter> voters = now.assessment().voters();
     return new LookGap(now).mayBeLong()
-        && voters.stream().filter(this::lostPodUnseen).count()
-            >= QuorumRule.majority(voters.size());
+        && QuorumRule.mayBeMajority(
+            voters.stream().filter(this::lostPodUnseen).count(), voters.size());
   }
 
   /**

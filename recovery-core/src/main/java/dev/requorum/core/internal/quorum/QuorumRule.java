@@ -13,6 +13,14 @@ public final class QuorumRule {
   }
 
   /**
+   * Whether so many of the known voters may be a majority by a member list that nobody has shown.
+   * It may lack one voter, or have a learner as a voter. Half are then enough.
+   */
+  public static boolean mayBeMajority(long some, int voters) {
+    return some >= majority(voters - 1);
+  }
+
+  /**
    * True if no majority can exist, whatever the unknown ones turn out to be. False for no voters at
    * all: nothing is known then.
    */

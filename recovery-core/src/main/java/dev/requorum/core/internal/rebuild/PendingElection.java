@@ -29,7 +29,7 @@ record PendingElection(RebuildContext context) {
     List<String> restarted = voters.stream().filter(Voter::awaitsLeader).map(Voter::name).toList();
     if (restarted.isEmpty()
         || running.size() < 2
-        || running.size() < QuorumRule.majority(voters.size() - 1)) {
+        || !QuorumRule.mayBeMajority(running.size(), voters.size())) {
       return Optional.empty();
     }
     Instant now = context.now.seen().at();

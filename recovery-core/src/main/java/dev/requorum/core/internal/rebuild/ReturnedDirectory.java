@@ -143,7 +143,8 @@ public record ReturnedDirectory(RebuildContext context) {
             "return to %s at %d"
                 .formatted(context.incident.id(), context.statefulSet.generation()));
     ClusterGoal goal = context.now.seen().goal();
-    if (voters.stream().filter(this::mayHaveFormerData).count() < QuorumRule.majority(voters.size())
+    long withFormerData = voters.stream().filter(this::mayHaveFormerData).count();
+    if (!QuorumRule.mayBeMajority(withFormerData, voters.size())
         || goal.recovery().approvedPlan().equals(Optional.of(hash))) {
       return Optional.empty();
     }

@@ -25,16 +25,29 @@ import java.util.Optional;
  */
 record StoppedMajority(RebuildContext context, RestoreView restorePod) {
 
-  /** Waits until so many kubelets were heard from that the other voters are no majority. */
+  /** Each voter counts, because somebody may have removed all others since the last look. */
   Optional<Decision> mustHaveEnded() {
-    List<KnownMember> voters = context.known.voters();
-    List<String> unheard = voters.stream().filter(this::mayRun).map(KnownMember::name).toList();
-    return unheard.size() < QuorumRule.majority(voters.size())
+    List<String> unheard =
+        context.known.voters().stream()
+            .filter(voter -> mayRun(voter) && !isHarmlessSurvivor(voter))
+            .map(KnownMember::name)
+            .toList();
+    return unheard.isEmpty()
         ? Optional.empty()
         : context.holdBriefly(
             Reason.RESTORING,
             "Waiting for a heartbeat from the nodes of %s, since a member runs on if its pod was deleted by force"
                 .formatted(Messages.names(unheard)));
+  }
+
+  /**
+   * The restore pod has taken its volume over. Some volumes can be mounted twice, so it must also
+   * need another voter.
+   */
+  private boolean isHarmlessSurvivor(KnownMember voter) {
+    return voter.id().equals(context.survivor.id())
+        && MemberVolume.isThere(voter.name(), Optional.of(voter), context.workload)
+        && !QuorumRule.mayBeMajority(1, context.known.voters().size());
   }
 
   private boolean mayRun(KnownMember voter) {

@@ -23,7 +23,7 @@ record UnseenVoters(Situation now) {
   boolean mayHaveQuorum() {
     long unseen = now.assessment().missing().stream().map(Voter::id).filter(this::mayRun).count();
     return !now.known().diverged()
-        && unseen >= QuorumRule.majority(now.assessment().voters().size());
+        && QuorumRule.mayBeMajority(unseen, now.assessment().voters().size());
   }
 
   /**

@@ -85,6 +85,21 @@ class QuorumRuleProperties {
     assertThat(2 * (QuorumRule.majority(voters) - 1)).isLessThanOrEqualTo(voters);
   }
 
+  @Property
+  @Tag("S06")
+  @Label(
+      "Half of the known voters may be a majority, because a removal or a promotion can go unseen (1 to 9 voters)")
+  void unseenChange(@ForAll @IntRange(min = 1, max = 9) int voters) {
+    for (int some = 0; some <= voters; some++) {
+      boolean afterRemoval = some > 0 && some > voters - some - 1;
+      boolean withPromotedLearner = some + 1 > voters - some;
+
+      assertThat(QuorumRule.mayBeMajority(some, voters))
+          .isEqualTo(afterRemoval)
+          .isEqualTo(withPromotedLearner);
+    }
+  }
+
   private static void compareVerdicts(List<Sight> sights) {
     Look look = Look.of(sights.size() + " voters; no leader");
     for (int ordinal = 0; ordinal < sights.size(); ordinal++) {

@@ -28,35 +28,49 @@ class StoppedMajorityTest {
   @Table(
       """
       0 1 2 heartbeat 1 s ago              | wait        | RESTORING | Waiting for a heartbeat from the nodes of demo-0, demo-1...
-      0 2 heartbeat 1 s ago                | MarkVolumes | ADOPTING
+      # the other voters may have been removed
+      0 2 heartbeat 1 s ago                | wait        | RESTORING | Waiting for a heartbeat from the nodes of demo-0, since...
+      2 heartbeat 1 s ago                  | MarkVolumes | ADOPTING
       0 1 heartbeat 9 s ago; after 99 s    | wait        | RESTORING
       0 1 heartbeat unknown; after 52 s    | wait        | RESTORING
       0 1 heartbeat unknown; after 53 s    | MarkVolumes | ADOPTING
-      0 1 heartbeat 9 s ago; 1 node off    | MarkVolumes | ADOPTING
-      0 1 heartbeat 9 s ago; 1 no node     | MarkVolumes | ADOPTING
+      1 heartbeat 9 s ago; 1 node off      | MarkVolumes | ADOPTING
+      1 heartbeat 9 s ago; 1 no node       | MarkVolumes | ADOPTING
       # by the clock of the API server, the restore pod was made earlier
       0 1 heartbeat 9 s ago; restore pod made 11 s ago | MarkVolumes | ADOPTING
       # the pod of a voter with a new claim was gone when that was made
-      0 1 heartbeat 9 s ago; 1 new volume; 1 claim made 10 s ago  | wait        | RESTORING
-      0 1 heartbeat 9 s ago; 1 new volume; 1 claim made 11 s ago  | MarkVolumes | ADOPTING
-      0 1 heartbeat unknown; 1 new volume; 1 claim made 56 s ago  | wait        | RESTORING
-      0 1 heartbeat unknown; 1 new volume; 1 claim made 57 s ago  | MarkVolumes | ADOPTING
+      1 heartbeat 9 s ago; 1 new volume; 1 claim made 10 s ago    | wait        | RESTORING
+      1 heartbeat 9 s ago; 1 new volume; 1 claim made 11 s ago    | MarkVolumes | ADOPTING
+      1 heartbeat unknown; 1 new volume; 1 claim made 56 s ago    | wait        | RESTORING
+      1 heartbeat unknown; 1 new volume; 1 claim made 57 s ago    | MarkVolumes | ADOPTING
       # an adapter that does not tell the age of claims
-      0 1 heartbeat 9 s ago; 1 new volume             | wait        | RESTORING
-      0 1 heartbeat unknown; 1 new volume; after 52 s | wait        | RESTORING
-      0 1 heartbeat unknown; 1 new volume; after 53 s | MarkVolumes | ADOPTING
+      1 heartbeat 9 s ago; 1 new volume               | wait        | RESTORING
+      1 heartbeat unknown; 1 new volume; after 52 s   | wait        | RESTORING
+      1 heartbeat unknown; 1 new volume; after 53 s   | MarkVolumes | ADOPTING
       """)
-  @DisplayName("the new directory is used once no majority can run on in pods that are gone")
+  @DisplayName("the new directory is used once no voter can run on in a pod that is gone")
   void awaitsHeartbeats(String given, String act, Reason reason, String message) {
     Look look = Look.of(STOPPED + given);
 
     assertStep(look.decide(restoring(PLAN)), act, reason, message);
   }
 
+  @Table(
+      """
+      2 own volume              | MarkVolumes | ADOPTING
+      0 not a member; on record | wait        | RESTORING
+      """)
+  @DisplayName("if that pod ran elsewhere, the survivor needs a heartbeat if it may lead alone")
+  void restoredElsewhere(String given, String act, Reason reason) {
+    Look look = Look.of(STOPPED + "2 heartbeat 9 s ago; restore pod on node-1; " + given);
+
+    assertStep(look.decide(restoring(PLAN).withLastKnown(look.lastKnown())), act, reason, null);
+  }
+
   @Test
   @DisplayName("a voter whose disk is unusable needs no heartbeat")
   void damaged() {
-    Look look = Look.of(STOPPED + "0 1 heartbeat 9 s ago");
+    Look look = Look.of(STOPPED + "1 heartbeat 9 s ago");
     RecoveryPlan plan = with(PLAN, "unusableVolumes", List.of("claim-1"));
 
     assertStep(look.decide(restoring(plan)), "MarkVolumes", Reason.ADOPTING, null);

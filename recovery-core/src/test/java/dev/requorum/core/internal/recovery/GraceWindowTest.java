@@ -130,6 +130,8 @@ class GraceWindowTest {
       0 1 down; 0 1 pod has no address | true
       # a pod on another node says nothing of the former node
       0 1 down; 0 1 pod on node-2      | true
+      # two of four are a majority if a removal went unseen
+      3 votes elsewhere; on record; 0 1 no pod | true
       # one of the two cannot run unseen
       0 no pod; 1 down                 | false
       0 1 no pod; 1 node off           | false

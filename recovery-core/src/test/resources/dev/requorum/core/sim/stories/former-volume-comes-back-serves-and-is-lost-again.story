@@ -1,10 +1,11 @@
 # life 1 (rebuilt from demo-0) elected demo-0 although a former life had gone on
 seed 20121
-setup size=2 strategy=FORCE_NEW_CLUSTER mode=AUTOMATIC openEarly=true busy=40 mended=true nodes=3 operator=1 storage=NETWORK
+setup size=3 strategy=FORCE_NEW_CLUSTER mode=AUTOMATIC openEarly=true busy=40 mended=true nodes=3 operator=1 storage=NETWORK
 READ_DISKS           # the operator reads disks, and compares hashes
 BACK_UP              # a backup is taken, if there is a quorum
 INTERRUPT 0 4 18     # operator A will be interrupted: right before it acts the connection breaks
 LOSE_VOLUME 1        # pod and claim of member 1 are deleted by force
+LOSE_VOLUME 2        # pod and claim of member 2 are deleted by force
 TURN x 9             # operator A takes a turn
 TURN 1 x 8           # operator B takes a turn
 TURN x 20            # operator A takes a turn

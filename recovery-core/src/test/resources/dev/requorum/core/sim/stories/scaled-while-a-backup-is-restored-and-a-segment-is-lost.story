@@ -12,5 +12,6 @@ LOSE_VOLUME 2        # pod and claim of member 2 are deleted by force
 TURN x 3             # operator A takes a turn
 WAIT 7               # 7 seconds pass, and no operator looks
 TURN x 20            # operator A takes a turn
+WAIT 2               # 2 seconds pass, and no operator looks
 LOSE_SEGMENT         # the revision of the log that has 0 later ones is deleted
 SCALE 4              # somebody scales the StatefulSet to 4

@@ -6,6 +6,7 @@ BREAK 1              # the etcd of member 1 dies, and at each start again
 UNTIL 0 1 45         # operator A takes turns until the recovery comes to Fence, 45 at most
 HIDE 4               # Kubernetes does not tell of its INITIAL_CLUSTER
 TURN x 5             # operator A takes a turn
+WAIT 2               # 2 seconds pass, and no operator looks
 PARTITION 4          # cut off from all others: machine 2
 TURN 1 x 2           # operator B takes a turn
 TURN                 # operator A takes a turn
