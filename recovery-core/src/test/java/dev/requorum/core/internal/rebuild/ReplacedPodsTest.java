@@ -38,6 +38,8 @@ class ReplacedPodsTest {
       0 1 pod 0 s old; after 5 s                    | 0
       0 1 no pod; after 5 s                         | 0
       0 1 no pod; STATEFUL_SET hidden; after 5 s    | 0
+      # two of four are a majority if a removal went unseen
+      3 votes elsewhere; on record; 0 1 no pod; after 5 s | 0
       # the gap is short
       0 1 pod 0 s old; after 4 s                    | 35
       # the pods of a majority were there all the time, or were not asked for
