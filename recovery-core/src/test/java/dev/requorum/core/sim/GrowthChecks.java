@@ -98,6 +98,7 @@ record GrowthChecks(World world) {
         claim
             .data(world.directory())
             .filter(data -> !data.isBad() && !world.removedMembers().contains(data.id))
+            .filter(data -> !isLearnerThatHadMore(data))
             .isPresent();
     world.forbid(
         sound && !claim.terminating, "set the volume of %s aside, whose data is sound", member);
@@ -105,6 +106,16 @@ record GrowthChecks(World world) {
         world.record().replacements().stream().noneMatch(one -> one.name().equals(member)),
         "set the volume of %s aside although no record says so",
         member);
+  }
+
+  /** Until the seal, a learner can lose its disk and join again under its id. */
+  private boolean isLearnerThatHadMore(DataDir data) {
+    return !data.isVoter()
+        && world
+            .disks
+            .all()
+            .filter(other -> other.cluster.equals(data.cluster) && other.id.equals(data.id))
+            .anyMatch(other -> other.revision > data.revision);
   }
 
   /** No operator can know that the leader ends while it stands still before it acts. */
