@@ -42,21 +42,19 @@ public record Clearance(RecoveryPlan plan, Situation now) {
     if (tooOften.isPresent() || isApproved()) {
       return tooOften;
     }
+    // One approval ends all doubts, so those about a split are named first.
     return plan.backup()
-        .flatMap(backup -> doubtAbout(backup, wish))
-        .or(this::doubtAboutSurvivor)
+        .flatMap(this::doubtAboutLoss)
         .or(this::doubtAboutOutsider)
+        .or(() -> plan.backup().flatMap(backup -> doubtAbout(backup, wish)))
+        .or(this::doubtAboutSurvivor)
         .or(this::doubtAboutNewClaim)
         .or(() -> wish.mode() == RecoveryWish.Mode.AUTOMATIC ? Optional.empty() : awaited(wish));
   }
 
-  /**
-   * A backup from after the loss shows that a member was alive then. If the backup is old, a human
-   * may know a better one.
-   */
-  private Optional<NextStep> doubtAbout(Backup backup, RecoveryWish wish) {
-    Instant loss = now.incident().detectedAt();
-    if (backup.takenAt().isAfter(loss)) {
+  /** A backup from after the loss shows that a member was alive then. */
+  private Optional<NextStep> doubtAboutLoss(Backup backup) {
+    if (backup.takenAt().isAfter(now.incident().detectedAt())) {
       return Plan.blocked(
           Reason.MEMBER_UNREACHABLE,
           "%s at %s, after the loss began, so a member may be alive, and a rebuild could split the cluster. If none is, %s"
@@ -67,6 +65,11 @@ public record Clearance(RecoveryPlan plan, Situation now) {
                   backup.takenAt().truncatedTo(ChronoUnit.SECONDS),
                   howToApprove()));
     }
+    return Optional.empty();
+  }
+
+  /** If the backup is old, a human may know a better one. */
+  private Optional<NextStep> doubtAbout(Backup backup, RecoveryWish wish) {
     Optional<String> volume = LastBackup.doubtfulVolume(now);
     if (volume.isPresent()) {
       return askAbout(volume.get());
@@ -77,7 +80,8 @@ public record Clearance(RecoveryPlan plan, Situation now) {
           "The backup may have wrong data: hashes differed when it was taken, and no majority confirmed it. To restore it anyway, "
               + howToApprove());
     }
-    boolean tooOld = backup.takenAt().plus(wish.maxBackupAge()).isBefore(loss);
+    boolean tooOld =
+        backup.takenAt().plus(wish.maxBackupAge()).isBefore(now.incident().detectedAt());
     return tooOld ? awaited(wish) : Optional.empty();
   }
 
@@ -114,7 +118,7 @@ public record Clearance(RecoveryPlan plan, Situation now) {
                 howToApprove()));
   }
 
-  /** Nothing is known of the data of a voter that runs in no pod of the cluster. */
+  /** The fence cannot stop a voter outside of the pods, and nothing is known of its data. */
   private Optional<NextStep> doubtAboutOutsider() {
     ClusterRef cluster = now.seen().goal().cluster();
     boolean unseen =
@@ -125,8 +129,8 @@ public record Clearance(RecoveryPlan plan, Situation now) {
                 .anyMatch(voter -> cluster.ordinalOf(voter.name()).isEmpty())
         ? Plan.blocked(
             Reason.AWAITING_APPROVAL,
-            "A voter that was added by hand may have later writes than %s. Bring it back, or to rebuild without it, %s"
-                .formatted(plan.source(), howToApprove()))
+            "A voter that was added by hand may have later writes, or even a quorum. Bring it back, or stop it for good and "
+                + howToApprove())
         : Optional.empty();
   }
 

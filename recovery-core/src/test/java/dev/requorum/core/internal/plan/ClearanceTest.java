@@ -101,6 +101,19 @@ class ClearanceTest {
     assertThat(plan(begun)).isEqualTo(plan(held));
   }
 
+  @Table(
+      """
+      2 is corrupt               | AWAITING_APPROVAL  | ...stop it for good...
+      2 gone; backup 180 min old | AWAITING_APPROVAL  | ...stop it for good...
+      2 gone; backup 0 min old   | MEMBER_UNREACHABLE | ...could split the cluster...
+      """)
+  @DisplayName("beside a voter outside of the pods, no other doubt hides the risk of a split")
+  void splitIsNamedFirst(String given, Reason reason, String message) {
+    Look look = Look.of("7 votes elsewhere; on record; lost; " + given);
+
+    assertStep(decide(look), "block", reason, message);
+  }
+
   @Test
   @DisplayName("an approval of another plan is void, and said to be")
   void another() {
