@@ -35,6 +35,10 @@ final class Disks {
     return all.stream();
   }
 
+  Stream<DataDir> ofSameMember(DataDir data) {
+    return all().filter(other -> other.cluster.equals(data.cluster) && other.id.equals(data.id));
+  }
+
   void destroy(Predicate<Volume> which) {
     for (Claim claim : world.kube.everyClaim.values()) {
       if (which.test(claim.volume)) {

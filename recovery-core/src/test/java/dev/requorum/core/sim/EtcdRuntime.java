@@ -152,7 +152,7 @@ final class EtcdRuntime {
   private void mustBeANewMember(DataDir fresh, String pod) {
     boolean formerSelf =
         fresh.isVoter()
-            && dataOf(fresh.cluster).anyMatch(old -> old.id.equals(fresh.id))
+            && world.disks.ofSameMember(fresh).findAny().isPresent()
             && dataOf(fresh.cluster).noneMatch(old -> old.removed.contains(fresh.id));
     world.forbid(formerSelf, "%s is back under its old id with an empty disk", pod);
     boolean stranger =

@@ -111,11 +111,7 @@ record GrowthChecks(World world) {
   /** Until the seal, a learner can lose its disk and join again under its id. */
   private boolean isLearnerThatHadMore(DataDir data) {
     return !data.isVoter()
-        && world
-            .disks
-            .all()
-            .filter(other -> other.cluster.equals(data.cluster) && other.id.equals(data.id))
-            .anyMatch(other -> other.revision > data.revision);
+        && world.disks.ofSameMember(data).anyMatch(other -> other.revision > data.revision);
   }
 
   /** No operator can know that the leader ends while it stands still before it acts. */
