@@ -47,7 +47,7 @@ final class Catalogue {
                     "now.policy().silentNodeDelay()",
                     "Duration.ZERO"),
                 new PlantedBug.Edit(
-                    "internal.rebuild.StoppedMajority",
+                    "internal.rebuild.UnheardMembers",
                     "context.now.policy().silentNodeDelay()",
                     "Duration.ZERO"))),
         new PlantedBug(

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
  * in the.Class of the edits that follow
  * - text that is taken out
  * + what stands there instead, in any number of lines
+ * with an earlier bug, if the rule that it takes out would prevent the damage
  * </pre>
  */
 final class PastCatalogue {
@@ -26,17 +27,18 @@ final class PastCatalogue {
 
   static List<PlantedBug> bugs() {
     try (var file = PastCatalogue.class.getResourceAsStream("past-bugs.txt")) {
-      return Stream.of(new String(file.readAllBytes(), StandardCharsets.UTF_8).split("\n\n"))
+      List<PlantedBug> bugs = new ArrayList<>();
+      Stream.of(new String(file.readAllBytes(), StandardCharsets.UTF_8).split("\n\n"))
           .map(paragraph -> paragraph.lines().filter(line -> !line.startsWith("#")).toList())
           .filter(lines -> !lines.isEmpty())
-          .map(PastCatalogue::bug)
-          .toList();
+          .forEachOrdered(lines -> bugs.add(bug(lines, bugs)));
+      return List.copyOf(bugs);
     } catch (IOException failure) {
       throw new UncheckedIOException(failure);
     }
   }
 
-  private static PlantedBug bug(List<String> lines) {
+  private static PlantedBug bug(List<String> lines, List<PlantedBug> earlier) {
     Optional<String> story = Optional.empty();
     String type = "";
     List<Edit> edits = new ArrayList<>();
@@ -44,6 +46,7 @@ final class PastCatalogue {
       String[] parts = line.split(" ", 2);
       switch (parts[0]) {
         case "story" -> story = Optional.of(parts[1]);
+        case "with" -> edits.addAll(named(parts[1], earlier).edits());
         case "in" -> type = parts[1];
         case "-" -> edits.add(new Edit(type, parts[1], ""));
         case "+" -> {
@@ -55,5 +58,12 @@ final class PastCatalogue {
     }
     String[] head = lines.get(0).split(": ", 2);
     return new PlantedBug(head[0], head[1], edits, story);
+  }
+
+  private static PlantedBug named(String name, List<PlantedBug> earlier) {
+    return earlier.stream()
+        .filter(bug -> bug.name().equals(name))
+        .findFirst()
+        .orElseThrow(() -> new IllegalArgumentException("no earlier bug is named " + name));
   }
 }

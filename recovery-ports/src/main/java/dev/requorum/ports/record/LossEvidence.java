@@ -82,8 +82,8 @@ public record LossEvidence(
   }
 
   /**
-   * The StatefulSet as it was seen, and as the resize that was then ordered would leave it. Each is
-   * {@code uid/generation/replicas}.
+   * The versions of the StatefulSet that the next look expects: the last one seen, and the result
+   * of the operator's own resize. Each is {@code uid/generation/replicas}.
    */
   public List<String> statefulSetVersions() {
     return additions.get(VERSIONS).map(Versions::all).orElse(List.of());

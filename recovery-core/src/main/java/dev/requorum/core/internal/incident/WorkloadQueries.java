@@ -26,7 +26,8 @@ public final class WorkloadQueries {
     boolean restores =
         Incidents.rebuilding(record).flatMap(Incident::step).equals(Optional.of(Step.RESTORE));
     LastKnown known = record.lastKnown();
-    Set<String> nodes = new HashSet<>(restores ? all(known.voters(), KnownMember::node) : Set.of());
+    Set<String> nodes =
+        new HashSet<>(restores ? all(known.members(), KnownMember::node) : Set.of());
     known.removed().forEach(member -> nodes.add(member.node()));
     known.admitted().forEach(pod -> nodes.add(pod.node()));
     return WorkloadQuery.of(all(known.members(), KnownMember::volumeUid), nodes);

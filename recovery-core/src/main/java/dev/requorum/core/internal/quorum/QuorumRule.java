@@ -13,8 +13,8 @@ public final class QuorumRule {
   }
 
   /**
-   * Whether so many of the known voters may be a majority by a member list that nobody has shown.
-   * It may lack one voter, or have a learner as a voter. Half are then enough.
+   * Whether so many of the known voters may have a quorum. Half of them are enough, because a voter
+   * may have been removed or a learner promoted since the last look.
    */
   public static boolean mayBeMajority(long some, int voters) {
     return some >= majority(voters - 1);

@@ -109,7 +109,7 @@ record NewDirectory(RebuildContext context) {
       case STALLED -> new SurvivorTopUp(context).stalled(pod, tried).or(() -> stalled(pod));
       case FAILED -> source.failed(pod, tried);
       case SUCCEEDED ->
-          source.check(pod, tried).or(new StoppedMajority(context, pod)::mustHaveEnded);
+          source.check(pod, tried).or(new UnheardMembers(context, pod)::mustHaveEnded);
     };
   }
 

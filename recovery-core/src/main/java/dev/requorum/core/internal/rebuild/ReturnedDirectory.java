@@ -23,7 +23,6 @@ import dev.requorum.ports.record.RestoreTry;
 import dev.requorum.ports.record.Step;
 import java.time.Instant;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -137,14 +136,13 @@ public record ReturnedDirectory(RebuildContext context) {
 
   /** The cluster would then have two histories, and only a human can choose between them. */
   private Optional<Decision> askIfFormerDataMayHaveServed() {
-    List<KnownMember> voters = context.known.voters();
     String hash =
         Sha256.toApprove(
             "return to %s at %d"
                 .formatted(context.incident.id(), context.statefulSet.generation()));
     ClusterGoal goal = context.now.seen().goal();
-    long withFormerData = voters.stream().filter(this::mayHaveFormerData).count();
-    if (!QuorumRule.mayBeMajority(withFormerData, voters.size())
+    long withFormerData = context.known.members().stream().filter(this::mayHaveFormerData).count();
+    if (!QuorumRule.mayBeMajority(withFormerData, context.known.voters().size())
         || goal.recovery().approvedPlan().equals(Optional.of(hash))) {
       return Optional.empty();
     }
@@ -155,19 +153,19 @@ public record ReturnedDirectory(RebuildContext context) {
   }
 
   /** The volume on which a backup was restored has nothing of the former cluster. */
-  private boolean mayHaveFormerData(KnownMember voter) {
-    return voter.id().equals(context.survivor.id())
+  private boolean mayHaveFormerData(KnownMember member) {
+    return member.id().equals(context.survivor.id())
         ? context.incident.evidence().missing().stream()
-            .noneMatch(one -> one.id().equals(voter.id()) && one.missing() == Missing.GONE)
-        : !hasHadAnotherClaimThroughout(voter);
+            .noneMatch(one -> one.id().equals(member.id()) && one.missing() == Missing.GONE)
+        : !hasHadAnotherClaimThroughout(member);
   }
 
   /** A lost volume can come back and be lost again. It cannot while a claim has its place. */
-  private boolean hasHadAnotherClaimThroughout(KnownMember voter) {
-    return MemberVolume.claimIsGone(voter.name(), Optional.of(voter), context.workload)
+  private boolean hasHadAnotherClaimThroughout(KnownMember member) {
+    return MemberVolume.claimIsGone(member.name(), Optional.of(member), context.workload)
         && context
             .workload
-            .volume(voter.name())
+            .volume(member.name())
             .filter(claim -> claim.marks().directory().equals(context.newDirectory()))
             .isPresent();
   }

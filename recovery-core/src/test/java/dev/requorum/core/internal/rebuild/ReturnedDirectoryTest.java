@@ -68,6 +68,23 @@ class ReturnedDirectoryTest {
     assertStep(decision, act, reason, message);
   }
 
+  @Table(
+      """
+      4 voters
+      3 voters; 3 a learner; on record
+      """)
+  @DisplayName("two of four members may have served on former data, if another one was removed")
+  void halfHasFormerData(String members) {
+    RecoveryRecord before = lostDirectory(Look.of(members + "; no leader; 0 1 gone"));
+    Look look =
+        Look.of(members + "; no leader; 0 1 new volume; 0 1 claim marked for: i-1-1")
+            .but("0 1 2 3 no pod; pods 2 to 1");
+
+    Decision decision = look.decide(before);
+
+    assertStep(decision, "block", Reason.AWAITING_APPROVAL, "...may have served on former data...");
+  }
+
   @Test
   @DisplayName(
       "the rebuild also goes on if its restore pod is left and the StatefulSet has changed")
@@ -237,12 +254,12 @@ class ReturnedDirectoryTest {
   }
 
   private static RecoveryRecord lostDirectory(String others) {
+    return lostDirectory(Look.of("3 voters; no leader; " + others));
+  }
+
+  private static RecoveryRecord lostDirectory(Look look) {
     RecoveryRecord abandoned =
-        Recorded.rebuilding(
-            Look.of("3 voters; no leader; " + others),
-            Step.ABANDON,
-            Recorded.plan(Strategy.RESTORE, 2),
-            1);
+        Recorded.rebuilding(look, Step.ABANDON, Recorded.plan(Strategy.RESTORE, 2), 1);
     return Recorded.but(
         abandoned, "dataLoss", Optional.of(new DataLoss(Look.id(2), 40, 0, Look.AT, "lost")));
   }

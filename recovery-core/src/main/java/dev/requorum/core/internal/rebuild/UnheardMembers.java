@@ -16,20 +16,23 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The voters whose pods are gone. If those were deleted by force behind a cut, a majority may serve
- * or start again there, while its nodes seem to report. The operator's clock may jump, so it is
- * used only if the adapter gives no times.
+ * The members whose pods are gone. If those were deleted by force behind a cut, a majority may
+ * serve or start again there, while its nodes seem to report. The operator's clock may jump, so it
+ * is used only if the adapter gives no times.
  *
  * @param context at the step that makes the new directory, which began when the last pod was gone
  * @param restorePod has succeeded
  */
-record StoppedMajority(RebuildContext context, RestoreView restorePod) {
+record UnheardMembers(RebuildContext context, RestoreView restorePod) {
 
-  /** Each voter counts, because somebody may have removed all others since the last look. */
+  /**
+   * Waits even for one learner: since the last look, it may have been promoted, and the others
+   * removed.
+   */
   Optional<Decision> mustHaveEnded() {
     List<String> unheard =
-        context.known.voters().stream()
-            .filter(voter -> mayRun(voter) && !isHarmlessSurvivor(voter))
+        context.known.members().stream()
+            .filter(member -> mayRun(member) && !isHarmlessSurvivor(member))
             .map(KnownMember::name)
             .toList();
     return unheard.isEmpty()
@@ -41,22 +44,25 @@ record StoppedMajority(RebuildContext context, RestoreView restorePod) {
   }
 
   /**
-   * The restore pod has taken its volume over. Some volumes can be mounted twice, so it must also
-   * need another voter.
+   * The survivor has normally ended, since the restore pod has its volume. But some volumes can be
+   * mounted twice, so this only counts if the survivor cannot be a majority alone.
    */
-  private boolean isHarmlessSurvivor(KnownMember voter) {
-    return voter.id().equals(context.survivor.id())
-        && MemberVolume.isThere(voter.name(), Optional.of(voter), context.workload)
+  private boolean isHarmlessSurvivor(KnownMember member) {
+    return member.id().equals(context.survivor.id())
+        && MemberVolume.isThere(member.name(), Optional.of(member), context.workload)
         && !QuorumRule.mayBeMajority(1, context.known.voters().size());
   }
 
-  private boolean mayRun(KnownMember voter) {
-    Optional<VolumeView> newClaim = MemberVolume.newClaim(voter, context.workload);
+  private boolean mayRun(KnownMember member) {
+    Optional<VolumeView> newClaim = MemberVolume.newClaim(member, context.workload);
     Instant podGoneBy =
         newClaim.flatMap(VolumeView::made).filter(fenced()::isAfter).orElse(fenced());
-    return voter.volumeUid().filter(context.plan.unusableVolumes()::contains).isEmpty()
+    return member.volumeUid().filter(context.plan.unusableVolumes()::contains).isEmpty()
         && newClaim.filter(this::isOld).isEmpty()
-        && voter.node().filter(node -> isInService(node) && !wasHeard(node, podGoneBy)).isPresent();
+        && member
+            .node()
+            .filter(node -> isInService(node) && !wasHeard(node, podGoneBy))
+            .isPresent();
   }
 
   /** The restore pod is ordered only when all other pods are gone. */

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 @Tag("S06")
 @DisplayName("S06: the last pod was gone two seconds ago, and the restore pod has run on node-2")
-class StoppedMajorityTest {
+class UnheardMembersTest {
 
   private static final String STOPPED = "no leader; 0 1 2 no pod; pods 2 to 1; restored; ";
   private static final RecoveryPlan PLAN = Recorded.plan(Strategy.RESTORE, 2);
@@ -65,6 +65,16 @@ class StoppedMajorityTest {
     Look look = Look.of(STOPPED + "2 heartbeat 9 s ago; restore pod on node-1; " + given);
 
     assertStep(look.decide(restoring(PLAN).withLastKnown(look.lastKnown())), act, reason, null);
+  }
+
+  @Test
+  @DisplayName("a learner needs a heartbeat too, since it may have been promoted")
+  void learner() {
+    Look look = Look.of("3 a learner; on record; " + STOPPED + "3 no pod; 3 heartbeat 9 s ago");
+    RecoveryRecord record = restoring(PLAN).withLastKnown(look.lastKnown());
+
+    assertThat(WorkloadQueries.of(record).nodes()).contains("node-3");
+    assertStep(look.decide(record), "wait", Reason.RESTORING, "...the nodes of demo-3...");
   }
 
   @Test
