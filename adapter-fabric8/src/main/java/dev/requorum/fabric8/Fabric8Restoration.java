@@ -136,7 +136,13 @@ public final class Fabric8Restoration implements Restoration {
       earlier =
           Optional.of(
               new Remains(
-                      left.backup(), left.volumes(), left.usedSince(), copy, mayBeWrong, earlier)
+                      left.backup(),
+                      left.volumes(),
+                      left.usedSince(),
+                      copy,
+                      mayBeWrong,
+                      earlier,
+                      left.additions())
                   .withBaseOfLog(Optional.ofNullable(bases.get(backup.name()))));
     }
     return earlier.orElseThrow();

@@ -71,6 +71,7 @@ public final class Volumes {
   public static Remains remaining(Backup backup, ClusterRef cluster, List<PersistentVolume> all) {
     Map<String, String> volumes = new HashMap<>();
     Set<String> usedSince = new HashSet<>();
+    Set<String> releasedDuringLog = new HashSet<>();
     for (PersistentVolume volume : all) {
       String name = volume.getMetadata().getName();
       var claim = volume.getSpec().getClaimRef();
@@ -83,10 +84,13 @@ public final class Volumes {
         volumes.put(claim.getUid(), name);
         if (!wasReleasedBefore(backup.takenAt(), volume.getStatus())) {
           usedSince.add(claim.getUid());
+        } else if (!wasReleasedBefore(backup.withoutLog().takenAt(), volume.getStatus())) {
+          releasedDuringLog.add(claim.getUid());
         }
       }
     }
-    return new Remains(Optional.of(backup), volumes, usedSince);
+    return new Remains(Optional.of(backup), volumes, usedSince)
+        .withReleasedDuringLog(releasedDuringLog);
   }
 
   /** Lets the PersistentVolume outlive its claim. Succeeds if there is none. */

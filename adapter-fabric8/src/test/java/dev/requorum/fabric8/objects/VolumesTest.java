@@ -44,6 +44,23 @@ class VolumesTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"09, false", "11, true", "13, false"})
+  @DisplayName("is noted if it was released between a backup at ten and the end of its log at noon")
+  void releasedDuringLog(String hour, boolean noted) {
+    String manifest =
+        """
+        metadata: {name: disk}, spec: {claimRef: {namespace: etcd, name: etcd-data-demo-4, uid: claim}},
+        status: {phase: Released, lastPhaseTransitionTime: 2026-01-31T%s:00:00Z}
+        """;
+    var volume = parse(PersistentVolume.class, manifest, hour);
+    var withLog = new Backup("demo/20260131T100000Z-3.db.gz", AT_NOON.takenAt(), 7);
+
+    var remains = Volumes.remaining(withLog, new ClusterRef("etcd", "demo"), List.of(volume));
+
+    assertThat(remains.releasedDuringLog().contains("claim")).isEqualTo(noted);
+  }
+
+  @ParameterizedTest
   @CsvSource({"true, 0", "no, 1"})
   @DisplayName("is left out if a human says that its data is lost")
   void dataLost(String said, int left) {

@@ -20,7 +20,7 @@ import java.util.Set;
  *     another place by now
  * @param mayBeWrong whether hashes differed when the backup was taken, and no majority confirmed it
  * @param earlier the same for the backup before this one; empty if there is none
- * @param additions holds {@link #baseOfLog}
+ * @param additions holds {@link #baseOfLog} and {@link #releasedDuringLog}
  */
 public record Remains(
     Optional<Backup> backup,
@@ -39,6 +39,11 @@ public record Remains(
 
   private static final Additions.Key<LogBase> BASE_OF_LOG =
       new Additions.Key<>("baseOfLog", LogBase.class);
+
+  private static final Additions.Key<Claims> RELEASED_DURING_LOG =
+      new Additions.Key<>("releasedDuringLog", Claims.class);
+
+  private record Claims(Set<String> uids) {}
 
   /** Creates the remains without additions. */
   public Remains(
@@ -76,5 +81,26 @@ public record Remains(
   public Remains withBaseOfLog(Optional<LogBase> base) {
     return new Remains(
         backup, volumes, usedSince, copy, mayBeWrong, earlier, additions.with(BASE_OF_LOG, base));
+  }
+
+  /**
+   * The uids of the members' claims that gave up one of these volumes between the backup and the
+   * end of its log. They are not in {@link #usedSince}, and matter only if the replay stops early.
+   */
+  public Set<String> releasedDuringLog() {
+    return additions.get(RELEASED_DURING_LOG).map(Claims::uids).orElse(Set.of());
+  }
+
+  public Remains withReleasedDuringLog(Set<String> uids) {
+    Optional<Claims> claims =
+        uids.isEmpty() ? Optional.empty() : Optional.of(new Claims(Set.copyOf(uids)));
+    return new Remains(
+        backup,
+        volumes,
+        usedSince,
+        copy,
+        mayBeWrong,
+        earlier,
+        additions.with(RELEASED_DURING_LOG, claims));
   }
 }

@@ -29,11 +29,11 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -188,32 +188,41 @@ public final class LastBackup {
    */
   static Optional<String> doubtfulVolume(Situation now) {
     Remains remains = chosen(now).orElseThrow();
-    Set<String> doubtful = new TreeSet<>(remains.usedSince());
+    Set<String> doubtful = new HashSet<>(remains.usedSince());
     now.known().voters().stream()
         .filter(member -> member.volumeUid().isPresent())
         .flatMap(member -> now.workload().volume(member.name()).stream())
         .filter(claim -> !MemberVolume.wasMadeForAnotherClaim(claim))
         .forEach(empty -> doubtful.remove(empty.uid()));
-    Map<String, String> volumes = usable(remains.volumes(), now);
-    return doubtful.stream()
-        .filter(volumes::containsKey)
-        .findFirst()
-        .map(volumes::get)
-        .or(() -> withOtherDirectory(remains, now));
+    return firstVolume(doubtful, usable(remains.volumes(), now))
+        .or(() -> withOtherDirectory(remains.backup().orElseThrow(), remains, now));
+  }
+
+  /** A volume that is not doubtful only as long as the whole log is replayed. */
+  public static Optional<String> doubtfulWithoutLog(Situation now) {
+    Remains remains = chosen(now).orElseGet(Remains::nothing);
+    return firstVolume(remains.releasedDuringLog(), remains.volumes())
+        .or(
+            () ->
+                remains
+                    .baseOfLog()
+                    .flatMap(base -> withOtherDirectory(base.backup(), remains, now)));
+  }
+
+  private static Optional<String> firstVolume(Set<String> claims, Map<String, String> volumes) {
+    return claims.stream().sorted().filter(volumes::containsKey).findFirst().map(volumes::get);
   }
 
   /** A volume that was used since the backup, and that no member's claim has now. */
   public static Optional<String> withoutClaim(Situation now) {
     Remains remains = chosen(now).orElseGet(Remains::nothing);
-    Set<String> deleted = new TreeSet<>(remains.usedSince());
+    Set<String> deleted = new HashSet<>(remains.usedSince());
     now.workload()
         .volumes()
         .value()
         .orElse(List.of())
         .forEach(claim -> deleted.remove(claim.uid()));
-    return deleted.stream()
-        .flatMap(claim -> Stream.ofNullable(remains.volumes().get(claim)))
-        .findFirst();
+    return firstVolume(deleted, remains.volumes());
   }
 
   /** A doubtful volume that was provisioned for another claim. No rebuild makes such a one. */
@@ -233,9 +242,10 @@ public final class LastBackup {
    * A volume whose data cannot be used may have a directory that a rebuild since the backup has
    * kept or made.
    */
-  private static Optional<String> withOtherDirectory(Remains remains, Situation now) {
-    Backup backup = remains.backup().orElseThrow();
-    List<Incident> since = now.record().incidents().filter(one -> mayFollow(one, backup)).toList();
+  private static Optional<String> withOtherDirectory(
+      Backup backup, Remains remains, Situation now) {
+    List<Incident> since =
+        now.record().history().stream().filter(one -> mayFollow(one, backup)).toList();
     return now.known().voters().stream()
         .flatMap(
             member ->

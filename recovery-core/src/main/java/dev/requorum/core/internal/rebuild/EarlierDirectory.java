@@ -18,7 +18,8 @@ import java.util.function.Predicate;
 /**
  * Holds a restore that may have fewer writes than an earlier one of the same loss, which was
  * abandoned or lost its pod or its claim. If the bucket has lost files in between, the directory of
- * that restore is their last copy, so only a human gives it up.
+ * that restore is their last copy, so only a human gives it up. The same holds for former data that
+ * the plan left aside because the log has its writes.
  */
 record EarlierDirectory(RebuildContext context) {
 
@@ -80,6 +81,7 @@ record EarlierDirectory(RebuildContext context) {
     Predicate<Incident> mayHaveMore = one -> stoppedEarly || furthestRevision(one) > revision;
     return ofAbandonedRestore(mayHaveMore)
         .or(() -> mayHaveMore.test(context.incident) ? ofUnseenTry(result) : Optional.empty())
+        .or(() -> revision < context.data.revision() ? fromBeforeTheLoss() : Optional.empty())
         .flatMap(place -> awaitApproval(pod, place, revision));
   }
 
@@ -108,6 +110,10 @@ record EarlierDirectory(RebuildContext context) {
                 number < result.number()
                     ? Optional.of(inWords(context.incident.newDirectory(number)))
                     : LastBackup.withoutClaim(context.now).map(name -> "PersistentVolume " + name));
+  }
+
+  private Optional<String> fromBeforeTheLoss() {
+    return LastBackup.doubtfulWithoutLog(context.now).map(name -> "PersistentVolume " + name);
   }
 
   private String inWords(String directory) {

@@ -137,7 +137,8 @@ record FromDisk(RebuildContext context) implements Source {
             topUp().wasSkippedWrongly(result(pod, tried))
                 ? directory.repeat(pod, tried, "writes may be lost that the continuous log has")
                 : Optional.empty(),
-        () -> new Extras(context).mustHaveEndedSessions(pod, tried));
+        () -> new Extras(context).mustHaveEndedSessions(pod, tried),
+        new ReturnedDirectory(context)::askAboutUnknownVolume);
   }
 
   @Override

@@ -49,6 +49,31 @@ public record ReturnedDirectory(RebuildContext context) {
         .flatMap(old -> new AbandonedSurvivor(context).abandon(Reason.FRESHER_VOLUME, isBack(old)));
   }
 
+  /**
+   * The record has only the last volume of a member. After two restores to it, a volume that comes
+   * back with the first directory looks like any other that was bound again.
+   */
+  Optional<Decision> askAboutUnknownVolume() {
+    if (context.isApproved()) {
+      return Optional.empty();
+    }
+    String approval = context.now.seen().goal().vocabulary().approval() + context.plan.hash();
+    return Incidents.withLostDirectory(context.now.record())
+        .flatMap(old -> old.survivor().flatMap(one -> context.known.member(one.id())).stream())
+        .filter(
+            member ->
+                MemberVolume.newClaim(member, context.workload)
+                    .filter(MemberVolume::wasMadeForAnotherClaim)
+                    .isPresent())
+        .findFirst()
+        .flatMap(
+            member ->
+                context.block(
+                    Reason.AWAITING_APPROVAL,
+                    "%s has a former volume again, which may have the writes of a rebuild that was reported lost. Copy its data, and %s"
+                        .formatted(member.name(), approval)));
+  }
+
   /** Of several directories of this loss that are back, the one that was given up last. */
   private static Optional<Incident> latestReturned(Situation now) {
     return Stream.concat(Incidents.withLostDirectory(now.record()), Stream.of(now.incident()))

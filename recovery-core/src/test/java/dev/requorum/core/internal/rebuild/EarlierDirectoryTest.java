@@ -12,6 +12,7 @@ import dev.requorum.core.model.Recorded;
 import dev.requorum.core.model.Table;
 import dev.requorum.ports.Fact;
 import dev.requorum.ports.Reason;
+import dev.requorum.ports.backup.LogBase;
 import dev.requorum.ports.record.Backup;
 import dev.requorum.ports.record.DataLoss;
 import dev.requorum.ports.record.Incident;
@@ -24,6 +25,7 @@ import dev.requorum.ports.record.Strategy;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -169,6 +171,39 @@ class EarlierDirectoryTest {
     Decision ordered = look.decide(trying(second, Reason.RESTORING));
 
     assertThat(ordered.next().incident().flatMap(Incident::restore)).contains(second);
+  }
+
+  @Table(
+      """
+      32 | block       | AWAITING_APPROVAL | ...PersistentVolume pv-1 may have more...
+      33 | MarkVolumes | ADOPTING
+      """)
+  @DisplayName("a replay that ends before its plan waits if a volume was released during the log")
+  void releasedDuringLog(long revision, String act, Reason reason, String message) {
+    Look look = endingAt(revision, restored("left: old"));
+    look.remains = look.remains.map(left -> left.withReleasedDuringLog(Set.of("old")));
+
+    assertStep(
+        look.decide(Recorded.rebuilding(look, Step.RESTORE, plan(0, 33), 1)), act, reason, message);
+  }
+
+  @Test
+  @DisplayName(
+      "or if a damaged volume keeps the former data of a rebuild that the log leads through")
+  void keptByRebuild() {
+    Look look = endingAt(32, restored("1 own volume; 1 keeps data; left: claim-1"));
+    LogBase base = new LogBase(Recorded.backup(20), "timeline");
+    look.remains = look.remains.map(left -> left.withBaseOfLog(Optional.of(base)));
+    RecoveryPlan plan = with(plan(0, 33), "unusableVolumes", List.of("claim-1"));
+    RecoveryRecord record = Recorded.rebuilding(look, Step.RESTORE, plan, 1);
+    Incident rebuild = Recorded.begun("i-0", Look.AT.minusSeconds(900));
+
+    assertStep(look.decide(record), "MarkVolumes", Reason.ADOPTING, null);
+    assertStep(
+        look.decide(record.withHistory(List.of(rebuild))),
+        "block",
+        Reason.AWAITING_APPROVAL,
+        "...PersistentVolume pv-1 may have more...");
   }
 
   @Test

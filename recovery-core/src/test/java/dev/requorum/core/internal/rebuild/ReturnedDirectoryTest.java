@@ -18,7 +18,10 @@ import dev.requorum.ports.Fact;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.record.DataLoss;
 import dev.requorum.ports.record.Incident;
+import dev.requorum.ports.record.KnownMember;
+import dev.requorum.ports.record.LastKnown;
 import dev.requorum.ports.record.Progress;
+import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.Step;
 import dev.requorum.ports.record.Strategy;
@@ -184,6 +187,35 @@ class ReturnedDirectoryTest {
     RecoveryRecord before = following(Recorded.rebuilding(look, Step.STOP, 1), lostIncident());
 
     Rebuilds.assertNext(look, before, "CallOff", Step.ABANDON, Reason.FRESHER_VOLUME, null);
+  }
+
+  @Table(
+      """
+      2 volume bound again | false | block       | AWAITING_APPROVAL | demo-2 has a former volume again...
+      2 volume bound again | true  | MarkVolumes | ADOPTING
+      2 new volume         | false | MarkVolumes | ADOPTING
+      """)
+  @DisplayName(
+      "a later rebuild needs an approval if the record does not know the volume that is back")
+  void unknownVolume(String given, boolean approved, String act, Reason reason, String message) {
+    RecoveryPlan plan = Recorded.plan(Strategy.RESTORE, 1);
+    Look look =
+        Look.of("no leader; 0 gone; 2 new volume; 0 1 2 no pod; pods 1 to 0; restored")
+            .but(given + (approved ? "; approved: " + plan.hash() : ""));
+    RecoveryRecord later = Recorded.rebuilding(look, Step.RESTORE, plan, 1);
+    LastKnown known = later.lastKnown();
+    List<KnownMember> members =
+        known.members().stream()
+            .map(one -> one.id().equals(Look.id(2)) ? one.onVolume(Optional.of("second")) : one)
+            .toList();
+
+    Decision decision =
+        look.decide(
+            later
+                .withLastKnown(with(known, "members", members))
+                .withHistory(List.of(with(lostIncident(), "id", "i-0"))));
+
+    assertStep(decision, act, reason, message);
   }
 
   @Test
