@@ -232,8 +232,8 @@ final class Catalogue {
             "former volume",
             "a backup is restored unasked beside the volume of a former member",
             "internal.plan.LastBackup",
-            "doubtful.stream().filter(volumes::containsKey)",
-            "doubtful.stream().limit(0)"),
+            "firstVolume(doubtful,",
+            "firstVolume(Set.of(),"),
         new PlantedBug(
             "started before it is marked",
             "the survivor is started before the members are told of the new directory",

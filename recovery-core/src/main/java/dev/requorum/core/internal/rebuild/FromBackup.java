@@ -84,7 +84,10 @@ record FromBackup(RebuildContext context) implements Source {
   private Optional<Decision> mustHaveVolume() {
     Optional<VolumeView> claim = context.volume();
     if (context.restorePod().isPresent()) {
-      return claim.filter(found -> !found.isStranded() && !found.terminating()).isPresent()
+      return claim
+              .filter(
+                  found -> !found.isStranded() && !found.terminating() && !isNewerThanPod(found))
+              .isPresent()
           ? Optional.empty()
           : new EarlierDirectory(context)
               .leftOnLostVolume()
@@ -98,6 +101,15 @@ record FromBackup(RebuildContext context) implements Source {
         .filter(VolumeView::isStranded)
         .map(lost -> new Action.ReplaceVolume(context.survivor.name(), lost.uid()))
         .flatMap(replace -> context.act(replace, Reason.RESTORING, message));
+  }
+
+  /** The pod may then have worked on another volume, so its result says nothing of this one. */
+  private boolean isNewerThanPod(VolumeView claim) {
+    return context
+        .restorePod()
+        .flatMap(RestoreView::made)
+        .flatMap(pod -> claim.made().filter(pod::isBefore))
+        .isPresent();
   }
 
   private Optional<Decision> ifAskedToTryAgain() {

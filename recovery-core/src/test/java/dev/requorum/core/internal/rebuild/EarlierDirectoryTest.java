@@ -160,6 +160,19 @@ class EarlierDirectoryTest {
         .contains(first.asUnusable().withUnseenTry(unseen ? Optional.of(1) : Optional.empty()));
   }
 
+  @Table(
+      """
+      8 | DiscardRestore | RESTORING
+      9 | MarkVolumes    | ADOPTING
+      """)
+  @DisplayName("a claim counts as lost if the present one was made after the pod")
+  void claimIsReplaced(int age, String act, Reason reason) {
+    Look look = restored("restore pod made 9 s ago; 0 claim made %d s ago".formatted(age));
+    RestoreTry first = new RestoreTry(1, OptionalLong.empty(), false);
+
+    assertStep(look.decide(trying(first, Reason.RESTORING)), act, reason, null);
+  }
+
   @Test
   @DisplayName("the first such try stays on record if a later pod is gone, too")
   void firstUnseenTry() {
