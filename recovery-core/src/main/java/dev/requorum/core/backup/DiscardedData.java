@@ -26,7 +26,11 @@ record DiscardedData(List<PastRebuild> rebuilds, BackupRecord backups) {
       return all;
     }
     List<Backup> later = all.stream().filter(one -> one.revision() >= last.raisedTo()).toList();
-    return later.size() >= Retention.ALWAYS_KEPT
+    long takenSince =
+        backups.backups().stream()
+            .filter(one -> one.backup().revision() >= last.raisedTo())
+            .count();
+    return takenSince >= Retention.ALWAYS_KEPT
         ? later
         : RestorableBackups.eachFileOnce(
             Stream.of(later.stream(), last.restored().stream(), before(last))

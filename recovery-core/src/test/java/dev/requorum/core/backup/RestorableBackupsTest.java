@@ -47,6 +47,19 @@ class RestorableBackupsTest extends LogFixture {
   }
 
   @Test
+  @DisplayName("can use an earlier backup, also if the log continues the restored one")
+  void restoredOneWithLog() {
+    BackupRecord backups = stored("1050 1040 20");
+    List<Backup> withLog =
+        List.of(file(1050), file(1040), Copy.with(file(30), "revision", 1060L), file(20));
+
+    List<Backup> left =
+        new DiscardedData(PastRebuild.in(after(WENT_BACK)), backups).removeFrom(withLog);
+
+    assertThat(revisions(left)).isEqualTo("1050 1040 1060 20");
+  }
+
+  @Test
   @DisplayName("counts the age of the data from the request, not from the moment that it names")
   void age() {
     assertThat(RestorableBackups.of(stored("50 30"), Optional.empty(), after(WENT_BACK)))
