@@ -13,25 +13,35 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Remembers where a learner's pod was before it joined. A kubelet that is cut off hears neither of
- * the seal nor of a deletion by force. Its pod can still join, with an empty disk, as whichever
- * member has its name by then.
+ * Remembers where a learner's pod was before it had joined and the membership was sealed. A kubelet
+ * that is cut off hears neither of the seal nor of a deletion by force. Its pod can still join,
+ * with an empty disk, as whichever member has its name by then. And until the seal, the next pod
+ * can join under the id of one that runs on.
  */
 public record AdmittedPods(Observation seen, LastKnown known) {
 
-  /** Adds the pod of a learner that has yet to answer, and notes which pods have left or joined. */
+  /**
+   * Adds the pod of a learner that has yet to answer or has a ticket, and notes which pods have
+   * left or joined.
+   */
   public LastKnown updated() {
     if (!seen.workload().pods().isKnown()) {
       return known;
     }
     Stream<AdmittedPod> added =
         known.members().stream()
-            .filter(member -> member.learner() && member.seenAt().isEmpty())
+            .filter(
+                member ->
+                    member.learner() && (member.seenAt().isEmpty() || mayHaveTicket(member.name())))
             .flatMap(learner -> podOf(learner).stream());
     return known.withAdmitted(
         Stream.concat(known.admitted().stream(), added)
             .map(this::asOfNow)
-            .filter(pod -> pod.goneSince().isPresent() || !hasJoined(pod.name()))
+            .filter(
+                pod ->
+                    pod.goneSince().isPresent()
+                        || !hasJoined(pod.name())
+                        || mayHaveTicket(pod.name()))
             .distinct()
             .toList());
   }
@@ -56,6 +66,11 @@ public record AdmittedPods(Observation seen, LastKnown known) {
   private boolean hasJoined(String pod) {
     return seen.etcd().status(pod).flatMap(own -> known.member(own.id())).isPresent()
         || seen.etcd().servesPeersOnly(pod, known.clusterId());
+  }
+
+  private boolean mayHaveTicket(String pod) {
+    return !seen.workload().initialCluster().isKnown()
+        || seen.workload().told().filter(told -> told.names(pod)).isPresent();
   }
 
   private Optional<String> nodeOf(String pod) {

@@ -53,6 +53,16 @@ class AdmittedPodsTest {
     assertThat(updated(Look.of("2 a learner; on record"), THERE)).isEmpty();
   }
 
+  @Table(
+      """
+      2 admitted
+      INITIAL_CLUSTER hidden
+      """)
+  @DisplayName("is recorded although it has joined, while the next pod could join under its id:")
+  void beforeTheSeal(String given) {
+    assertThat(updated(Look.of("2 a learner; on record; " + given))).containsExactly(THERE);
+  }
+
   @Test
   @DisplayName("stays on record while a member that is not listed answers in it")
   void stranger() {
