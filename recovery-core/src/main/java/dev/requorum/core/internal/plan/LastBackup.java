@@ -198,7 +198,7 @@ public final class LastBackup {
         .or(() -> withOtherDirectory(remains.backup().orElseThrow(), remains, now));
   }
 
-  /** A volume that is not doubtful only as long as the whole log is replayed. */
+  /** A volume that may have later writes if the replay of the log stops early. */
   public static Optional<String> doubtfulWithoutLog(Situation now) {
     Remains remains = chosen(now).orElseGet(Remains::nothing);
     return firstVolume(remains.releasedDuringLog(), remains.volumes())
