@@ -64,7 +64,8 @@ class BackupTest extends Scenario {
     keys = member(0).writeSixKeys();
     long written = member(0).status().revision();
 
-    cluster.change(bucket.backup("1m"));
+    // A backup is overdue after two intervals, which must be longer than this test waits for it.
+    cluster.change(bucket.backup("3m"));
 
     cluster.awaitCondition("BackedUp", "True");
     var status = cluster.status().backup;
