@@ -69,8 +69,12 @@ public record AdmittedPods(Observation seen, LastKnown known) {
   }
 
   private boolean mayHaveTicket(String pod) {
-    return !seen.workload().initialCluster().isKnown()
-        || seen.workload().told().filter(told -> told.names(pod)).isPresent();
+    return !seen.workload().initialCluster().isKnown() || hasTicket(pod, seen.workload());
+  }
+
+  /** False if the initial cluster cannot be read. */
+  public static boolean hasTicket(String pod, WorkloadView workload) {
+    return workload.told().filter(told -> told.names(pod)).isPresent();
   }
 
   private Optional<String> nodeOf(String pod) {

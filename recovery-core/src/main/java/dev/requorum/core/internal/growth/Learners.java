@@ -5,6 +5,7 @@ import static dev.requorum.core.internal.NextStep.first;
 import static dev.requorum.core.internal.NextStep.hold;
 
 import dev.requorum.core.Action;
+import dev.requorum.core.internal.AdmittedPods;
 import dev.requorum.core.internal.NextStep;
 import dev.requorum.core.internal.account.Words;
 import dev.requorum.ports.Reason;
@@ -67,7 +68,7 @@ record Learners(GrowthContext context, Seal seal, LostVolumes lostVolumes) {
   private NextStep resume(Member learner) {
     String pod = learner.podName();
     if (!context.workload.initialCluster().isKnown()
-        || context.workload.told().filter(told -> told.names(pod)).isPresent()) {
+        || AdmittedPods.hasTicket(pod, context.workload)) {
       return start(learner);
     }
     return context.workload.pod(pod).filter(Learners::waitsLong).isPresent()

@@ -108,7 +108,7 @@ public final class LastKnownUpdate {
         && !member.learner()
         && member.name().isEmpty()
         && seen.goal().cluster().ordinalOf(member.podName()).isPresent()
-        && seen.workload().told().filter(told -> told.names(member.podName())).isEmpty();
+        && !AdmittedPods.hasTicket(member.podName(), seen.workload());
   }
 
   /** Whether the records differ at most in the members' progress. */
@@ -234,7 +234,7 @@ public final class LastKnownUpdate {
         .filter(pod -> member.learner() && (pod.running() || pod.restarts() > 0))
         .filter(
             pod ->
-                seen.workload().told().filter(told -> told.names(pod.name())).isPresent()
+                AdmittedPods.hasTicket(pod.name(), seen.workload())
                     || seen.etcd().peersOnly(pod.name()).isPresent())
         .flatMap(pod -> seen.workload().volume(pod.name()))
         .filter(volume -> !volume.terminating())

@@ -167,7 +167,7 @@ public record Clearance(RecoveryPlan plan, Situation now) {
         "%s: %s%s. To approve it, %s".formatted(state, Words.choice(plan), losing, howToApprove()));
   }
 
-  private String howToApprove() {
+  public String howToApprove() {
     return now.seen().goal().vocabulary().approval() + plan.hash();
   }
 

@@ -55,7 +55,7 @@ record BackupAlone(RebuildContext context) {
                 pod.pod(),
                 context.plan.source(),
                 lost > 0 ? Words.atLeast(lost) : "any later writes",
-                context.now.seen().goal().vocabulary().approval() + context.plan.hash()));
+                context.howToApprove()));
   }
 
   /** No pod omits the log without an approval, or after that has failed, too. */

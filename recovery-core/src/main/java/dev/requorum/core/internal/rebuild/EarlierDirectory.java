@@ -129,10 +129,6 @@ record EarlierDirectory(RebuildContext context) {
         : shorter.block(
             Reason.AWAITING_APPROVAL,
             "The restore ends at revision %d, and %s may have more. Repair the bucket and delete pod %s, or %s"
-                .formatted(
-                    revision,
-                    place,
-                    pod.pod(),
-                    context.now.seen().goal().vocabulary().approval() + plan.hash()));
+                .formatted(revision, place, pod.pod(), shorter.howToApprove()));
   }
 }

@@ -130,6 +130,10 @@ final class RebuildContext {
     return new Clearance(plan, now).isApproved();
   }
 
+  String howToApprove() {
+    return new Clearance(plan, now).howToApprove();
+  }
+
   boolean pointsToNewDirectory() {
     return workload.told().filter(told -> told.directory().equals(newDirectory())).isPresent();
   }

@@ -57,7 +57,6 @@ public record ReturnedDirectory(RebuildContext context) {
     if (context.isApproved()) {
       return Optional.empty();
     }
-    String approval = context.now.seen().goal().vocabulary().approval() + context.plan.hash();
     return Incidents.withLostDirectory(context.now.record())
         .flatMap(old -> old.survivor().flatMap(one -> context.known.member(one.id())).stream())
         .filter(
@@ -71,7 +70,7 @@ public record ReturnedDirectory(RebuildContext context) {
                 context.block(
                     Reason.AWAITING_APPROVAL,
                     "%s has a former volume again, which may have the writes of a rebuild that was reported lost. Copy its data, and %s"
-                        .formatted(member.name(), approval)));
+                        .formatted(member.name(), context.howToApprove())));
   }
 
   /** Of several directories of this loss that are back, the one that was given up last. */
