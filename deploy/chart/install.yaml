@@ -4486,6 +4486,12 @@ spec:
                                 has, by its own account; a restore takes as many again,
                                 and more for a write-ahead log.
                               type: integer
+                            doubtfulVolumes:
+                              description: PersistentVolumes that may have later writes
+                                than the backup.
+                              items:
+                                type: string
+                              type: array
                             drains:
                               description: Whether the survivor's log has entries
                                 that its database lacks.
@@ -4904,6 +4910,12 @@ spec:
                           its own account; a restore takes as many again, and more
                           for a write-ahead log.
                         type: integer
+                      doubtfulVolumes:
+                        description: PersistentVolumes that may have later writes
+                          than the backup.
+                        items:
+                          type: string
+                        type: array
                       drains:
                         description: Whether the survivor's log has entries that its
                           database lacks.

@@ -4320,6 +4320,12 @@ spec:
                                 \ has, by its own account; a restore takes as many\
                                 \ again, and more for a write-ahead log."
                               type: "integer"
+                            doubtfulVolumes:
+                              description: "PersistentVolumes that may have later\
+                                \ writes than the backup."
+                              items:
+                                type: "string"
+                              type: "array"
                             drains:
                               description: "Whether the survivor's log has entries\
                                 \ that its database lacks."
@@ -4742,6 +4748,12 @@ spec:
                           \ by its own account; a restore takes as many again, and\
                           \ more for a write-ahead log."
                         type: "integer"
+                      doubtfulVolumes:
+                        description: "PersistentVolumes that may have later writes\
+                          \ than the backup."
+                        items:
+                          type: "string"
+                        type: "array"
                       drains:
                         description: "Whether the survivor's log has entries that\
                           \ its database lacks."

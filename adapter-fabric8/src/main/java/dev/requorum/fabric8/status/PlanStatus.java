@@ -51,6 +51,9 @@ public class PlanStatus {
   @JsonInclude(JsonInclude.Include.NON_EMPTY)
   public List<String> unusableVolumes = new ArrayList<>();
 
+  @JsonPropertyDescription("PersistentVolumes that may have later writes than the backup.")
+  public List<String> doubtfulVolumes;
+
   @JsonPropertyDescription(
       "The EtcdRestore for which the cluster goes back to the backup's revision.")
   public Request request;

@@ -32,6 +32,7 @@ import dev.requorum.ports.record.LastKnown;
 import dev.requorum.ports.record.LossEvidence;
 import dev.requorum.ports.record.Missing;
 import dev.requorum.ports.record.Phase;
+import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.RestoreTry;
 import dev.requorum.ports.record.Step;
 import dev.requorum.ports.record.Strategy;
@@ -80,6 +81,7 @@ final class RecordBinding {
         StoredLossEvidence.class,
         StoredLossEvidence::of,
         StoredLossEvidence::read);
+    addForm(types, RecoveryPlan.class, StoredPlan.class, StoredPlan::of, StoredPlan::read);
     return types;
   }
 

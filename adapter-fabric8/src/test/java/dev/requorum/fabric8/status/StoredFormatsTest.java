@@ -41,7 +41,7 @@ class StoredFormatsTest {
 
   static Stream<Arguments> records() throws IOException {
     Stream.Builder<Arguments> all = Stream.builder();
-    for (int format : List.of(1, 2, 3, 4, 5, 6, 7, 8, 9, 11, 12, 13, 14, 15, 16, 17)) {
+    for (int format : List.of(1, 2, 3, 4, 5, 6, 7, 8, 9, 11, 12, 13, 14, 15, 16, 17, 18)) {
       String file = "format-%d.json".formatted(format);
       try (InputStream stored = StoredFormatsTest.class.getResourceAsStream(file)) {
         for (Map.Entry<String, JsonNode> one : JSON.readTree(stored).properties()) {

@@ -2,6 +2,7 @@ package dev.requorum.core.model;
 
 import static dev.requorum.ports.Copy.with;
 
+import dev.requorum.core.Decision;
 import dev.requorum.core.internal.account.LossAccount;
 import dev.requorum.core.internal.incident.Incidents;
 import dev.requorum.ports.Reason;
@@ -173,5 +174,10 @@ public final class Recorded {
 
   private static Progress progress(Phase phase, Optional<Step> step) {
     return new Progress(phase, step, Look.AT.minusSeconds(2), Reason.QUORUM_LOST, "");
+  }
+
+  /** What a look has after a human has approved the plan of this decision. */
+  public static String approvalOf(Decision request) {
+    return "approved: " + request.next().incident().flatMap(Incident::plan).orElseThrow().hash();
   }
 }

@@ -214,8 +214,8 @@ final class Catalogue {
             "unasked",
             "a plan that needs approval is carried out without it",
             "internal.plan.Clearance",
-            "wish.mode() == RecoveryWish.Mode.AUTOMATIC",
-            "wish.mode() != RecoveryWish.Mode.NEVER"),
+            "wish().mode() == RecoveryWish.Mode.AUTOMATIC",
+            "wish().mode() != RecoveryWish.Mode.NEVER"),
         new PlantedBug(
             "untold",
             "what is lost is not recorded",
@@ -231,9 +231,9 @@ final class Catalogue {
         new PlantedBug(
             "former volume",
             "a backup is restored unasked beside the volume of a former member",
-            "internal.plan.LastBackup",
-            "firstVolume(doubtful,",
-            "firstVolume(Set.of(),"),
+            "internal.plan.DoubtfulVolumes",
+            "names(doubtful,",
+            "names(Set.of(),"),
         new PlantedBug(
             "started before it is marked",
             "the survivor is started before the members are told of the new directory",
@@ -444,7 +444,7 @@ final class Catalogue {
             "approved in never",
             "an approved plan is carried out in mode Never",
             "internal.plan.Clearance",
-            "wish.mode() == RecoveryWish.Mode.NEVER",
+            "wish().mode() == RecoveryWish.Mode.NEVER",
             "false"),
         new PlantedBug(
             "revoked logins",

@@ -292,7 +292,9 @@ final class DecisionChecks {
                 && (data.epoch.established || data.seenMade || !logSeemsWhole);
     Stream<Claim> claims =
         approved
-            ? volumesOfMembers()
+            ? Stream.concat(
+                volumesOfMembers(),
+                world.kube.claimsWithVolume().filter(this::isFoundSinceApproval))
             : world.kube.claimsWithVolume().filter(claim -> !isFoundAndGivenUp(claim));
     boolean left =
         claims.anyMatch(
@@ -325,7 +327,12 @@ final class DecisionChecks {
   boolean isFoundAndGivenUp(Claim claim) {
     return approvedByNow
         && world.kube.wasBoundAgain(claim.volume)
+        && !isFoundSinceApproval(claim)
         && volumesOfMembers().noneMatch(claim::equals);
+  }
+
+  private boolean isFoundSinceApproval(Claim claim) {
+    return world.kube.wasBoundAgain(claim.volume) && !world.leftAtApproval.contains(claim.volume);
   }
 
   /** The volumes that members were last seen with or that were passed over, if they are left. */

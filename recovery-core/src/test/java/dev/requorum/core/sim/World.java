@@ -21,6 +21,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -92,6 +93,10 @@ final class World {
   boolean defragments;
   Optional<String> acknowledged = Optional.empty();
   Optional<String> approved = Optional.empty();
+
+  /** The volumes that a human could know of at any approval of a plan so far. */
+  final Set<Volume> leftAtApproval = new HashSet<>();
+
   Optional<Integer> chosen = Optional.empty();
   Optional<Duration> longestSession = Optional.of(Duration.ofMinutes(10));
   Optional<Instant> compareAfter = Optional.empty();
@@ -157,8 +162,11 @@ final class World {
   }
 
   void approvePlan() {
-    approved =
-        record().ongoing().flatMap(Incident::plan).map(RecoveryPlan::hash).or(() -> approved);
+    Optional<String> hash = record().ongoing().flatMap(Incident::plan).map(RecoveryPlan::hash);
+    if (hash.isPresent() && !hash.equals(approved)) {
+      approved = hash;
+      kube.claimsWithVolume().forEach(claim -> leftAtApproval.add(claim.volume));
+    }
   }
 
   /** These have no plan on record: only the message names their hash. */

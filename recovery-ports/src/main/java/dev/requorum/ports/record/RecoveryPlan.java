@@ -1,5 +1,6 @@
 package dev.requorum.ports.record;
 
+import dev.requorum.ports.Additions;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -21,6 +22,7 @@ import java.util.OptionalLong;
  * @param complete whether the disks show that the survivor has every acknowledged write. That is
  *     checked again when no member can run
  * @param request present if a human takes a running cluster back to the backup's revision
+ * @param additions holds {@link #doubtfulVolumes}
  */
 public record RecoveryPlan(
     Strategy strategy,
@@ -34,7 +36,43 @@ public record RecoveryPlan(
     boolean drains,
     List<String> unusableVolumes,
     boolean complete,
-    Optional<RestoreRequest> request) {
+    Optional<RestoreRequest> request,
+    Additions additions) {
+
+  private static final Additions.Key<Volumes> DOUBTFUL =
+      new Additions.Key<>("doubtfulVolumes", Volumes.class);
+
+  private record Volumes(List<String> names) {}
+
+  /** Creates a plan without additions. */
+  public RecoveryPlan(
+      Strategy strategy,
+      String why,
+      Survivor survivor,
+      long revisionBump,
+      List<PassedOver> passedOver,
+      OptionalLong databaseBytes,
+      Optional<Backup> backup,
+      String hash,
+      boolean drains,
+      List<String> unusableVolumes,
+      boolean complete,
+      Optional<RestoreRequest> request) {
+    this(
+        strategy,
+        why,
+        survivor,
+        revisionBump,
+        passedOver,
+        databaseBytes,
+        backup,
+        hash,
+        drains,
+        unusableVolumes,
+        complete,
+        request,
+        Additions.none());
+  }
 
   /** Creates a plan for a cluster that has lost its quorum. */
   public RecoveryPlan(
@@ -142,6 +180,41 @@ public record RecoveryPlan(
     if (revisionBump < 0) {
       throw new IllegalArgumentException("revisionBump must be 0 or more, not " + revisionBump);
     }
+  }
+
+  /**
+   * The names of the PersistentVolumes that may have later writes than the backup. The rebuild
+   * begins only after a human has accepted that.
+   */
+  public List<String> doubtfulVolumes() {
+    return additions.get(DOUBTFUL).map(Volumes::names).orElse(List.of());
+  }
+
+  public RecoveryPlan withDoubtfulVolumes(List<String> names) {
+    Optional<Volumes> volumes =
+        names.isEmpty() ? Optional.empty() : Optional.of(new Volumes(List.copyOf(names)));
+    return copy(hash, additions.with(DOUBTFUL, volumes));
+  }
+
+  public RecoveryPlan withHash(String other) {
+    return copy(other, additions);
+  }
+
+  private RecoveryPlan copy(String newHash, Additions newAdditions) {
+    return new RecoveryPlan(
+        strategy,
+        why,
+        survivor,
+        revisionBump,
+        passedOver,
+        databaseBytes,
+        backup,
+        newHash,
+        drains,
+        unusableVolumes,
+        complete,
+        request,
+        newAdditions);
   }
 
   /** What the cluster is rebuilt from, in words: the name of its survivor, or the backup. */

@@ -42,7 +42,9 @@ public final class SampleRecords {
   public static RecoveryRecord fromBackup() {
     Incident incident = rebuilding().incident().orElseThrow();
     Backup backup = new Backup("etcd/demo/1.db.gz", T0.minusSeconds(600), 41);
-    RecoveryPlan plan = Copy.with(incident.plan().orElseThrow(), "backup", Optional.of(backup));
+    RecoveryPlan plan =
+        Copy.with(incident.plan().orElseThrow(), "backup", Optional.of(backup))
+            .withDoubtfulVolumes(List.of("pvc-7a2e"));
     return rebuilding().withIncident(Optional.of(Copy.with(incident, "plan", Optional.of(plan))));
   }
 

@@ -6,6 +6,7 @@ import dev.requorum.ports.Fact;
 import dev.requorum.ports.etcd.MemberStatus;
 import dev.requorum.ports.record.PassedOver;
 import dev.requorum.ports.record.RecoveryPlan;
+import dev.requorum.ports.record.RecoveryRecord;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -48,6 +49,13 @@ public final class Words {
             ? said
             : said.substring(0, half) + "…" + said.substring(said.length() - half);
     return before + fitted + after;
+  }
+
+  /** A clause with its comma, or nothing if the plan is not known to lose revisions. */
+  public static String losing(RecoveryPlan plan, RecoveryRecord record) {
+    PlannedData data = new PlannedData(plan);
+    long lost = Revisions.lostAtLeast(record, plan, data.revision());
+    return data.isExact() && !plan.drains() && lost > 0 ? ", losing " + atLeast(lost) : "";
   }
 
   public static String atRevisions(List<PassedOver> members) {

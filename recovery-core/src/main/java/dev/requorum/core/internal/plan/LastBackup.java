@@ -1,14 +1,9 @@
 package dev.requorum.core.internal.plan;
 
-import static dev.requorum.core.internal.NextStep.first;
-
 import dev.requorum.core.Observation;
-import dev.requorum.core.internal.MemberVolume;
 import dev.requorum.core.internal.NextStep;
 import dev.requorum.core.internal.Recipient;
-import dev.requorum.core.internal.account.Revisions;
 import dev.requorum.core.internal.account.Words;
-import dev.requorum.core.internal.incident.Incidents;
 import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.core.quorum.Voter;
@@ -17,7 +12,6 @@ import dev.requorum.ports.Fact;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.backup.LogBase;
 import dev.requorum.ports.kubernetes.Remains;
-import dev.requorum.ports.kubernetes.VolumeView;
 import dev.requorum.ports.kubernetes.WorkloadView;
 import dev.requorum.ports.record.Backup;
 import dev.requorum.ports.record.Incident;
@@ -25,15 +19,12 @@ import dev.requorum.ports.record.KnownMember;
 import dev.requorum.ports.record.Missing;
 import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.RecoveryRecord;
-import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -74,7 +65,7 @@ public final class LastBackup {
   }
 
   /** The remains with the newest usable backup. If none is usable, with the one tried last. */
-  private static Optional<Remains> chosen(Situation now) {
+  static Optional<Remains> chosen(Situation now) {
     return now.seen().remains().value().map(newest -> chosen(newest, now));
   }
 
@@ -136,7 +127,7 @@ public final class LastBackup {
   }
 
   /** Leaves out the volumes whose data cannot be used, under each claim that they had. */
-  private static Map<String, String> usable(Map<String, String> volumes, Situation now) {
+  static Map<String, String> usable(Map<String, String> volumes, Situation now) {
     Map<String, String> usable = new HashMap<>(volumes);
     now.assessment().voters().stream()
         .flatMap(voter -> now.disks().unusableVolume(voter).stream())
@@ -178,106 +169,6 @@ public final class LastBackup {
     return (anyUnknown ? volumes.keySet().stream() : had)
         .flatMap(claim -> Optional.ofNullable(volumes.get(claim)).stream())
         .findFirst();
-  }
-
-  /**
-   * A volume that may have later writes, although no member was last seen with it: that of a former
-   * member, or of a learner, which can join on any volume while it has its ticket. A volume that
-   * took the place of a voter's lost one is empty, because of the seal, unless another claim had it
-   * before.
-   */
-  static Optional<String> doubtfulVolume(Situation now) {
-    Remains remains = chosen(now).orElseThrow();
-    Set<String> doubtful = new HashSet<>(remains.usedSince());
-    now.known().voters().stream()
-        .filter(member -> member.volumeUid().isPresent())
-        .flatMap(member -> now.workload().volume(member.name()).stream())
-        .filter(claim -> !MemberVolume.wasMadeForAnotherClaim(claim))
-        .forEach(empty -> doubtful.remove(empty.uid()));
-    return firstVolume(doubtful, usable(remains.volumes(), now))
-        .or(() -> withOtherDirectory(remains.backup().orElseThrow(), remains, now));
-  }
-
-  /** A volume that may have later writes if the replay of the log stops early. */
-  public static Optional<String> doubtfulWithoutLog(Situation now) {
-    Remains remains = chosen(now).orElseGet(Remains::nothing);
-    return firstVolume(remains.releasedDuringLog(), remains.volumes())
-        .or(
-            () ->
-                remains
-                    .baseOfLog()
-                    .flatMap(base -> withOtherDirectory(base.backup(), remains, now)));
-  }
-
-  private static Optional<String> firstVolume(Set<String> claims, Map<String, String> volumes) {
-    return claims.stream().sorted().filter(volumes::containsKey).findFirst().map(volumes::get);
-  }
-
-  /** A volume that was used since the backup, and that no member's claim has now. */
-  public static Optional<String> withoutClaim(Situation now) {
-    Remains remains = chosen(now).orElseGet(Remains::nothing);
-    Set<String> deleted = new HashSet<>(remains.usedSince());
-    now.workload()
-        .volumes()
-        .value()
-        .orElse(List.of())
-        .forEach(claim -> deleted.remove(claim.uid()));
-    return firstVolume(deleted, remains.volumes());
-  }
-
-  /** A doubtful volume that was provisioned for another claim. No rebuild makes such a one. */
-  static Optional<String> boundAgain(Situation now) {
-    Remains remains = chosen(now).orElseThrow();
-    Map<String, String> volumes = usable(remains.volumes(), now);
-    return remains.usedSince().stream()
-        .sorted()
-        .flatMap(
-            claim ->
-                Stream.ofNullable(volumes.get(claim))
-                    .filter(name -> MemberVolume.wasMadeForAnotherClaim(name, claim)))
-        .findFirst();
-  }
-
-  /**
-   * A volume whose data cannot be used may have a directory that a rebuild since the backup has
-   * kept or made.
-   */
-  private static Optional<String> withOtherDirectory(
-      Backup backup, Remains remains, Situation now) {
-    List<Incident> since =
-        now.record().history().stream().filter(one -> mayFollow(one, backup)).toList();
-    return now.known().voters().stream()
-        .flatMap(
-            member ->
-                now
-                    .workload()
-                    .volume(member.name())
-                    .filter(
-                        claim ->
-                            since.stream()
-                                .anyMatch(
-                                    one ->
-                                        keeps(claim, one)
-                                            || Incidents.mayHaveMadeDirectory(one, member.name())))
-                    .stream())
-        .filter(claim -> !usable(remains.volumes(), now).containsKey(claim.uid()))
-        .flatMap(claim -> Optional.ofNullable(remains.volumes().get(claim.uid())).stream())
-        .findFirst();
-  }
-
-  /** A clock may have been set back, and not every rebuild raises the revision. */
-  private static boolean mayFollow(Incident rebuild, Backup backup) {
-    return Revisions.isAhead(rebuild, backup)
-        || !lastOnFormerData(rebuild).isBefore(backup.takenAt());
-  }
-
-  /** A backup may be of the former data until then: a requested restore stops a live cluster. */
-  private static Instant lastOnFormerData(Incident incident) {
-    return incident.noReturnAt().orElse(incident.progress().since());
-  }
-
-  private static boolean keeps(VolumeView claim, Incident incident) {
-    return claim.marks().kept().stream().anyMatch(kept -> kept.incident().equals(incident.id()));
   }
 
   /** Blocks if another etcd answers in the pod that is to get the backup: its claim has data. */

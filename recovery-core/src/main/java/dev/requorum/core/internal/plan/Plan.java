@@ -60,7 +60,8 @@ public record Plan(Optional<RecoveryPlan> plan, Optional<NextStep> hold) {
         survivor.isPresent()
             ? draft.of(survivor.get(), choice, SurvivorChoice.passedOver(now), now)
             : draft.ofBackup(now, choice);
-    return new Plan(Optional.of(plan), new Clearance(plan, now).missing().or(() -> refused(now)));
+    Plan checked = new Clearance(plan, now).check();
+    return new Plan(checked.plan(), checked.hold().or(() -> refused(now)));
   }
 
   /** Once the last member is stopped, a pod that Kubernetes refuses would leave none running. */

@@ -60,37 +60,24 @@ public record PlanDraft(RecoveryPolicy policy, String incident) {
     Survivor stored = LastBackup.recipient(now.seen(), now.assessment()).storedWith(backup);
     long bump = Revisions.revisionBump(backup, now.record(), policy.revisionBump());
     return withDisks(
-        of(stored, choice, List.of(), bump, Optional.of(backup), now.assessment()), now);
+            of(stored, choice, List.of(), bump, Optional.of(backup), now.assessment()), now)
+        .withDoubtfulVolumes(DoubtfulVolumes.all(now));
   }
 
   /** The plan for only the backup of a plan that also replays a log. No former approval fits it. */
   public RecoveryPlan withoutLog(RecoveryPlan whole, Backup backup, RecoveryRecord record) {
     return new RecoveryPlan(
-        whole.strategy(),
-        whole.why(),
-        Recipient.of(whole).storedWith(backup),
-        Revisions.revisionBump(backup, record, policy.revisionBump()),
-        whole.passedOver(),
-        whole.databaseBytes(),
-        Optional.of(backup),
-        Sha256.toApprove(whole.hash() + "\nwithout its log"),
-        whole.drains(),
-        whole.unusableVolumes());
-  }
-
-  /** The same plan, once its restore has ended at this revision. No former approval fits it. */
-  public RecoveryPlan endingAt(RecoveryPlan plan, long revision) {
-    return new RecoveryPlan(
-        plan.strategy(),
-        plan.why(),
-        plan.survivor(),
-        plan.revisionBump(),
-        plan.passedOver(),
-        plan.databaseBytes(),
-        plan.backup(),
-        Sha256.toApprove("incident %s\nup to %d".formatted(incident, revision)),
-        plan.drains(),
-        plan.unusableVolumes());
+            whole.strategy(),
+            whole.why(),
+            Recipient.of(whole).storedWith(backup),
+            Revisions.revisionBump(backup, record, policy.revisionBump()),
+            whole.passedOver(),
+            whole.databaseBytes(),
+            Optional.of(backup),
+            Sha256.toApprove(whole.hash() + "\nwithout its log"),
+            whole.drains(),
+            whole.unusableVolumes())
+        .withDoubtfulVolumes(whole.doubtfulVolumes());
   }
 
   private RecoveryPlan of(

@@ -1,12 +1,10 @@
 package dev.requorum.core.internal.rebuild;
 
-import dev.requorum.core.Decision;
 import dev.requorum.core.internal.Origin;
 import dev.requorum.core.internal.SameLoss;
 import dev.requorum.core.internal.incident.Incidents;
-import dev.requorum.core.internal.plan.LastBackup;
-import dev.requorum.core.internal.plan.PlanDraft;
-import dev.requorum.ports.Reason;
+import dev.requorum.core.internal.plan.Doubt;
+import dev.requorum.core.internal.plan.DoubtfulVolumes;
 import dev.requorum.ports.kubernetes.RestoreView;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.RecoveryPlan;
@@ -75,14 +73,19 @@ record EarlierDirectory(RebuildContext context) {
   }
 
   /** Follows a try that has succeeded. Empty if its directory may be used. */
-  Optional<Decision> mustHaveNoMore(RestoreView pod, RestoreTry result) {
+  Optional<Doubt> doubt(RestoreView pod, RestoreTry result) {
     long revision = result.replayed().map(Replayed::revision).orElse(context.data.revision());
     boolean stoppedEarly = result.replayed().flatMap(Replayed::stoppedBy).isPresent();
     Predicate<Incident> mayHaveMore = one -> stoppedEarly || furthestRevision(one) > revision;
     return ofAbandonedRestore(mayHaveMore)
         .or(() -> mayHaveMore.test(context.incident) ? ofUnseenTry(result) : Optional.empty())
         .or(() -> revision < context.data.revision() ? fromBeforeTheLoss() : Optional.empty())
-        .flatMap(place -> awaitApproval(pod, place, revision));
+        .map(
+            place ->
+                Doubt.of(
+                    "up to " + revision,
+                    "The restore ends at revision %d, and %s may have more. Repair the bucket and delete pod %s, or "
+                        .formatted(revision, place, pod.pod())));
   }
 
   private Optional<String> ofAbandonedRestore(Predicate<Incident> mayHaveMore) {
@@ -109,26 +112,15 @@ record EarlierDirectory(RebuildContext context) {
             number ->
                 number < result.number()
                     ? Optional.of(inWords(context.incident.newDirectory(number)))
-                    : LastBackup.withoutClaim(context.now).map(name -> "PersistentVolume " + name));
+                    : DoubtfulVolumes.withoutClaim(context.now)
+                        .map(name -> "PersistentVolume " + name));
   }
 
   private Optional<String> fromBeforeTheLoss() {
-    return LastBackup.doubtfulWithoutLog(context.now).map(name -> "PersistentVolume " + name);
+    return DoubtfulVolumes.withoutLog(context.now).map(name -> "PersistentVolume " + name);
   }
 
   private String inWords(String directory) {
     return "directory %s of %s".formatted(directory, context.survivor.name());
-  }
-
-  private Optional<Decision> awaitApproval(RestoreView pod, String place, long revision) {
-    RecoveryPlan plan =
-        new PlanDraft(context.now.policy(), context.incident.id()).endingAt(context.plan, revision);
-    RebuildContext shorter = context.noting(draft -> draft.planning(Optional.of(plan)));
-    return shorter.isApproved()
-        ? Optional.empty()
-        : shorter.block(
-            Reason.AWAITING_APPROVAL,
-            "The restore ends at revision %d, and %s may have more. Repair the bucket and delete pod %s, or %s"
-                .formatted(revision, place, pod.pod(), shorter.howToApprove()));
   }
 }

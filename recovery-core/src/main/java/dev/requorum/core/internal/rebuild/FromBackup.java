@@ -6,7 +6,8 @@ import dev.requorum.core.Action;
 import dev.requorum.core.Decision;
 import dev.requorum.core.internal.MemberVolume;
 import dev.requorum.core.internal.NextStep;
-import dev.requorum.core.internal.plan.Clearance;
+import dev.requorum.core.internal.plan.Doubt;
+import dev.requorum.core.internal.plan.DoubtfulVolumes;
 import dev.requorum.core.internal.plan.LastBackup;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.kubernetes.RestoreOrder;
@@ -17,8 +18,10 @@ import dev.requorum.ports.record.Replayed;
 import dev.requorum.ports.record.RestoreTry;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /**
  * Rebuilds from the last backup. The survivor's pod and claim matter only after the point of no
@@ -166,24 +169,20 @@ record FromBackup(RebuildContext context) implements Source {
 
   @Override
   public Optional<Decision> check(RestoreView pod, RestoreTry tried) {
-    return first(() -> checkDirectory(pod, tried), this::ifVolumeWasFound);
-  }
-
-  private Optional<Decision> ifVolumeWasFound() {
-    return new Clearance(context.plan, context.now)
-        .doubtAboutFoundVolume()
-        .map(context.now::within);
+    return checkDirectory(pod, tried, DoubtfulVolumes.foundSince(context.plan, context.now));
   }
 
   /** What must hold for each directory that is made of a backup, whatever the reason. */
-  Optional<Decision> checkDirectory(RestoreView pod, RestoreTry tried) {
+  Optional<Decision> checkDirectory(RestoreView pod, RestoreTry tried, List<Doubt> otherDoubts) {
+    Optional<Doubt> shorter =
+        new BackupAlone(context).isPlanned()
+            ? Optional.empty()
+            : new EarlierDirectory(context).doubt(pod, result(pod, tried));
     return first(
         () -> new NewDirectory(context).mustHaveReadings(READINGS),
         () -> new Extras(context).mustHaveEndedSessions(pod, tried),
         () ->
-            new BackupAlone(context).isPlanned()
-                ? Optional.empty()
-                : new EarlierDirectory(context).mustHaveNoMore(pod, result(pod, tried)));
+            context.mustBeAccepted(Stream.concat(shorter.stream(), otherDoubts.stream()).toList()));
   }
 
   @Override

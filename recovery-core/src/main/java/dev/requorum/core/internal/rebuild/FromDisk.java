@@ -138,7 +138,7 @@ record FromDisk(RebuildContext context) implements Source {
                 ? directory.repeat(pod, tried, "writes may be lost that the continuous log has")
                 : Optional.empty(),
         () -> new Extras(context).mustHaveEndedSessions(pod, tried),
-        new ReturnedDirectory(context)::askAboutUnknownVolume);
+        () -> context.mustBeAccepted(new ReturnedDirectory(context).unknownVolumes()));
   }
 
   @Override

@@ -9,6 +9,7 @@ import dev.requorum.ports.kubernetes.RestoreOrder;
 import dev.requorum.ports.kubernetes.RestoreView;
 import dev.requorum.ports.record.KnownMember;
 import dev.requorum.ports.record.RestoreTry;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -95,7 +96,7 @@ record FromRequest(RebuildContext context) implements Source {
 
   @Override
   public Optional<Decision> check(RestoreView pod, RestoreTry tried) {
-    return backup().checkDirectory(pod, tried);
+    return backup().checkDirectory(pod, tried, List.of());
   }
 
   @Override

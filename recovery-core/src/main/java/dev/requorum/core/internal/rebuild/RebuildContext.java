@@ -10,7 +10,9 @@ import dev.requorum.core.internal.Recipient;
 import dev.requorum.core.internal.incident.IncidentDraft;
 import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.internal.incident.UnseenScaling;
+import dev.requorum.core.internal.plan.ApprovalRequest;
 import dev.requorum.core.internal.plan.Clearance;
+import dev.requorum.core.internal.plan.Doubt;
 import dev.requorum.core.internal.plan.Plan;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.core.quorum.Verdict;
@@ -221,6 +223,18 @@ final class RebuildContext {
   /** Requires that the survivor can start again with its data when its pod stops. */
   Optional<Decision> mustStartAgain() {
     return Plan.whyNotStopped(survivor.name(), workload).map(now::within);
+  }
+
+  /** Requires an approval for each doubt that came up after the rebuild began. */
+  Optional<Decision> mustBeAccepted(List<Doubt> doubts) {
+    return ApprovalRequest.of("incident " + incident.id(), doubts, now.seen().goal())
+        .flatMap(this::ask);
+  }
+
+  private Optional<Decision> ask(ApprovalRequest request) {
+    Situation asking =
+        now.noting(draft -> draft.planning(Optional.of(plan.withHash(request.hash()))));
+    return request.question().map(asking::within);
   }
 
   Optional<Decision> mustBeKnown(String what, Fact<?> fact) {

@@ -11,6 +11,7 @@ import dev.requorum.core.internal.Sha256;
 import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.internal.incident.Incidents;
 import dev.requorum.core.internal.incident.Situation;
+import dev.requorum.core.internal.plan.Doubt;
 import dev.requorum.core.internal.quorum.QuorumRule;
 import dev.requorum.core.quorum.Verdict;
 import dev.requorum.ports.ClusterGoal;
@@ -23,6 +24,7 @@ import dev.requorum.ports.record.RestoreTry;
 import dev.requorum.ports.record.Step;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -53,24 +55,23 @@ public record ReturnedDirectory(RebuildContext context) {
    * The record has only the last volume of a member. After two restores to it, a volume that comes
    * back with the first directory looks like any other that was bound again.
    */
-  Optional<Decision> askAboutUnknownVolume() {
-    if (context.isApproved()) {
-      return Optional.empty();
-    }
+  List<Doubt> unknownVolumes() {
     return Incidents.withLostDirectory(context.now.record())
         .flatMap(old -> old.survivor().flatMap(one -> context.known.member(one.id())).stream())
-        .filter(
-            member ->
-                MemberVolume.newClaim(member, context.workload)
-                    .filter(MemberVolume::wasMadeForAnotherClaim)
-                    .isPresent())
-        .findFirst()
-        .flatMap(
-            member ->
-                context.block(
-                    Reason.AWAITING_APPROVAL,
-                    "%s has a former volume again, which may have the writes of a rebuild that was reported lost. Copy its data, and %s"
-                        .formatted(member.name(), context.howToApprove())));
+        .distinct()
+        .flatMap(member -> unknownVolume(member).stream())
+        .toList();
+  }
+
+  private Optional<Doubt> unknownVolume(KnownMember member) {
+    return MemberVolume.newClaim(member, context.workload)
+        .filter(MemberVolume::wasMadeForAnotherClaim)
+        .map(
+            claim ->
+                Doubt.of(
+                    "claim " + claim.uid(),
+                    "%s has a former volume again, which may have the writes of a rebuild that was reported lost. Copy its data, and "
+                        .formatted(member.name())));
   }
 
   /** Of several directories of this loss that are back, the one that was given up last. */

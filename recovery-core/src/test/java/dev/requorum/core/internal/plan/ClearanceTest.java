@@ -1,6 +1,7 @@
 package dev.requorum.core.internal.plan;
 
 import static dev.requorum.core.model.Expected.assertStep;
+import static dev.requorum.core.model.Recorded.approvalOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.core.AttemptLimits;
@@ -12,10 +13,12 @@ import dev.requorum.core.model.Recorded;
 import dev.requorum.core.model.Table;
 import dev.requorum.ports.Copy;
 import dev.requorum.ports.Reason;
+import dev.requorum.ports.kubernetes.Remains;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.Phase;
 import dev.requorum.ports.record.RecoveryPlan;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -57,16 +60,16 @@ class ClearanceTest {
   }
 
   @Test
-  @DisplayName("a backup that may have wrong data needs approval, and its plan keeps its hash")
+  @DisplayName("a backup that may have wrong data needs an approval for that")
   void mayBeWrong() {
     Look look = Look.of("lost; 2 gone; backup 10 min old");
     String hash = plan(decide(look)).orElseThrow().hash();
     look.remains = look.remains.map(sound -> Copy.with(sound, "mayBeWrong", true));
 
-    Decision decision = decide(look);
+    Decision decision = decide(look.but("approved: " + hash));
 
     assertStep(decision, "block", Reason.AWAITING_APPROVAL, "The backup may have wrong data...");
-    assertThat(decision.message()).endsWith(hash).hasSizeLessThanOrEqualTo(Words.LONGEST);
+    assertThat(decision.message()).hasSizeLessThanOrEqualTo(Words.LONGEST);
   }
 
   @Table(
@@ -76,7 +79,7 @@ class ClearanceTest {
       # the log that is drained may have those revisions
       mode: APPROVE; 2 at 3/50/33; 2 log to 3/57 | AWAITING_APPROVAL | ...at revision 33. To approve
       # a backup is older than two hours, or was taken after the loss began, so that a member may be alive
-      2 gone; backup 180 min old | AWAITING_APPROVAL  | The plan waits
+      2 gone; backup 180 min old | AWAITING_APPROVAL  | The data of 2026-01-31T09:00:00Z is older than maxBackupAge...losing at least 7 revisions
       2 gone; backup 0 min old   | MEMBER_UNREACHABLE | A backup was taken at
       # the survivor may be the corrupt member, whichever one the alarm names
       2 lists 0 as corrupt | AWAITING_APPROVAL | etcd has raised the alarm CORRUPT
@@ -112,6 +115,48 @@ class ClearanceTest {
     Look look = Look.of("7 votes elsewhere; on record; lost; " + given);
 
     assertStep(decide(look), "block", reason, message);
+  }
+
+  @Test
+  @DisplayName("each doubt needs its own approval")
+  void severalDoubts() {
+    Look look = Look.of("7 votes elsewhere; on record; lost; 2 is corrupt");
+
+    Decision first = decide(look);
+    Decision second = decide(look.but(approvalOf(first)));
+    Decision begun = decide(look.but(approvalOf(second)));
+
+    assertStep(first, "block", Reason.AWAITING_APPROVAL, "Approval 1 of 2: A voter that was...");
+    assertStep(second, "block", Reason.AWAITING_APPROVAL, "Approval 2 of 2: ...CORRUPT...");
+    assertThat(begun.reason()).isEqualTo(Reason.RECOVERY_STARTED);
+    assertThat(plan(begun)).isEqualTo(plan(second));
+  }
+
+  @Table(
+      """
+      mode: APPROVE              | 2 is corrupt              | etcd has raised the alarm...
+      2 gone; backup 180 min old | left, used since: claim-9 | Approval 1 of 2: PersistentVolume...
+      """)
+  @DisplayName("an approval does not cover a doubt that comes up after it")
+  void laterDoubt(String given, String later, String message) {
+    Look look = Look.of("lost; " + given);
+    String approval = approvalOf(decide(look));
+
+    assertStep(decide(look.but(approval).but(later)), "block", Reason.AWAITING_APPROVAL, message);
+  }
+
+  @Test
+  @DisplayName("one approval covers all doubtful volumes, which the plan lists")
+  void severalVolumes() {
+    Look look = Look.of("lost; 2 gone; backup 10 min old");
+    Map<String, String> volumes = Map.of("claim-8", "pv-8", "claim-9", "pv-9");
+    look.remains = look.remains.map(left -> new Remains(left.backup(), volumes, volumes.keySet()));
+
+    Decision held = decide(look);
+
+    assertStep(held, "block", Reason.AWAITING_APPROVAL, "PersistentVolume pv-8 and 1 more may...");
+    assertThat(plan(held).orElseThrow().doubtfulVolumes()).containsExactly("pv-8", "pv-9");
+    assertThat(decide(look.but(approvalOf(held))).reason()).isEqualTo(Reason.RECOVERY_STARTED);
   }
 
   @Test

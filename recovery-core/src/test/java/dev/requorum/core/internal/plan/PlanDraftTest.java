@@ -31,13 +31,4 @@ class PlanDraftTest {
     assertThat(plan.hash()).isNotEqualTo(WITH_LOG.hash());
     assertThat(FILE.revision() + plan.revisionBump()).isEqualTo(40 + POLICY.revisionBump());
   }
-
-  @Test
-  @DisplayName("needs another approval for each revision at which its restore ends")
-  void endsEarlier() {
-    RecoveryPlan plan = DRAFT.endingAt(WITH_LOG, 35);
-
-    assertThat(plan.hash()).isNotIn(WITH_LOG.hash(), DRAFT.endingAt(WITH_LOG, 36).hash());
-    assertThat(with(plan, "hash", WITH_LOG.hash())).isEqualTo(WITH_LOG);
-  }
 }

@@ -314,9 +314,9 @@ class FromBackupTest {
 
   @Table(
       """
-      # The volume of the claim with the uid found, and whether the plan is approved.
+      # The volume of the claim with the uid found, and whether the plan was approved before.
       pvc-former | false | block       | AWAITING_APPROVAL
-      pvc-former | true  | MarkVolumes | ADOPTING
+      pvc-former | true  | block       | AWAITING_APPROVAL
       pvc-found  | false | MarkVolumes | ADOPTING
       by-hand    | false | MarkVolumes | ADOPTING
       """)
@@ -326,6 +326,25 @@ class FromBackupTest {
     look.remains = Fact.known(new Remains(PLAN.backup(), Map.of("found", volume), Set.of("found")));
 
     assertStep(Rebuilds.next(look, at(Step.RESTORE)), act, reason, null);
+  }
+
+  @Test
+  @DisplayName("it goes on once a human has given up that volume, now or with the plan")
+  void foundAndGivenUp() {
+    Look look = look("0 new volume; restored");
+    look.remains =
+        Fact.known(new Remains(PLAN.backup(), Map.of("found", "pvc-former"), Set.of("found")));
+    RecoveryRecord unaware = at(Step.RESTORE);
+    var listed = Optional.of(PLAN.withDoubtfulVolumes(List.of("pvc-former")));
+    RecoveryRecord aware =
+        unaware.withIncident(unaware.incident().map(one -> with(one, "plan", listed)));
+
+    Decision unasked = Rebuilds.next(look, aware);
+    Decision asked = Rebuilds.next(look, unaware);
+    Decision approved = Rebuilds.next(look.but(Recorded.approvalOf(asked)), asked.next());
+
+    assertStep(unasked, "MarkVolumes", Reason.ADOPTING, null);
+    assertStep(approved, "MarkVolumes", Reason.ADOPTING, null);
   }
 
   private static List<KeptDirectory> keptOn(String member, Decision marking) {

@@ -201,7 +201,7 @@ class ReturnedDirectoryTest {
     RecoveryPlan plan = Recorded.plan(Strategy.RESTORE, 1);
     Look look =
         Look.of("no leader; 0 gone; 2 new volume; 0 1 2 no pod; pods 1 to 0; restored")
-            .but(given + (approved ? "; approved: " + plan.hash() : ""));
+            .but(given + "; approved: " + plan.hash());
     RecoveryRecord later = Recorded.rebuilding(look, Step.RESTORE, plan, 1);
     LastKnown known = later.lastKnown();
     List<KnownMember> members =
@@ -214,6 +214,9 @@ class ReturnedDirectoryTest {
             later
                 .withLastKnown(with(known, "members", members))
                 .withHistory(List.of(with(lostIncident(), "id", "i-0"))));
+    if (approved) {
+      decision = look.but(Recorded.approvalOf(decision)).decide(decision.next());
+    }
 
     assertStep(decision, act, reason, message);
   }

@@ -28,7 +28,9 @@ LOSE_SEGMENT 2       # the revision of the log that has 2 later ones is deleted
 LOSE_VOLUME          # pod and claim of member 0 are deleted by force
 DRAIN                # machine 0 is drained: its pods are to run elsewhere
 WAIT 3               # 3 seconds pass, and no operator looks
-TURN x 2             # operator A takes a turn
-APPROVE              # a human approves the plan
+TURN                 # operator A takes a turn
+WAIT 2               # 2 seconds pass, and no operator looks
 BRING_BACK_LATE      # the disk that member 0 lost before a rebuild is found, and has a claim again
-TURN x 8             # operator A takes a turn
+TURN                 # operator A takes a turn
+APPROVE              # a human approves the plan
+TURN                 # operator A takes a turn
