@@ -191,7 +191,10 @@ final class Explanation {
   }
 
   private boolean asksForUnknownApproval(Condition condition) {
-    String message = String.valueOf(condition.getMessage());
+    return asksForOtherThanPlan(String.valueOf(condition.getMessage()));
+  }
+
+  private boolean asksForOtherThanPlan(String message) {
     return message.contains(APPROVAL)
         && proposed().filter(plan -> message.contains(APPROVAL + plan.hash())).isEmpty();
   }
@@ -204,11 +207,10 @@ final class Explanation {
   }
 
   private void operator(String reason, String message) {
-    Optional<RecoveryPlan> plan = proposed();
+    Optional<RecoveryPlan> plan = proposed().filter(any -> !asksForOtherThanPlan(message));
     if (plan.isPresent() && Reason.AWAITING_APPROVAL.word().equals(reason)) {
-      if (plan.get().backup().isPresent()
-          || message.contains("no majority is left")
-          || message.contains("added by hand")) {
+      boolean onlyRepeatsPlan = plan.get().backup().isEmpty() && message.contains("To approve it");
+      if (!onlyRepeatsPlan) {
         line("Operator", "%s", message);
       }
       plan(plan.get());
@@ -228,6 +230,8 @@ final class Explanation {
         plan.strategy().word());
     String kept = "%s was seen at revision %d. Its volume stays until the loss is acknowledged.";
     plan.passedOver().forEach(member -> line("Plan", kept, member.name(), member.revision()));
+    plan.doubtfulVolumes()
+        .forEach(name -> line("Plan", "PersistentVolume %s may have later writes.", name));
     line(
         "To do",
         "%s. If you cannot, approve the plan:",

@@ -133,6 +133,7 @@ class ExplainCommandTest {
                     .report()))
         .containsSubsequence(
             "with its log: OOMKilled",
+            "PersistentVolume pvc-7a2e may have later writes",
             "delete the restore pod",
             "approve-recovery=" + incident.plan().orElseThrow().hash());
   }
@@ -200,6 +201,33 @@ class ExplainCommandTest {
     assertThat(explain(turn.blocked(Reason.AWAITING_APPROVAL, ask).report()))
         .contains(ask)
         .doesNotContain("0123456789abcdef");
+  }
+
+  @Test
+  @DisplayName("says why a rebuild from a disk needs an approval, whatever the doubt is")
+  void doubt() {
+    String ask =
+        "demo-0 has a former volume again. Set %s=0123456789abcdef"
+            .formatted(EtcdCluster.APPROVE_RECOVERY);
+
+    assertThat(explainRebuildThatAsks(ask)).containsSubsequence(ask, "approve the plan");
+  }
+
+  @Test
+  @DisplayName("does not offer the hash of the plan if a rebuild asks for another one")
+  void otherHash() {
+    String ask = "To use it, set %s=abc".formatted(EtcdCluster.APPROVE_RECOVERY);
+
+    assertThat(explainRebuildThatAsks(ask)).contains(ask).doesNotContain("0123456789abcdef");
+  }
+
+  private String explainRebuildThatAsks(String message) {
+    RecoveryRecord record = SampleRecords.rebuilding();
+    Incident incident = record.incident().orElseThrow();
+    var asking = Copy.with(incident.progress(), "reason", Reason.AWAITING_APPROVAL);
+    Turns turn =
+        Turns.lost(record.withIncident(Optional.of(Copy.with(incident, "progress", asking))));
+    return explain(turn.blocked(Reason.AWAITING_APPROVAL, message).report());
   }
 
   @ParameterizedTest
