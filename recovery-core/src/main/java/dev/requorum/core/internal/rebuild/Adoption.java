@@ -85,13 +85,16 @@ record Adoption(RebuildContext context) {
    */
   private Stream<Optional<String>> formerData(VolumeView volume) {
     Stream<Optional<String>> lastUsed = Stream.of(context.known.dataDirectory());
-    if (Origin.of(context.plan).hasOriginal()) {
+    if (context.plan.backup().isEmpty()) {
       return lastUsed;
     }
     Stream<Optional<String>> earlier = volume.marks().kept().stream().map(KeptDirectory::directory);
     boolean ofVoter =
         context.known.voters().stream().anyMatch(one -> one.name().equals(volume.member()));
-    boolean lost = ofVoter && !context.plan.unusableVolumes().contains(volume.uid());
+    boolean lost =
+        ofVoter
+            && !Origin.of(context.plan).hasOriginal()
+            && !context.plan.unusableVolumes().contains(volume.uid());
     return lost ? earlier : Stream.concat(earlier, lastUsed);
   }
 

@@ -12,6 +12,7 @@ import dev.requorum.core.model.Expected;
 import dev.requorum.core.model.Look;
 import dev.requorum.core.model.Recorded;
 import dev.requorum.core.model.Table;
+import dev.requorum.ports.Copy;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.etcd.MemberStatus;
 import dev.requorum.ports.kubernetes.RestoreOrder;
@@ -131,6 +132,24 @@ class RequestedRestoreTest {
     Look look = Rebuilds.look("serves; restore requested; pods 0 to 2", Strategy.RESTORE);
 
     Rebuilds.assertNext(look, at(Step.VERIFY), "Resize [2, 3)", Step.FENCE, Reason.FENCING, null);
+  }
+
+  @Test
+  @DisplayName("what an earlier rebuild has kept also waits for the acknowledgement of this one")
+  void keepsEarlierDirectory() {
+    Look look = look(STOPPED + "restored; 0 keeps data");
+    RecoveryRecord record = at(Step.RESTORE);
+    var rebuilt = Copy.with(record.lastKnown(), "dataDirectory", Optional.of("i-0-1"));
+
+    var marking = (Action.MarkVolumes) Rebuilds.next(look, record.withLastKnown(rebuilt)).action();
+
+    assertThat(marking.marks())
+        .filteredOn(mark -> mark.member().equals("demo-0"))
+        .flatMap(mark -> mark.marks().kept())
+        .containsExactly(
+            new KeptDirectory("i-0", Optional.empty()),
+            new KeptDirectory(Recorded.INCIDENT, Optional.empty()),
+            new KeptDirectory(Recorded.INCIDENT, Optional.of("i-0-1")));
   }
 
   @Test
