@@ -235,16 +235,14 @@ final class DecisionChecks {
   }
 
   /**
-   * Each jump of a clock may add as much as one look can. If the clocks differ, so may each
-   * handover to the operator that is ahead, and only the shorter grace period is sure to have
-   * passed.
+   * If the clocks differ, each handover between operators may add a second, and only the shorter
+   * grace period is sure to have passed.
    */
   private void mustHaveWaited(Survivor survivor, long lostFor) {
     long jumps = world.report.times("event CLOCK");
     Optional<String> down = jumps == 0 ? merelyDown(survivor) : Optional.empty();
     Duration window = down.isEmpty() ? world.policy.gracePeriod() : world.policy.downGracePeriod();
-    long leaps = jumps == 0 ? 0 : jumps + (handovers + 1) / 2;
-    long jumped = leaps * world.policy.longestCredit().toSeconds();
+    long jumped = jumps == 0 ? 0 : handovers;
     boolean early = !world.byHand && lostFor < window.toSeconds() - jumped - 1;
     String hope = down.map(pod -> ", while " + pod + " may come back").orElse("");
     world.forbid(

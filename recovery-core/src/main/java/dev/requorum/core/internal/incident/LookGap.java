@@ -1,6 +1,5 @@
 package dev.requorum.core.internal.incident;
 
-import dev.requorum.ports.record.Uptime;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -9,12 +8,15 @@ import java.util.Optional;
 /** The time from the last look in the evidence to this one. */
 public record LookGap(Situation now) {
 
-  /** What it adds to an observed loss. A clock may have jumped. */
+  /** Another process needs at least this long to start, or to take the Lease. */
+  private static final Duration HANDOVER = Duration.ofSeconds(1);
+
+  /** What it adds to an observed loss. The time of day may have jumped. */
   public Duration credit() {
     Duration since = byTimeOfDay();
-    return since.isNegative()
-        ? Duration.ZERO
-        : Collections.min(List.of(since, now.policy().longestCredit()));
+    Duration certain = hasUptimes() ? byUptime().orElse(HANDOVER) : since;
+    Duration least = Collections.min(List.of(since, certain, now.policy().longestCredit()));
+    return least.isNegative() ? Duration.ZERO : least;
   }
 
   /**
@@ -26,11 +28,18 @@ public record LookGap(Situation now) {
   }
 
   private boolean mayBeLongByUptime() {
-    Optional<Uptime> last = now.incident().evidence().uptime();
-    Optional<Uptime> current = now.seen().uptime();
-    return last.isPresent()
-        && current.isPresent()
-        && current.get().since(last.get()).filter(this::isShort).isEmpty();
+    return hasUptimes() && byUptime().filter(this::isShort).isEmpty();
+  }
+
+  private boolean hasUptimes() {
+    return now.incident().evidence().uptime().isPresent() && now.seen().uptime().isPresent();
+  }
+
+  /** Empty if another process took the last look. */
+  private Optional<Duration> byUptime() {
+    return now.seen()
+        .uptime()
+        .flatMap(current -> now.incident().evidence().uptime().flatMap(current::since));
   }
 
   private Duration byTimeOfDay() {

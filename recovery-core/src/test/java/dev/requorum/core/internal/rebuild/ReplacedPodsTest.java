@@ -100,6 +100,27 @@ class ReplacedPodsTest {
     assertThat(evidence(record).observedLost()).hasSeconds(observed);
   }
 
+  @Table(
+      """
+      first  | 4 | 4
+      # the clock was set forward
+      first  | 2 | 2
+      # the clock of another operator may be ahead
+      second | 4 | 1
+      """)
+  @DisplayName("a gap of 4 s by the time of day counts only as far as the uptime confirms it")
+  void credit(String process, int secondsUp, int counted) {
+    Look look = Look.of(NEW_CLAIMS).but("0 1 pod 9 s old");
+    RecoveryRecord detected = Recorded.detecting(look, Duration.ofSeconds(30), 50);
+    RecoveryRecord before = recordAfter(look, new Uptime("first", Duration.ZERO), detected);
+
+    Uptime uptime = new Uptime(process, Duration.ofSeconds(secondsUp));
+    RecoveryRecord after = recordAfter(look.but("after 4 s"), uptime, before);
+
+    assertThat(evidence(after).observedLost())
+        .isEqualTo(evidence(before).observedLost().plusSeconds(counted));
+  }
+
   private static RecoveryRecord recordAfter(Look look, Uptime uptime, RecoveryRecord before) {
     Observation seen = look.seen().withUptime(Optional.of(uptime));
     return new Recovery(seen, before, RecoveryPolicy.defaults(), SurvivorHealth.leadsItself())

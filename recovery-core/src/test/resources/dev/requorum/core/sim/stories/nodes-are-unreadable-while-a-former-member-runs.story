@@ -14,9 +14,9 @@ LOSE_VOLUME          # pod and claim of member 0 are deleted by force
 LOSE_VOLUME 2        # pod and claim of member 2 are deleted by force
 HEAL_ALL             # everybody reaches everybody again
 TURN x 7             # operator A takes a turn
+TURN 1               # operator B takes a turn
 CUT_ONE_WAY 11 2     # the API server does not reach machine 2
 TURN x 3             # operator A takes a turn
-TURN 1               # operator B takes a turn
 TURN                 # operator A takes a turn
 LOSE_VOLUME          # pod and claim of member 0 are deleted by force
 LOSE_VOLUME 1        # pod and claim of member 1 are deleted by force
