@@ -6,9 +6,11 @@ import dev.requorum.e2e.fixture.BackupOnDemand;
 import dev.requorum.e2e.fixture.DiskLoss;
 import dev.requorum.e2e.stage.Scenario;
 import dev.requorum.e2e.world.BackupBucket;
+import dev.requorum.operator.api.EtcdCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
@@ -25,15 +27,11 @@ class BackupBesideFormerMemberTest extends Scenario {
   @Tag("S23")
   @DisplayName("they stay while the cluster grows, until the loss is acknowledged")
   void keptUntilAcknowledged() throws IOException {
-    bucket = new BackupBucket(site.world(), namespace, false);
-    start("size: 2", bucket.backup("30d"));
-    new BackupOnDemand(cluster).make();
+    startWithBackup();
     Map<String, String> written = member(1).writeSixKeys();
     String claim = member(1).claimUid();
     Path database = member(1).files().resolve("snap/db");
-    cluster.change("size: 1");
-    cluster.await(
-        "the second member has left", () -> member(1).pod().get() == null && cluster.isHealthy());
+    shrinkToOne();
 
     cluster.loseAllDisks();
     cluster.awaitReason("AwaitingApproval");
@@ -48,5 +46,44 @@ class BackupBesideFormerMemberTest extends Scenario {
 
     cluster.acknowledgeLoss();
     cluster.await("the former data is removed", () -> Files.notExists(database));
+  }
+
+  @Test
+  @Tag("S22")
+  @DisplayName("if the backup is also too old, each of the two doubts needs an approval")
+  void twoDoubts() throws IOException {
+    startWithBackup();
+    Instant tooOld = Instant.now().plusSeconds(60);
+    cluster.change("recovery: {maxBackupAge: 1m}");
+    String volume = member(1).claim().get().getSpec().getVolumeName();
+    shrinkToOne();
+    cluster.await("the backup is too old", () -> Instant.now().isAfter(tooOld));
+
+    cluster.loseAllDisks();
+    cluster.awaitReason("AwaitingApproval");
+
+    assertThat(cluster.recovery().message)
+        .startsWith("Approval 1 of 2: PersistentVolume " + volume);
+    assertThat(cluster.recovery().plan.doubtfulVolumes).containsExactly(volume);
+
+    cluster.annotate(EtcdCluster.APPROVE_RECOVERY, cluster.recovery().plan.hash);
+    cluster.await("the second question", () -> cluster.recovery().message.contains("maxBackupAge"));
+
+    assertThat(cluster.attempts()).isZero();
+
+    cluster.annotate(EtcdCluster.APPROVE_RECOVERY, cluster.recovery().plan.hash);
+    cluster.awaitCompleted();
+  }
+
+  private void startWithBackup() throws IOException {
+    bucket = new BackupBucket(site.world(), namespace, false);
+    start("size: 2", bucket.backup("30d"));
+    new BackupOnDemand(cluster).make();
+  }
+
+  private void shrinkToOne() {
+    cluster.change("size: 1");
+    cluster.await(
+        "the second member has left", () -> member(1).pod().get() == null && cluster.isHealthy());
   }
 }
