@@ -131,7 +131,7 @@ public final class Fabric8BackupSource implements BackupSource {
   public Map<String, LogBase> basesOfLogs(ClusterRef cluster) {
     return clusters
         .apply(cluster)
-        .map(known -> known.record().basesOfLogs(known.log()))
+        .map(known -> known.record().basesOfLogs(known.log(), known.offered()))
         .orElse(Map.of());
   }
 

@@ -252,7 +252,7 @@ record KubePorts(World world, ControlPlane kube, OperatorProcess operator)
     List<Backup> backups =
         RestorableBackups.of(world.buckets.record, world.logs.record, world.record());
     Map<String, String> copies = world.buckets.record.copies(world.buckets.current);
-    Map<String, LogBase> bases = world.buckets.record.basesOfLogs(world.logs.chain());
+    Map<String, LogBase> bases = world.buckets.record.basesOfLogs(world.logs.chain(), backups);
     for (int i = backups.size() - 1; i >= 0; i--) {
       Optional<String> copy = Optional.ofNullable(copies.get(backups.get(i).name()));
       remains =

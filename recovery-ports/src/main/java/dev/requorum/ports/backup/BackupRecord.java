@@ -1,5 +1,6 @@
 package dev.requorum.ports.backup;
 
+import dev.requorum.ports.record.Backup;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -79,10 +80,7 @@ public record BackupRecord(
     return stored(source(name).file()).flatMap(StoredBackup::keySecret);
   }
 
-  /**
-   * The backups that a log may continue, by their names. The one that a cluster went back to may be
-   * older than all in this record.
-   */
+  /** The backups that a log may continue, by their names: these, and the one before the chain. */
   public Map<String, LogBase> basesOfLogs(Optional<LogRecord.Chain> chain) {
     Map<String, LogBase> bases = new HashMap<>();
     for (StoredBackup one : backups) {
@@ -98,6 +96,20 @@ public record BackupRecord(
             one ->
                 bases.putIfAbsent(
                     one.name(), new LogBase(one.withoutLog(), chain.orElseThrow().timeline())));
+    return bases;
+  }
+
+  /**
+   * Adds those that are offered to a rebuild although this record has dropped them, such as the one
+   * that a cluster went back to.
+   */
+  public Map<String, LogBase> basesOfLogs(Optional<LogRecord.Chain> chain, List<Backup> offered) {
+    Map<String, LogBase> bases = basesOfLogs(chain);
+    for (Backup one : offered) {
+      if (chain.isPresent() && stored(one.name()).isEmpty()) {
+        bases.putIfAbsent(one.name(), new LogBase(one.withoutLog(), chain.get().timeline()));
+      }
+    }
     return bases;
   }
 
