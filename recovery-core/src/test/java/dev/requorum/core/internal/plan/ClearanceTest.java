@@ -69,7 +69,9 @@ class ClearanceTest {
     Decision decision = decide(look.but("approved: " + hash));
 
     assertStep(decision, "block", Reason.AWAITING_APPROVAL, "The backup may have wrong data...");
-    assertThat(decision.message()).hasSizeLessThanOrEqualTo(Words.LONGEST);
+    assertThat(decision.message())
+        .endsWith(plan(decision).orElseThrow().hash())
+        .hasSizeLessThanOrEqualTo(Words.LONGEST);
   }
 
   @Table(

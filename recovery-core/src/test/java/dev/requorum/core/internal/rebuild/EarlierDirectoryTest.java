@@ -201,8 +201,25 @@ class EarlierDirectoryTest {
   }
 
   @Test
+  @DisplayName("each revision at which a replay ends needs another approval, for the same plan")
+  void hashOfEachEnd() {
+    RecoveryPlan planned = plan(0, 33);
+    RecoveryPlan asked = askedAfterReplayTo(32);
+
+    assertThat(asked.hash()).isNotIn(planned.hash(), askedAfterReplayTo(31).hash());
+    assertThat(with(asked, "hash", planned.hash())).isEqualTo(planned);
+  }
+
+  private static RecoveryPlan askedAfterReplayTo(long revision) {
+    Look look = endingAt(revision, restored("left: old"));
+    look.remains = look.remains.map(left -> left.withReleasedDuringLog(Set.of("old")));
+    Decision held = look.decide(Recorded.rebuilding(look, Step.RESTORE, plan(0, 33), 1));
+    return held.next().incident().flatMap(Incident::plan).orElseThrow();
+  }
+
+  @Test
   @DisplayName(
-      "or if a damaged volume keeps the former data of a rebuild that the log leads through")
+      "it also waits if a damaged volume keeps the former data of a rebuild that the log leads through")
   void keptByRebuild() {
     Look look = endingAt(32, restored("1 own volume; 1 keeps data; left: claim-1"));
     LogBase base = new LogBase(Recorded.backup(20), "timeline");
