@@ -103,10 +103,10 @@ final class Buckets {
   StoredBackup store(BackupOrder order, DataDir snapshot) {
     BackupName name = new BackupName(DIRECTORY, order.at(), snapshot.revision);
     Backup backup = new Backup(name.snapshot(), order.at(), snapshot.revision);
+    Optional<String> timeline = order.timeline().filter(any -> world.asksForLog);
     StoredBackup stored =
-        Copy.with(
-            store(backup, name.files(), snapshot, order.place()), "timeline", order.timeline());
-    order.timeline().ifPresent(timeline -> timelines.put(backup.name(), timeline));
+        Copy.with(store(backup, name.files(), snapshot, order.place()), "timeline", timeline);
+    timeline.ifPresent(one -> timelines.put(backup.name(), one));
     replaceOnRecord(stored.at(order.place()));
     Set<String> left = files(order.place());
     for (String file :

@@ -183,11 +183,12 @@ record Disturbance(World world, StoryBuilder story) {
   }
 
   private void troubleBackups() {
-    switch (story.below(world.keepsLog ? 8 : 3)) {
+    switch (story.below(world.keepsLog ? 9 : 3)) {
       case 0, 1 -> story.event(Kind.BACK_UP);
       case 2, 3 -> story.event(Kind.DAMAGE_BACKUP, story.below(2));
       case 4, 5 -> story.event(Kind.LOSE_SEGMENT, story.below(4));
       case 6 -> story.event(Kind.FAIL_REPLAYS);
+      case 7 -> story.event(world.asksForLog ? Kind.TURN_OFF_LOG : Kind.KEEP_LOG);
       default -> new LogScenarios(story).trouble();
     }
   }

@@ -154,6 +154,7 @@ record Event(Kind kind, int a, int b, int c) {
         (w, e) -> w.operator(e.a).stepUntil(w.shippers::follows)),
     NEGLECT_LOG(
         "the rounds of the operator end before they come to the log", (w, e) -> w.keepsLog = false),
+    TURN_OFF_LOG("the owner turns the continuous log off", (w, e) -> w.asksForLog = false),
     KILL_LOG("the pod of the log is killed", (w, e) -> w.shippers.kill()),
     POWER_OFF_LOG(
         "the machine with the pod of the log loses power",

@@ -140,7 +140,7 @@ record LivenessChecks(World world) {
     if (world.backsUp && !world.backupRequests.open().isEmpty()) {
       return Optional.of("a request for a backup has no result");
     }
-    if (world.keepsLog && !logIsCurrent()) {
+    if (world.keepsLog && world.asksForLog && !logIsCurrent()) {
       return Optional.of("the log does not get on");
     }
     boolean restarts =

@@ -13,10 +13,13 @@ import java.util.TreeMap;
 import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
 
-/** Loads the core and the simulator a second time, with bugs of which a story activates some. */
+/**
+ * Loads the core, the ports and the simulator a second time, with bugs of which a story activates
+ * some.
+ */
 public final class MutantLoader extends ClassLoader {
 
-  private static final String BASE = "dev.requorum.core.";
+  private static final String BASE = "dev.requorum.";
   private static final ThreadLocal<Set<String>> ACTIVE = new ThreadLocal<>();
 
   /** Has the changed sources and their classes. */
@@ -32,9 +35,11 @@ public final class MutantLoader extends ClassLoader {
     try (var files = compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8)) {
       for (PlantedBug bug : bugs) {
         for (PlantedBug.Edit edit : bug.edits()) {
-          String file = (BASE + edit.type()).replace('.', '/') + ".java";
+          boolean inPorts = edit.type().startsWith("ports.");
+          String file = (BASE + (inPorts ? "" : "core.") + edit.type()).replace('.', '/') + ".java";
           if (!sources.containsKey(file)) {
-            sources.put(file, new MutantSource(module.resolve("src/main/java/" + file), files));
+            Path owner = inPorts ? repository.resolve("recovery-ports") : module;
+            sources.put(file, new MutantSource(owner.resolve("src/main/java/" + file), files));
           }
           sources.get(file).plant(bug.name(), edit);
         }

@@ -17,7 +17,8 @@ record PlantedBug(String name, String mistake, List<Edit> edits, Optional<String
   /**
    * One place of it.
    *
-   * @param type the class, below {@code dev.requorum.core}
+   * @param type the class, below {@code dev.requorum.core}, or below {@code dev.requorum} if it
+   *     begins with {@code ports}
    * @param old text that is exactly once in its methods
    * @param with what stands there instead
    */

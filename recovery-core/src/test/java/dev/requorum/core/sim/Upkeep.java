@@ -171,9 +171,10 @@ final class Upkeep {
     }
     BackupRecord backups = world.buckets.record;
     Optional<LogRecord> stored = world.logs.record;
+    Optional<Duration> every = Optional.of(LOG_EVERY).filter(any -> world.asksForLog);
     LogDecision decision =
         new LogEngine(operator.wrap(LogPods.class, world.shippers), operator::now)
-            .turn(goal(), Optional.of(LOG_EVERY), backups, stored, Optional.of(cluster));
+            .turn(goal(), every, backups, stored, Optional.of(cluster));
     if (!decision.next().equals(stored) || decision.start().isPresent()) {
       world.report.detail(
           "log: %s", decision.start().isPresent() ? decision.start() : decision.next());

@@ -90,6 +90,7 @@ final class World {
   Strategy strategy;
   boolean backsUp;
   boolean keepsLog;
+  boolean asksForLog;
   boolean defragments;
   Optional<String> acknowledged = Optional.empty();
   Optional<String> approved = Optional.empty();
@@ -155,6 +156,7 @@ final class World {
   void keepLog() {
     backsUp = true;
     keepsLog = true;
+    asksForLog = true;
   }
 
   void acknowledgeLoss() {

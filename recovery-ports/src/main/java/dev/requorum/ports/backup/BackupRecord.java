@@ -82,6 +82,18 @@ public record BackupRecord(
 
   /** The backups that a log may continue, by their names: these, and the one before the chain. */
   public Map<String, LogBase> basesOfLogs(Optional<LogRecord.Chain> chain) {
+    return basesOfLogs(
+        chain,
+        chain.flatMap(LogRecord.Chain::start).flatMap(LogRecord.Start::former).stream().toList());
+  }
+
+  /**
+   * The backups that a log may continue, by their names.
+   *
+   * @param offered what a rebuild can start from. This record may have dropped some of them, such
+   *     as the one that a cluster went back to
+   */
+  public Map<String, LogBase> basesOfLogs(Optional<LogRecord.Chain> chain, List<Backup> offered) {
     Map<String, LogBase> bases = new HashMap<>();
     for (StoredBackup one : backups) {
       one.timeline()
@@ -89,27 +101,11 @@ public record BackupRecord(
               timeline ->
                   bases.putIfAbsent(one.backup().name(), new LogBase(one.backup(), timeline)));
     }
-    chain
-        .flatMap(LogRecord.Chain::start)
-        .flatMap(LogRecord.Start::former)
-        .ifPresent(
-            one ->
-                bases.putIfAbsent(
-                    one.name(), new LogBase(one.withoutLog(), chain.orElseThrow().timeline())));
-    return bases;
-  }
-
-  /**
-   * Adds those that are offered to a rebuild although this record has dropped them, such as the one
-   * that a cluster went back to.
-   */
-  public Map<String, LogBase> basesOfLogs(Optional<LogRecord.Chain> chain, List<Backup> offered) {
-    Map<String, LogBase> bases = basesOfLogs(chain);
-    for (Backup one : offered) {
-      if (chain.isPresent() && stored(one.name()).isEmpty()) {
-        bases.putIfAbsent(one.name(), new LogBase(one.withoutLog(), chain.get().timeline()));
-      }
-    }
+    String timeline = chain.map(LogRecord.Chain::timeline).orElse("unknown");
+    boolean hadLog = chain.isPresent() || !bases.isEmpty();
+    offered.stream()
+        .filter(one -> hadLog || one.revision() > one.withoutLog().revision())
+        .forEach(one -> bases.putIfAbsent(one.name(), new LogBase(one.withoutLog(), timeline)));
     return bases;
   }
 
