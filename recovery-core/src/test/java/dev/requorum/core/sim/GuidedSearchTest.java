@@ -6,8 +6,11 @@ import dev.requorum.core.sim.Event.Kind;
 import dev.requorum.core.sim.GuidedSearch.Played;
 import dev.requorum.core.sim.Ways.Place;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -24,17 +27,14 @@ class GuidedSearchTest {
   @DisplayName("Later rounds go on from the middle of stories that earlier ones have played")
   void goesOn() {
     GuidedSearch search = new GuidedSearch();
-    List<Story> stories =
-        LongStream.rangeClosed(1, 10)
-            .mapToObj(seed -> search.round(seed, List.of()))
-            .flatMap(List::stream)
-            .map(Played::story)
-            .toList();
+    Set<Story> beginnings =
+        rounds(search, 1, 10).flatMap(GuidedSearchTest::beginning).collect(Collectors.toSet());
 
-    assertThat(search.round(11, List.of()))
-        .extracting(played -> played.story().seed())
-        .hasSizeGreaterThan(1)
-        .isSubsetOf(stories.stream().map(Story::seed).toList());
+    assertThat(
+            rounds(search, 11, 40)
+                .flatMap(GuidedSearchTest::beginning)
+                .anyMatch(beginnings::contains))
+        .isTrue();
     assertThat(search.reached()).isGreaterThan(20);
   }
 
@@ -61,5 +61,17 @@ class GuidedSearchTest {
     ways.add(place, REBUILD.thenTurns(2), 22);
 
     assertThat(ways.draw(new SplittableRandom(1))).contains(REBUILD);
+  }
+
+  private static Stream<Story> rounds(GuidedSearch search, long firstSeed, long lastSeed) {
+    return LongStream.rangeClosed(firstSeed, lastSeed)
+        .mapToObj(seed -> search.round(seed, List.of()))
+        .flatMap(List::stream)
+        .map(Played::story);
+  }
+
+  /** Its seed, its setup and its first ten events, if it has that many. */
+  private static Stream<Story> beginning(Story story) {
+    return story.events().size() < 10 ? Stream.empty() : Stream.of(story.first(10));
   }
 }

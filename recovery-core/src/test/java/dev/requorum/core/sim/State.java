@@ -51,6 +51,7 @@ record State(List<?> decision, Set<Set<Trait>> members, List<Boolean> surroundin
             world.kube.refusesPods,
             world.quota.refusedParts > 0,
             world.keepsLog,
+            world.asksForLog,
             world.kube.downgrade.isPresent(),
             world.kube.template.minor() == ClusterVersions.OLDER,
             world.kube.window.replicas() > 1));
