@@ -236,7 +236,7 @@ final class Explanation {
         "To do",
         "%s. If you cannot, approve the plan:",
         record.ongoing().flatMap(Incident::omittedLog).isPresent()
-            ? "To keep the writes in the log, correct the cause and delete the restore pod"
+            ? "To keep any writes in a log, correct the cause and delete the restore pod"
             : "Bring members back, and nothing is lost");
     annotate(EtcdCluster.APPROVE_RECOVERY, plan.hash());
   }
@@ -321,7 +321,7 @@ final class Explanation {
     incident
         .omittedLog()
         .flatMap(TopUp::whyNot)
-        .ifPresent(why -> line(label, "The backup could not be restored with its log: %s", why));
+        .ifPresent(why -> line(label, "The backup could not be restored: %s", why));
   }
 
   private static String seen(LastSeen member) {

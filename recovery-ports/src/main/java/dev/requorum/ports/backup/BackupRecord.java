@@ -91,7 +91,7 @@ public record BackupRecord(
    * The backups that a log may continue, by their names.
    *
    * @param offered what a rebuild can start from. This record may have dropped some of them, such
-   *     as the one that a cluster went back to
+   *     as the one that a cluster went back to. Only the bucket then says whether it has a log
    */
   public Map<String, LogBase> basesOfLogs(Optional<LogRecord.Chain> chain, List<Backup> offered) {
     Map<String, LogBase> bases = new HashMap<>();
@@ -104,7 +104,7 @@ public record BackupRecord(
     String timeline = chain.map(LogRecord.Chain::timeline).orElse("unknown");
     boolean hadLog = chain.isPresent() || !bases.isEmpty();
     offered.stream()
-        .filter(one -> hadLog || one.revision() > one.withoutLog().revision())
+        .filter(one -> hadLog || stored(one.name()).isEmpty())
         .forEach(one -> bases.putIfAbsent(one.name(), new LogBase(one.withoutLog(), timeline)));
     return bases;
   }

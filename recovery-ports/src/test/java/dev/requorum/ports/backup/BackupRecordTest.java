@@ -21,17 +21,7 @@ class BackupRecordTest {
   @Test
   @DisplayName("is the backup on record, with its own timeline")
   void onRecord() {
-    var stored =
-        new StoredBackup(
-            FILE,
-            Optional.empty(),
-            "3.6.16",
-            1,
-            OptionalLong.empty(),
-            StoredBackup.Comparison.AGREED,
-            Optional.empty(),
-            Optional.of("own/"));
-    BackupRecord record = BackupRecord.empty().withBackups(List.of(stored));
+    BackupRecord record = recordOfFile(Optional.of("own/"));
 
     assertThat(record.basesOfLogs(Optional.of(CHAIN), List.of(WITH_LOG)))
         .containsEntry(FILE.name(), new LogBase(FILE, "own/"));
@@ -52,9 +42,17 @@ class BackupRecordTest {
   }
 
   @Test
-  @DisplayName("does not exist in a cluster that shows no sign of a log")
+  @DisplayName("is that file also if the cluster went back to exactly its revision")
+  void noRevisionOfLog() {
+    assertThat(BackupRecord.empty().basesOfLogs(Optional.empty(), List.of(FILE)))
+        .containsEntry(FILE.name(), new LogBase(FILE, "unknown"));
+  }
+
+  @Test
+  @DisplayName("does not exist for a backup on record in a cluster without a log")
   void noLog() {
-    assertThat(BackupRecord.empty().basesOfLogs(Optional.empty(), List.of(FILE))).isEmpty();
+    assertThat(recordOfFile(Optional.empty()).basesOfLogs(Optional.empty(), List.of(FILE)))
+        .isEmpty();
   }
 
   @Test
@@ -64,5 +62,19 @@ class BackupRecordTest {
 
     assertThat(BackupRecord.empty().basesOfLogs(Optional.of(CHAIN.withStart(Optional.of(start)))))
         .containsEntry(FILE.name(), new LogBase(FILE, "current/"));
+  }
+
+  private static BackupRecord recordOfFile(Optional<String> timeline) {
+    var stored =
+        new StoredBackup(
+            FILE,
+            Optional.empty(),
+            "3.6.16",
+            1,
+            OptionalLong.empty(),
+            StoredBackup.Comparison.AGREED,
+            Optional.empty(),
+            timeline);
+    return BackupRecord.empty().withBackups(List.of(stored));
   }
 }

@@ -50,7 +50,7 @@ record BackupAlone(RebuildContext context) {
     long lost = Revisions.lostAtLeast(context.now.record(), context.plan.backup().orElseThrow());
     return context.block(
         Reason.AWAITING_APPROVAL,
-        "The restore with the log failed: to try again, delete pod %s. To use only %s, losing %s, %s"
+        "The restore failed: to try again, delete pod %s. To use only %s and no log, losing %s, %s"
             .formatted(
                 pod.pod(),
                 context.plan.source(),
@@ -64,7 +64,7 @@ record BackupAlone(RebuildContext context) {
         ? new AbandonedSurvivor(context)
             .abandon(
                 Reason.RESTORE_FAILED,
-                "The restore pod was deleted, so the backup is tried with its log again")
+                "The restore pod was deleted, so the backup is tried again with any log that it has")
         : Optional.empty();
   }
 

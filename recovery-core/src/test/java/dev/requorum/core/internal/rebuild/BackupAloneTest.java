@@ -52,7 +52,7 @@ class BackupAloneTest {
         decision,
         "block",
         Reason.AWAITING_APPROVAL,
-        "...delete pod demo-2-restore. To use only the backup of 2026-01-31T11:30:00Z, losing %s, ...%s"
+        "...delete pod demo-2-restore. To use only the backup of 2026-01-31T11:30:00Z and no log, losing %s, ...%s"
             .formatted(lost, plan(decision.next()).hash()));
     assertThat(plan(decision.next()).backup()).contains(base);
   }
