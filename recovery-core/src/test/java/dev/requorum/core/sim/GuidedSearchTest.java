@@ -30,12 +30,14 @@ class GuidedSearchTest {
     Set<Story> beginnings =
         rounds(search, 1, 10).flatMap(GuidedSearchTest::beginning).collect(Collectors.toSet());
 
-    assertThat(
-            rounds(search, 11, 40)
-                .flatMap(GuidedSearchTest::beginning)
-                .anyMatch(beginnings::contains))
-        .isTrue();
     assertThat(search.reached()).isGreaterThan(20);
+    assertThat(
+            LongStream.rangeClosed(11, 40)
+                .mapToObj(
+                    seed ->
+                        rounds(search, seed, seed).flatMap(GuidedSearchTest::beginning).toList())
+                .anyMatch(round -> round.size() > 1 && beginnings.containsAll(round)))
+        .isTrue();
   }
 
   @Test
