@@ -321,7 +321,7 @@ final class Explanation {
     incident
         .omittedLog()
         .flatMap(TopUp::whyNot)
-        .ifPresent(why -> line(label, "The backup could not be restored: %s", why));
+        .ifPresent(why -> line(label, "The backup could not be restored with its log: %s", why));
   }
 
   private static String seen(LastSeen member) {

@@ -132,7 +132,7 @@ class ExplainCommandTest {
                     .blocked(Reason.AWAITING_APPROVAL, "It failed")
                     .report()))
         .containsSubsequence(
-            "The backup could not be restored: OOMKilled",
+            "The backup could not be restored with its log: OOMKilled",
             "PersistentVolume pvc-7a2e may have later writes",
             "delete the restore pod",
             "approve-recovery=" + incident.plan().orElseThrow().hash());
