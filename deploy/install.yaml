@@ -6263,6 +6263,11 @@ spec:
     matchLabels:
       app.kubernetes.io/component: operator
       app.kubernetes.io/name: requorum
+  strategy:
+    rollingUpdate:
+      maxSurge: 1
+      maxUnavailable: 0
+    type: RollingUpdate
   template:
     metadata:
       labels:
@@ -6283,11 +6288,12 @@ spec:
         image: requorum/operator:0.1.0-SNAPSHOT
         imagePullPolicy: IfNotPresent
         livenessProbe:
+          failureThreshold: 12
           httpGet:
             path: /healthz
             port: http
           periodSeconds: 10
-          timeoutSeconds: 5
+          timeoutSeconds: 10
         name: operator
         ports:
         - containerPort: 8080
@@ -6297,12 +6303,12 @@ spec:
             path: /readyz
             port: http
           periodSeconds: 5
-          timeoutSeconds: 5
+          timeoutSeconds: 10
         resources:
           limits:
             memory: 512Mi
           requests:
-            cpu: 50m
+            cpu: 250m
             memory: 192Mi
         securityContext:
           allowPrivilegeEscalation: false
@@ -6315,8 +6321,8 @@ spec:
           httpGet:
             path: /healthz
             port: http
-          periodSeconds: 1
-          timeoutSeconds: 2
+          periodSeconds: 5
+          timeoutSeconds: 10
         volumeMounts:
         - mountPath: /tmp
           name: tmp

@@ -10,12 +10,18 @@ imagePullSecrets: []
 # One operator works, the others wait to take over. A single one gets no PodDisruptionBudget, which would block each drain.
 replicas: 2
 
+# On a full node the operator gets little more CPU than it requests. A CPU limit below 250m also lowers this default request.
 resources:
   requests:
-    cpu: 50m
+    cpu: 250m
     memory: 192Mi
   limits:
     memory: 512Mi
+
+# Changes the times of a probe, such as {failureThreshold: 120}. By default the operator gets five minutes to start, and two to answer.
+startupProbe: {}
+livenessProbe: {}
+readinessProbe: {}
 
 # If empty, all namespaces. Otherwise the operator gets a Role in each of these, which must exist. It keeps its rights on nodes and volumes.
 watchNamespaces: []

@@ -8,6 +8,12 @@ metadata:
 spec:
   # One works, the other one takes over. A majority is often lost together with the node of the operator.
   replicas: 2
+  # If a new pod does not fit on a node or into a quota, the old pods keep running.
+  strategy:
+    type: RollingUpdate
+    rollingUpdate:
+      maxUnavailable: 0
+      maxSurge: 1
   selector:
     matchLabels:
       app.kubernetes.io/name: requorum
@@ -65,28 +71,31 @@ spec:
           ports:
             - name: http
               containerPort: 8080
+          # On a full node the operator is slow, and a restart makes it slower. It gets five minutes to start, and two to answer.
           startupProbe:
             httpGet:
               path: /healthz
               port: http
-            periodSeconds: 1
-            timeoutSeconds: 2
+            periodSeconds: 5
+            timeoutSeconds: 10
             failureThreshold: 60
           livenessProbe:
             httpGet:
               path: /healthz
               port: http
             periodSeconds: 10
-            timeoutSeconds: 5
+            timeoutSeconds: 10
+            failureThreshold: 12
           readinessProbe:
             httpGet:
               path: /readyz
               port: http
             periodSeconds: 5
-            timeoutSeconds: 5
+            timeoutSeconds: 10
           resources:
+            # On a full node the operator gets little more CPU than it requests. A start takes 6 CPU seconds.
             requests:
-              cpu: 50m
+              cpu: 250m
               memory: 192Mi
             # No CPU limit: it would slow down recoveries.
             limits:

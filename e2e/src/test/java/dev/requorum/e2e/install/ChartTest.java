@@ -131,6 +131,36 @@ class ChartTest {
         .containsExactly("ConfigMap", "PrometheusRule", "ServiceMonitor");
   }
 
+  @ParameterizedTest
+  @DisplayName("lowers the default CPU request to a lower limit, and keeps a request of the user")
+  @CsvSource({
+    "{limits: {cpu: 200m}}, 200m",
+    "{limits: {cpu: 0.1}}, 0.1",
+    "{limits: {cpu: 1}}, 250m",
+    "{limits: {cpu: 1500m}}, 250m",
+    "{limits: null}, 250m",
+    "'{requests: {cpu: 50m}, limits: {cpu: 200m}}', 50m",
+    "'{requests: null, limits: {cpu: 200m}}', ''",
+    "null, ''"
+  })
+  void cpuRequest(String resources, String request) throws Exception {
+    terminal.write("values.yaml", "resources: " + resources);
+
+    assertThat(operator("-f values.yaml").at("/resources/requests/cpu").asText())
+        .isEqualTo(request);
+  }
+
+  @ParameterizedTest
+  @DisplayName("changes only the given time of a probe, and none if the value is missing")
+  @ValueSource(strings = {"startupProbe", "livenessProbe", "readinessProbe"})
+  void probes(String probe) throws Exception {
+    JsonNode expected = operator("");
+    assertThat(operator("--set %s=null".formatted(probe))).isEqualTo(expected);
+
+    expected.withObject("/" + probe).put("timeoutSeconds", 42);
+    assertThat(operator("--set %s.timeoutSeconds=42".formatted(probe))).isEqualTo(expected);
+  }
+
   @Test
   @DisplayName("can leave the FlowSchema out")
   void withoutFlowSchema() throws Exception {
@@ -154,6 +184,7 @@ class ChartTest {
     "replicaCount=1, replicaCount",
     "replicas=0, /replicas",
     "monitoring=true, /monitoring",
+    "livenessProbe.periodSeconds=0, /livenessProbe/periodSeconds",
     "image.repository=operator:7, into image.tag",
     "watchNamespaces={*}, watchNamespaces has \"*\"",
     "admissionPolicy.secret={a}, secret",
@@ -166,6 +197,12 @@ class ChartTest {
   })
   void badValue(String value, String message) throws Exception {
     assertThat(terminal.refusal(TEMPLATE + "--set '" + value + "'")).contains(message);
+  }
+
+  private JsonNode operator(String values) throws Exception {
+    return objects(TEMPLATE + values)
+        .get("Deployment requorum/requorum")
+        .at("/spec/template/spec/containers/0");
   }
 
   private Map<String, ObjectNode> objects(String command) throws Exception {
