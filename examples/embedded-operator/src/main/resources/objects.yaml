@@ -40,7 +40,7 @@ spec:
             - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
             - {name: NAMESPACE, valueFrom: {fieldRef: {fieldPath: metadata.namespace}}}
           envFrom: [{configMapRef: {name: "STORE-state"}}]
-          readinessProbe: {httpGet: {path: /readyz, port: 2379}, periodSeconds: 1}
+          readinessProbe: {httpGet: {path: /readyz, port: 2379}, periodSeconds: 1, timeoutSeconds: 5, failureThreshold: 2}
           volumeMounts: [{name: etcd-data, mountPath: /var/lib/etcd}]
   volumeClaimTemplates:
     - metadata: {name: etcd-data}

@@ -24,12 +24,14 @@ import dev.requorum.ports.record.Phase;
 import dev.requorum.ports.record.RecoveryRecord;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetStatus;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -244,17 +246,25 @@ public final class ClusterObjects {
     Optional<StatefulSet> next = new StatefulSetRenewal(api).next();
     VersionChange version = new VersionChange(request, next);
     StatefulSet set =
-        next.orElseGet(() -> EtcdStatefulSet.create(version.forTemplate(), window, serving(api)));
+        next.orElseGet(() -> adopting(api.memberPods(), version.forTemplate(), window));
     version
         .marking(set.getMetadata().getAnnotations(), clock.instant())
         .ifPresent(set.getMetadata()::setAnnotations);
     applied.apply(api, set);
   }
 
-  /** As the pods that a deleted StatefulSet left; without them as the manifest asks. */
-  private static Serving serving(ClusterApi api) {
-    Serving asked = api.cluster().getSpec().tls == null ? Serving.PLAIN_TEXT : Serving.TLS;
-    return api.members().map(EtcdContainer::serving).min(Serving::compareTo).orElse(asked);
+  /** Serves and probes as the pods that a deleted StatefulSet left, if there are any. */
+  private static StatefulSet adopting(
+      List<Pod> pods, ClusterRequest request, OrdinalWindow window) {
+    Serving asked = request.cluster().getSpec().tls == null ? Serving.PLAIN_TEXT : Serving.TLS;
+    Serving serving =
+        pods.stream()
+            .map(pod -> EtcdContainer.of(pod).serving())
+            .min(Serving::compareTo)
+            .orElse(asked);
+    StatefulSet set = EtcdStatefulSet.create(request, window, serving);
+    MemberReadiness.keepFormerProbe(set, pods);
+    return set;
   }
 
   private void change(ClusterRequest asked, StatefulSet found, BooleanSupplier waits) {

@@ -18,7 +18,6 @@ import io.fabric8.kubernetes.api.model.PodSecurityContext;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.Probe;
-import io.fabric8.kubernetes.api.model.ProbeBuilder;
 import io.fabric8.kubernetes.api.model.SecurityContext;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
@@ -225,17 +224,8 @@ public record EtcdPod(ClusterRequest request, boolean inOrder, Serving serving) 
         variable, null, new EnvVarSourceBuilder().withNewFieldRef(null, path).build());
   }
 
-  /** A member is ready when etcd says so: it knows a leader and can read. */
   private Probe readiness() {
-    return new ProbeBuilder()
-        .withNewHttpGet()
-        .withPath("/readyz")
-        .withNewPort(hasMetricsPort() ? METRICS_PORT : CLIENT_PORT)
-        .endHttpGet()
-        .withPeriodSeconds(1)
-        .withTimeoutSeconds(1)
-        .withFailureThreshold(3)
-        .build();
+    return MemberReadiness.probe(hasMetricsPort() ? METRICS_PORT : CLIENT_PORT);
   }
 
   /** The volume of members without claims of their own. */
