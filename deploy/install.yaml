@@ -3403,6 +3403,46 @@ spec:
                             k != 'controller' && k.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$')
                             && self[k].matches('^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$'))
                     type: object
+                  resources:
+                    description: For the containers that run the operator's image.
+                      By default a pod requests 100m of CPU if there is room, and
+                      64Mi of memory with a limit of 256Mi.
+                    properties:
+                      limits:
+                        additionalProperties:
+                          anyOf:
+                          - type: integer
+                          - type: string
+                          x-kubernetes-int-or-string: true
+                        maxProperties: 3
+                        type: object
+                      requests:
+                        additionalProperties:
+                          anyOf:
+                          - type: integer
+                          - type: string
+                          x-kubernetes-int-or-string: true
+                        maxProperties: 3
+                        type: object
+                    type: object
+                    x-kubernetes-validations:
+                    - message: 'spec.taskPods.resources must have only cpu of at least
+                        1m and memory of at least 64Mi in requests and limits, such
+                        as {cpu: 200m, memory: 256Mi}'
+                      optionalOldSelf: true
+                      rule: 'oldSelf.hasValue() && self == oldSelf.value() || [has(self.requests)
+                        ? self.requests : {}, has(self.limits) ? self.limits : {}].all(r,
+                        r.all(k, k in [''cpu'', ''memory''] && isQuantity(string(r[k]))
+                        && quantity(string(r[k])).compareTo(quantity(k == ''cpu''
+                        ? ''1m'' : ''64Mi'')) >= 0))'
+                    - message: 'spec.taskPods.resources.requests must not be greater
+                        than limits, such as memory: 256Mi in both'
+                      optionalOldSelf: true
+                      rule: oldSelf.hasValue() && self == oldSelf.value() || !has(self.requests)
+                        || !has(self.limits) || self.requests.all(k, !(k in self.limits)
+                        || !isQuantity(string(self.requests[k])) || !isQuantity(string(self.limits[k]))
+                        || quantity(string(self.requests[k])).compareTo(quantity(string(self.limits[k])))
+                        <= 0)
                   scratch:
                     description: Where they keep a snapshot while they work on it.
                     properties:

@@ -128,6 +128,11 @@ spec:
     scratch:
       storageClassName: standard
       size: 20Gi
+    resources:
+      requests:
+        cpu: 200m
+      limits:
+        memory: 512Mi
   # When free space in the databases may be given back, in UTC.
   upkeep:
     enabled: true

@@ -4,6 +4,7 @@ import dev.requorum.fabric8.objects.ApiServer;
 import dev.requorum.fabric8.objects.ClusterReader;
 import dev.requorum.fabric8.objects.EtcdContainer;
 import dev.requorum.fabric8.task.ReadingPod;
+import dev.requorum.fabric8.task.TaskLauncher;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Fact;
 import dev.requorum.ports.Outcome;
@@ -51,16 +52,14 @@ public final class Fabric8DiskReader implements DiskReader {
   public Fact<List<DiskReading>> find(ClusterRef cluster) {
     var pods =
         api.client().pods().inNamespace(cluster.namespace()).withLabels(ReadingPod.labels(cluster));
+    String what = "list the pods that read disks of " + cluster;
     return ApiServer.fact(
-            () ->
-                api.call(
-                    "list the pods that read disks of " + cluster, () -> pods.list().getItems()))
-        .map(
-            all ->
-                all.stream()
-                    .filter(pod -> !pod.isMarkedForDeletion())
-                    .flatMap(pod -> ReadingPod.reading(pod).stream())
-                    .toList());
+        () ->
+            api.call(what, pods::list).getItems().stream()
+                .filter(pod -> !pod.isMarkedForDeletion() && ReadingPod.reading(pod).isPresent())
+                .map(new TaskLauncher(api, cluster)::fit)
+                .flatMap(pod -> ReadingPod.reading(pod).stream())
+                .toList());
   }
 
   @Override
@@ -89,7 +88,8 @@ public final class Fabric8DiskReader implements DiskReader {
     Pod pod = new ReadingPod(cluster, set, order).build(operatorImage);
     metadata.apply(cluster).addTo(pod.getMetadata(), pod.getSpec());
     String name = pod.getMetadata().getName();
-    return api.create("create Pod %s/%s".formatted(cluster.namespace(), name), pod)
+    String what = "create Pod %s/%s".formatted(cluster.namespace(), name);
+    return api.unlessOvertaken(what, () -> new TaskLauncher(api, cluster).create(pod)).isPresent()
             || own(cluster, name).isPresent()
         ? Outcome.done()
         : Outcome.refused(

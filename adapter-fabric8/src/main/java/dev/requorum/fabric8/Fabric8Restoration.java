@@ -11,6 +11,7 @@ import dev.requorum.fabric8.objects.ClusterReader;
 import dev.requorum.fabric8.objects.JsonPatch;
 import dev.requorum.fabric8.objects.Volumes;
 import dev.requorum.fabric8.task.RestorePod;
+import dev.requorum.fabric8.task.TaskLauncher;
 import dev.requorum.fabric8.task.TaskResult;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Fact;
@@ -92,7 +93,10 @@ public final class Fabric8Restoration implements Restoration {
 
   @Override
   public Fact<Optional<RestoreView>> find(ClusterRef cluster) {
-    Fact<Optional<Pod>> pod = ApiServer.fact(() -> pod(cluster));
+    TaskLauncher launcher = new TaskLauncher(api, cluster);
+    Fact<Optional<Pod>> pod =
+        ApiServer.fact(
+            () -> pod(cluster).map(live -> isRestore(cluster, live) ? launcher.fit(live) : live));
     return pod.value().flatMap(live -> live).filter(live -> !isRestore(cluster, live)).isPresent()
         ? Fact.unknown(stranger(cluster))
         : pod.map(live -> live.map(found -> view(cluster, found)));

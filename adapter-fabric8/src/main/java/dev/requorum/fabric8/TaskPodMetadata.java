@@ -1,9 +1,11 @@
 package dev.requorum.fabric8;
 
 import dev.requorum.fabric8.task.AzureIdentity;
+import dev.requorum.fabric8.task.TaskResources;
 import dev.requorum.fabric8.task.TaskResult;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -24,10 +26,20 @@ public record TaskPodMetadata(Map<String, String> labels, Map<String, String> an
   }
 
   /**
+   * Returns a copy that also sets {@code cpu} and {@code memory} of the containers that run the
+   * operator's image. Containers that have the resources of a member keep them.
+   */
+  public TaskPodMetadata withResources(ResourceRequirements resources) {
+    return new TaskPodMetadata(labels, TaskResources.annotate(annotations, resources));
+  }
+
+  /**
    * Adds them to the metadata of a pod, the labels that its containers need, and the name of the
-   * container that has its result. What the pod has already stays as it is.
+   * container that has its result. What the pod has already stays as it is. Also gives the
+   * {@linkplain #withResources resources} to the containers in {@code spec}.
    */
   public void addTo(ObjectMeta pod, PodSpec spec) {
+    TaskResources.apply(annotations, spec);
     pod.setLabels(merged(labels, merged(AzureIdentity.labels(spec), pod.getLabels())));
     pod.setAnnotations(
         merged(annotations, merged(TaskResult.annotations(spec), pod.getAnnotations())));

@@ -2,6 +2,7 @@ package dev.requorum.fabric8.backup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.collect.Maps;
 import dev.requorum.fabric8.objects.ApiServer;
 import dev.requorum.fabric8.objects.Owners;
 import dev.requorum.fabric8.task.TaskPod;
@@ -57,10 +58,31 @@ final class ClientSecret {
 
   /** Empty if the Secret or this file of it is missing. */
   static Optional<String> read(ApiServer api, Pod pod, String file) {
-    return nameIn(pod)
-        .flatMap(name -> api.find(Secret.class, pod.getMetadata().getNamespace(), name))
-        .map(secret -> secret.getData().get(file))
-        .map(encoded -> new String(Base64.getDecoder().decode(encoded), UTF_8));
+    return Optional.ofNullable(files(api, pod).get(file));
+  }
+
+  /** Empty if the Secret is missing, or cannot be read. */
+  static Map<String, String> readAll(ApiServer api, Pod pod) {
+    return ApiServer.fact(() -> files(api, pod)).value().orElse(Map.of());
+  }
+
+  private static Map<String, String> files(ApiServer api, Pod pod) {
+    Map<String, String> encoded =
+        nameIn(pod)
+            .flatMap(name -> api.find(Secret.class, pod.getMetadata().getNamespace(), name))
+            .map(Secret::getData)
+            .orElse(Map.of());
+    return Maps.transformValues(encoded, one -> new String(Base64.getDecoder().decode(one), UTF_8));
+  }
+
+  /** Returns the pod with another name for its Secret, if it mounts one. */
+  static Pod withAnotherName(Pod pod) {
+    Pod renamed = pod.edit().build();
+    renamed.getSpec().getVolumes().stream()
+        .filter(volume -> volume.getName().equals(VOLUME))
+        .map(volume -> volume.getSecret())
+        .forEach(secret -> secret.setSecretName(secret.getSecretName() + "-2"));
+    return renamed;
   }
 
   private static Optional<String> nameIn(Pod pod) {

@@ -48,7 +48,7 @@ import java.util.function.UnaryOperator;
 /**
  * Stores each log with a pod {@code <name>-log}, and asks it over HTTP how far it is.
  *
- * <p>RBAC: that of {@link Fabric8BackupPods}.
+ * <p>RBAC: that of {@link Fabric8BackupPods}; {@code pods} list, which is optional.
  */
 public final class Fabric8LogPods implements LogPods {
   private static final String TIMELINE = "operator.etcd.io/timeline";
@@ -102,6 +102,7 @@ public final class Fabric8LogPods implements LogPods {
 
   private LogPod view(ClusterRef cluster, Pod pod) {
     TaskResult run = TaskResult.of(pod);
+    List<String> displaced = owned(cluster).launcher().displacedBy(pod);
     LogPod.State state = LogPod.State.UNDER_WAY;
     Fact<LogReportWithGap> report;
     if (run.state() != State.UNDER_WAY && run.state() != State.STALLED) {
@@ -113,6 +114,10 @@ public final class Fabric8LogPods implements LogPods {
     } else if (pod.isMarkedForDeletion()) {
       state = LogPod.State.GONE;
       report = Fact.unknown("its pod was deleted");
+    } else if (displaced.contains(Task.RESTORE.podName(cluster.name()))) {
+      // An outdated pod would stay until there is a quorum, which needs the restore.
+      state = LogPod.State.GONE;
+      report = Fact.unknown("its pod makes room for the restore");
     } else if (TaskResult.runs(pod) && Pods.status(pod).getPodIP() != null) {
       report = ask(pod);
     } else {
@@ -128,7 +133,7 @@ public final class Fabric8LogPods implements LogPods {
             Instant.parse(pod.getMetadata().getCreationTimestamp()),
             notes.getOrDefault(TIMELINE, ""),
             Set.copyOf(Splitter.on(',').splitToList(notes.getOrDefault(MEMBERS, ""))),
-            !hash().equals(notes.get(MADE_FOR)),
+            !hash().equals(notes.get(MADE_FOR)) || !displaced.isEmpty(),
             state,
             report.map(LogReportWithGap::progress))
         .withGap(report.value().flatMap(LogReportWithGap::gap));

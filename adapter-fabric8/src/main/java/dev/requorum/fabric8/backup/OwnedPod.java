@@ -3,7 +3,9 @@ package dev.requorum.fabric8.backup;
 import dev.requorum.fabric8.TaskPodMetadata;
 import dev.requorum.fabric8.objects.ApiServer;
 import dev.requorum.fabric8.objects.Owners;
+import dev.requorum.fabric8.task.CpuRequest;
 import dev.requorum.fabric8.task.Task;
+import dev.requorum.fabric8.task.TaskLauncher;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Outcome;
 import dev.requorum.ports.PortFailure;
@@ -33,7 +35,19 @@ record OwnedPod(ApiServer api, ClusterRef cluster, Task kind, String name) {
     if (pod.isPresent() && !Owners.isControlledBy(owner.getUid(), pod.get())) {
       throw new PortFailure(purpose, Owners.nameTaken(pod.get(), owner.getKind()));
     }
-    return pod;
+    return pod.map(live -> CpuRequest.isTooLarge(live) ? lower(live) : live);
+  }
+
+  /** Kubernetes deletes the Secret with the former pod, so the new pod gets a copy. */
+  private Pod lower(Pod live) {
+    Map<String, String> files = ClientSecret.readAll(api, live);
+    Pod next = launcher().replace(live, ClientSecret.withAnotherName(CpuRequest.lowered(live)));
+    ClientSecret.create(api, next, () -> files);
+    return next;
+  }
+
+  TaskLauncher launcher() {
+    return new TaskLauncher(api, cluster);
   }
 
   /**
@@ -59,9 +73,7 @@ record OwnedPod(ApiServer api, ClusterRef cluster, Task kind, String name) {
     metadata.addTo(pod.getMetadata(), pod.getSpec());
     try {
       ClientSecret.create(
-          api,
-          api.call("create " + Owners.describe(pod), api.client().resource(pod)::create),
-          secret);
+          api, api.call("create " + Owners.describe(pod), () -> launcher().create(pod)), secret);
       return Outcome.done();
     } catch (PortRefusal e) {
       return Outcome.refused(e.getMessage());

@@ -8,6 +8,7 @@ import dev.requorum.fabric8.objects.StatefulSets;
 import dev.requorum.fabric8.task.NewDirectoryStep;
 import dev.requorum.fabric8.task.RestorePod;
 import dev.requorum.fabric8.task.SessionEnd;
+import dev.requorum.fabric8.task.TaskLauncher;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Outcome;
 import dev.requorum.ports.PortRefusal;
@@ -57,7 +58,7 @@ public record RestoreStart(
     String what = "create Pod %s/%s".formatted(cluster.namespace(), RestorePod.name(cluster));
     Pod pod = pod(set, order);
     try {
-      return api.create(what, pod)
+      return api.unlessOvertaken(what, () -> new TaskLauncher(api, cluster).create(pod)).isPresent()
           ? Outcome.done()
           : Outcome.refused(what + ": somebody else made it meanwhile");
     } catch (PortRefusal refusal) {

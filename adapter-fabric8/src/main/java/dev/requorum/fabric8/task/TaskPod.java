@@ -10,7 +10,6 @@ import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.PodSecurityContext;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
-import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.SecretVolumeSourceBuilder;
 import io.fabric8.kubernetes.api.model.SecurityContext;
 import io.fabric8.kubernetes.api.model.SecurityContextBuilder;
@@ -110,10 +109,7 @@ public final class TaskPod {
         .withImagePullPolicy("IfNotPresent")
         .withArgs(command.stream().map(TaskPod::literal).toList())
         .withSecurityContext(dataOwner())
-        .withNewResources()
-        .withRequests(Map.of("cpu", new Quantity("10m"), "memory", new Quantity("64Mi")))
-        .withLimits(Map.of("memory", new Quantity("256Mi")))
-        .endResources();
+        .withResources(TaskResources.defaults());
   }
 
   private static ContainerBuilder container(String name, String image) {

@@ -1,5 +1,6 @@
 package dev.requorum.fabric8.backup;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
@@ -10,6 +11,8 @@ import dev.requorum.fabric8.spec.DestinationSpec;
 import dev.requorum.fabric8.task.TaskJson;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.PortFailure;
+import dev.requorum.ports.backup.LogOrder;
+import dev.requorum.ports.backup.LogPod;
 import dev.requorum.ports.backup.LogPods;
 import dev.requorum.ports.backup.LogPodsContract;
 import dev.requorum.ports.backup.LogProgress;
@@ -23,10 +26,12 @@ import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.AfterEach;
@@ -150,5 +155,54 @@ class Fabric8LogPodsTest extends LogPodsContract implements LogWorld {
     assertThatThrownBy(() -> pods().find(cluster))
         .isInstanceOf(PortFailure.class)
         .hasMessageContaining("belongs to no controller");
+  }
+
+  @Test
+  @DisplayName("A pod gives its larger CPU request back once if a backup finds no room")
+  void makesRoomForBackup() {
+    assertThat(startPod()).isEqualTo("100m");
+    waitForCpu("another-0");
+    assertThat(found().outdated()).isFalse();
+
+    waitForCpu("demo-backup");
+    assertThat(found())
+        .returns(true, LogPod::outdated)
+        .returns(LogPod.State.UNDER_WAY, LogPod::state);
+    pods().discard(cluster, found().uid());
+
+    assertThat(startPod()).isEqualTo("10m");
+    assertThat(found().outdated()).isFalse();
+  }
+
+  @Test
+  @DisplayName("A pod with the larger CPU request counts as gone if the restore finds no room")
+  void makesRoomForRestore() {
+    startPod();
+
+    waitForCpu("demo-restore");
+
+    assertThat(found().state()).isEqualTo(LogPod.State.GONE);
+  }
+
+  /** Returns its CPU request. */
+  private String startPod() {
+    var members = Map.of("demo-0", URI.create("http://demo-0:2379"));
+    pods()
+        .start(
+            cluster,
+            new LogOrder(Instant.EPOCH, "t", clusterId(), 1, Duration.ofSeconds(1), members));
+    var shipper = kubectl.pod("demo-log").require().getSpec().getContainers().get(0);
+    return shipper.getResources().getRequests().get("cpu").toString();
+  }
+
+  private LogPod found() {
+    return pods().find(cluster).orElseThrow();
+  }
+
+  private void waitForCpu(String pod) {
+    kubectl.draft(Pod.class, pod, "spec: {containers: [{name: a, image: a}]}").create();
+    Kubectl.patch(
+        kubectl.pod(pod),
+        "status: {conditions: [{type: PodScheduled, status: 'False', reason: Unschedulable, message: 1 Insufficient cpu}]}");
   }
 }

@@ -29,12 +29,47 @@ public class TaskPodsSpec implements SparseJson {
       "spec.taskPods.scratch.size must be at least 1Mi, such as 20Gi";
   public static final String INVALID_CLASS =
       "spec.taskPods.scratch.storageClassName must be the name of a StorageClass, such as standard";
+  public static final String INVALID_RESOURCES =
+      "spec.taskPods.resources must have only cpu of at least 1m and memory of at least 64Mi in"
+          + " requests and limits, such as {cpu: 200m, memory: 256Mi}";
+  public static final String ABOVE_LIMIT =
+      "spec.taskPods.resources.requests must not be greater than limits, such as memory: 256Mi in"
+          + " both";
 
   @JsonPropertyDescription("Their labels and annotations. They get none of podTemplate.")
   public Metadata metadata;
 
   @JsonPropertyDescription("Where they keep a snapshot while they work on it.")
   public Scratch scratch;
+
+  @JsonPropertyDescription(
+      "For the containers that run the operator's image. By default a pod requests 100m of CPU if"
+          + " there is room, and 64Mi of memory with a limit of 256Mi.")
+  public Resources resources;
+
+  @ValidationRule(
+      value =
+          ValidationRules.UNCHANGED
+              + "[has(self.requests) ? self.requests : {}, has(self.limits) ? self.limits : {}].all(r,"
+              + " r.all(k, k in ['cpu', 'memory'] && isQuantity(string(r[k])) &&"
+              + " quantity(string(r[k])).compareTo(quantity(k == 'cpu' ? '1m' : '64Mi')) >= 0))",
+      optionalOldSelf = true,
+      message = INVALID_RESOURCES)
+  @ValidationRule(
+      value =
+          ValidationRules.UNCHANGED
+              + "!has(self.requests) || !has(self.limits) || self.requests.all(k, !(k in self.limits) ||"
+              + " !isQuantity(string(self.requests[k])) || !isQuantity(string(self.limits[k])) ||"
+              + " quantity(string(self.requests[k])).compareTo(quantity(string(self.limits[k]))) <= 0)",
+      optionalOldSelf = true,
+      message = ABOVE_LIMIT)
+  public static class Resources implements SparseJson {
+    @Size(max = 3)
+    public Map<String, Quantity> requests;
+
+    @Size(max = 3)
+    public Map<String, Quantity> limits;
+  }
 
   public static class Metadata implements SparseJson {
 

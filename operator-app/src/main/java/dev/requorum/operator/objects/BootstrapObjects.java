@@ -55,7 +55,7 @@ final class BootstrapObjects implements FirstData {
   @Override
   public BootstrapView observe() {
     boolean plain = spec().isEmpty() && claims.isEmpty();
-    observedPod = plain ? Optional.empty() : api.find(Pod.class, BootstrapPod.name(api.cluster()));
+    observedPod = plain ? Optional.empty() : api.task(BootstrapPod.name(api.cluster()));
     return view(observedPod);
   }
 
@@ -136,7 +136,7 @@ final class BootstrapObjects implements FirstData {
     Pod pod = new BootstrapPod(request, image, ordinal(), next).build(claim);
     NotWrittenException.write(pod, api.resource(pod).dryRun()::create);
     tries.begin(next);
-    api.create(pod);
+    api.launch(pod);
   }
 
   /**

@@ -7,6 +7,7 @@ import dev.requorum.fabric8.objects.ClusterReader;
 import dev.requorum.fabric8.objects.EtcdContainer;
 import dev.requorum.fabric8.objects.JsonPatch;
 import dev.requorum.fabric8.objects.Owners;
+import dev.requorum.fabric8.task.TaskLauncher;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.ports.ClusterRef;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -85,6 +86,17 @@ public record ClusterApi(ApiServer server, EtcdCluster cluster) {
 
   public void create(HasMetadata object) {
     NotWrittenException.write(object, resource(object)::create);
+  }
+
+  void launch(Pod task) {
+    NotWrittenException.write(task, () -> new TaskLauncher(server, cluster.ref()).create(task));
+  }
+
+  /** Reads a task pod. A pod of this cluster is {@linkplain TaskLauncher#fit made to fit} first. */
+  Optional<Pod> task(String name) {
+    TaskLauncher launcher = new TaskLauncher(server, cluster.ref());
+    return find(Pod.class, name)
+        .map(live -> Ownership.isOwned(cluster, live) ? launcher.fit(live) : live);
   }
 
   /** Patches exactly the version that was read. */

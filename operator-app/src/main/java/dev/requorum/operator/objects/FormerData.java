@@ -79,7 +79,7 @@ record FormerData(ClusterApi api, Map<Integer, PersistentVolumeClaim> claims) {
     unread.forEach(
         (ordinal, claim) -> {
           Pod wanted = pod(ordinal, members, image);
-          Optional<Pod> live = api.find(wanted);
+          Optional<Pod> live = api.task(wanted.getMetadata().getName());
           Found result = live.map(this::read).orElse(new Found(DataCheck.Result.NO_POD, ""));
           obstacle(claim, wanted, live, result).ifPresent(obstacles::add);
           found.add(
@@ -142,7 +142,7 @@ record FormerData(ClusterApi api, Map<Integer, PersistentVolumeClaim> claims) {
                 found.words())
             .decide();
     if (step.acts().contains(BootstrapAct.CREATE_POD)) {
-      api.create(wanted);
+      api.launch(wanted);
     } else if (step.acts().contains(BootstrapAct.DELETE_POD)) {
       api.deleteAtOnce(live.orElseThrow());
     }
@@ -209,7 +209,7 @@ record FormerData(ClusterApi api, Map<Integer, PersistentVolumeClaim> claims) {
     Pod pod =
         Task.DATA_CHECK.pod(cluster, Owners.controlledBy(api.cluster()), Map.of(), spec).build();
     pod.getMetadata().setName(Task.DATA_CHECK.podName(member));
-    TaskPodsAsked.by(api.cluster()).metadata().addTo(pod.getMetadata(), spec);
+    TaskPodsAsked.by(api.cluster()).metadata().addTo(pod.getMetadata(), pod.getSpec());
     return pod;
   }
 }

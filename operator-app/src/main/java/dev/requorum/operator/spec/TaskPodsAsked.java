@@ -7,6 +7,8 @@ import dev.requorum.fabric8.TaskPodMetadata;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.api.TaskPodsSpec;
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
@@ -28,6 +30,8 @@ public record TaskPodsAsked(
     Optional<String> refusal) {
 
   private static final Quantity SMALLEST_SCRATCH = new Quantity("1Mi");
+  private static final Map<String, Quantity> SMALLEST_RESOURCES =
+      Map.of("cpu", new Quantity("1m"), "memory", new Quantity("64Mi"));
 
   public static TaskPodsAsked by(EtcdCluster cluster) {
     var given = requireNonNullElse(cluster.getSpec().taskPods, new TaskPodsSpec());
@@ -49,9 +53,36 @@ public record TaskPodsAsked(
             objections,
             TaskPodsSpec.INVALID_CLASS);
     Optional<Quantity> size =
-        value(scratch.size, TaskPodsAsked::isSize, objections, TaskPodsSpec.INVALID_SIZE);
+        value(
+            scratch.size,
+            asked -> isAtLeast(asked, SMALLEST_SCRATCH),
+            objections,
+            TaskPodsSpec.INVALID_SIZE);
+    var resources =
+        resources(requireNonNullElse(given.resources, new TaskPodsSpec.Resources()), objections);
     return new TaskPodsAsked(
-        new TaskPodMetadata(labels, annotations), scratchClass, size, objections.first());
+        new TaskPodMetadata(labels, annotations).withResources(resources),
+        scratchClass,
+        size,
+        objections.first());
+  }
+
+  private static ResourceRequirements resources(
+      TaskPodsSpec.Resources given, Objections objections) {
+    String why = TaskPodsSpec.INVALID_RESOURCES;
+    var limits = entries(given.limits, TaskPodsAsked::isResource, objections, why);
+    var requests =
+        entries(
+            entries(given.requests, TaskPodsAsked::isResource, objections, why),
+            (name, request) -> isAtLeast(limits.getOrDefault(name, request), request),
+            objections,
+            TaskPodsSpec.ABOVE_LIMIT);
+    return new ResourceRequirements(List.of(), limits, requests);
+  }
+
+  private static boolean isResource(String name, Quantity amount) {
+    Quantity least = SMALLEST_RESOURCES.get(name);
+    return least != null && isAtLeast(amount, least);
   }
 
   private static boolean isLabel(String key, String value) {
@@ -60,20 +91,20 @@ public record TaskPodsAsked(
         && value.matches(TaskPodsSpec.LABEL_VALUE);
   }
 
-  private static boolean isSize(Quantity size) {
+  private static boolean isAtLeast(Quantity amount, Quantity least) {
     try {
-      return size.compareTo(SMALLEST_SCRATCH) >= 0;
+      return amount.compareTo(least) >= 0;
     } catch (IllegalArgumentException noQuantity) {
       return false;
     }
   }
 
-  private static Map<String, String> entries(
-      @Nullable Map<String, String> given,
-      BiPredicate<String, String> isValid,
+  private static <T> Map<String, T> entries(
+      @Nullable Map<String, T> given,
+      BiPredicate<String, T> isValid,
       Objections objections,
       String why) {
-    Map<String, String> all = requireNonNullElse(given, Map.of());
+    Map<String, T> all = requireNonNullElse(given, Map.of());
     var valid = Maps.filterEntries(all, entry -> isValid.test(entry.getKey(), entry.getValue()));
     objections.require(valid.size() == all.size(), why);
     return valid;

@@ -11,6 +11,7 @@ import dev.requorum.jetcd.Tokens;
 import dev.requorum.operator.api.EtcdClusterStatus;
 import dev.requorum.operator.objects.ObjectsFixture;
 import dev.requorum.operator.status.Turns;
+import dev.requorum.operator.world.OperatorWorld;
 import dev.requorum.ports.task.ClaimRoom;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
@@ -97,6 +98,45 @@ class BackupPodsTest extends ObjectsFixture {
         .extracting("secret.secretName")
         .contains(ofPod.get(0).getMetadata().getName())
         .doesNotContain("demo-backup");
+  }
+
+  @Test
+  @DisplayName("get the small CPU request and a Secret of their own if a node has no room")
+  void fullNode() {
+    ask("tls: {}, backup: {%s}".formatted(TO_CLAIM));
+    assertThat(cpuRequests(startBackup())).containsExactly("100m", "50m", "50m", "50m");
+    OperatorWorld.patchStatus(
+        admin.pods().inNamespace(namespace).withName("demo-backup"),
+        "phase: Failed, reason: OutOfcpu");
+
+    Pod second = startBackup();
+
+    assertThat(cpuRequests(second)).containsExactly("10m", "50m", "50m", "10m");
+    assertThat(admin.secrets().inNamespace(namespace).list().getItems())
+        .filteredOn(secret -> secret.hasOwnerReferenceFor(second))
+        .singleElement()
+        .satisfies(
+            secret -> {
+              assertThat(secret.getData()).containsKeys("tls.crt", "tls.key", "ca.crt");
+              assertThat(second.getSpec().getVolumes())
+                  .filteredOn(volume -> volume.getSecret() != null)
+                  .extracting("secret.secretName")
+                  .contains(secret.getMetadata().getName());
+            });
+  }
+
+  @Test
+  @DisplayName("get the resources of spec.taskPods for Java, and those of the members for etcd")
+  void resources() {
+    ask("taskPods: {resources: {requests: {cpu: 300m}}}, backup: {%s}".formatted(TO_CLAIM));
+
+    assertThat(cpuRequests(startBackup())).containsExactly("300m", "50m", "50m", "300m");
+  }
+
+  private static Stream<String> cpuRequests(Pod pod) {
+    return Stream.of(pod.getSpec().getInitContainers(), pod.getSpec().getContainers())
+        .flatMap(List::stream)
+        .map(container -> container.getResources().getRequests().get("cpu").toString());
   }
 
   @Test

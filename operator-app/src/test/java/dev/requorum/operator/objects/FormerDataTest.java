@@ -66,6 +66,37 @@ class FormerDataTest extends ObjectsFixture {
   }
 
   @Test
+  @DisplayName("reads a claim with the small CPU request if its node has no room for more")
+  void fullNode() {
+    leaveClaim("etcd-data-demo-0", Map.of());
+    ensure(NEW);
+    assertThat(cpuRequest()).isEqualTo("100m");
+    OperatorWorld.patchStatus(
+        admin.pods().inNamespace(namespace).withName("demo-0-check-data"),
+        "phase: Failed, reason: OutOfcpu");
+
+    assertThat(ensure(NEW)).isInstanceOf(Ensured.Waiting.class);
+
+    assertThat(cpuRequest()).isEqualTo("10m");
+  }
+
+  @Test
+  @DisplayName("reads a claim with the resources of spec.taskPods")
+  void resources() {
+    ask("taskPods: {resources: {requests: {cpu: 300m}}}");
+    leaveClaim("etcd-data-demo-0", Map.of());
+
+    ensure(NEW);
+
+    assertThat(cpuRequest()).isEqualTo("300m");
+  }
+
+  private String cpuRequest() {
+    var check = all(Pod.class).get(0).getSpec().getContainers().get(0);
+    return check.getResources().getRequests().get("cpu").toString();
+  }
+
+  @Test
   @DisplayName("starts none at all if one of them is a copy, and says of which cluster")
   void copied() {
     leaveClaim("etcd-data-demo-0", Map.of());
