@@ -39,6 +39,8 @@ public record RecoveryPolicy(
     Additions additions) {
   private static final Additions.Key<Duration> SILENT_NODE_DELAY =
       new Additions.Key<>("silentNodeDelay", Duration.class);
+  private static final Additions.Key<Duration> WATCHED_POD_INTERVAL =
+      new Additions.Key<>("watchedPodInterval", Duration.class);
 
   /** Creates a policy with the default {@link #silentNodeDelay}. */
   public RecoveryPolicy(
@@ -70,6 +72,7 @@ public record RecoveryPolicy(
 
   public RecoveryPolicy {
     additions.get(SILENT_NODE_DELAY).ifPresent(delay -> positive(delay, "silentNodeDelay"));
+    additions.get(WATCHED_POD_INTERVAL).ifPresent(time -> positive(time, "watchedPodInterval"));
     positive(gracePeriod, "gracePeriod");
     positive(downGracePeriod, "downGracePeriod");
     positive(incidentInterval, "incidentInterval");
@@ -118,6 +121,15 @@ public record RecoveryPolicy(
    */
   public Duration silentNodeDelay() {
     return additions.get(SILENT_NODE_DELAY).orElse(Duration.ofSeconds(55));
+  }
+
+  /**
+   * The time between observations while only a change of a pod is awaited. It is for callers that
+   * watch the pods of members, restores and readings, and take a turn at each change. Without it,
+   * the engine polls for these changes.
+   */
+  public Optional<Duration> watchedPodInterval() {
+    return additions.get(WATCHED_POD_INTERVAL);
   }
 
   public Builder toBuilder() {
@@ -226,6 +238,11 @@ public record RecoveryPolicy(
 
     public Builder silentNodeDelay(Duration value) {
       additions = additions.with(SILENT_NODE_DELAY, Optional.of(value));
+      return this;
+    }
+
+    public Builder watchedPodInterval(Duration value) {
+      additions = additions.with(WATCHED_POD_INTERVAL, Optional.of(value));
       return this;
     }
 

@@ -1,5 +1,6 @@
 package dev.requorum.core.engine;
 
+import dev.requorum.core.pace.RebuildPlaces;
 import dev.requorum.ports.Additions;
 import dev.requorum.ports.Announcer;
 import dev.requorum.ports.disk.DiskReader;
@@ -17,7 +18,7 @@ import java.util.Optional;
  *
  * @param disks without it, no member is found damaged, only members that run are ranked, and a
  *     rebuild keeps only the survivor's database
- * @param additions holds {@link #uptimeClock}
+ * @param additions holds {@link #uptimeClock} and {@link #rebuildPlaces}
  */
 public record Ports(
     Workload workload,
@@ -32,6 +33,8 @@ public record Ports(
 
   private static final Additions.Key<UptimeClock> UPTIME_CLOCK =
       new Additions.Key<>("uptimeClock", UptimeClock.class);
+  private static final Additions.Key<RebuildPlaces> REBUILD_PLACES =
+      new Additions.Key<>("rebuildPlaces", RebuildPlaces.class);
 
   /** Creates ports without additions. */
   public Ports(
@@ -86,7 +89,19 @@ public record Ports(
   }
 
   public Ports timedBy(UptimeClock uptime) {
-    Additions next = additions.with(UPTIME_CLOCK, Optional.of(uptime));
+    return with(additions.with(UPTIME_CLOCK, Optional.of(uptime)));
+  }
+
+  /** Without them, no rebuild waits for that of another cluster. */
+  public Optional<RebuildPlaces> rebuildPlaces() {
+    return additions.get(REBUILD_PLACES);
+  }
+
+  public Ports pacedBy(RebuildPlaces places) {
+    return with(additions.with(REBUILD_PLACES, Optional.of(places)));
+  }
+
+  private Ports with(Additions next) {
     return new Ports(
         workload, probe, membership, restoration, records, announcer, clock, disks, next);
   }

@@ -35,8 +35,10 @@ import dev.requorum.ports.record.RecoveryRecords.Versioned;
 import dev.requorum.ports.record.UnreadableRecord;
 import dev.requorum.ports.record.UptimeClock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * Runs the turns of a cluster: observe, decide, record, act, announce.
@@ -147,7 +149,7 @@ public final class RecoveryEngine {
     Assessment assessment = QuorumAssessor.assess(look, record.lastKnown());
     Observation seen = withRemains(withEvidence(look, assessment, record), assessment, record);
     Recovery recovery = new Recovery(seen, assessment, record, policy, health);
-    Decision decision = recovery.decide();
+    Decision decision = inOrder(recovery);
     if (needsNewPods(before, decision)) {
       Observation rehearsed = seen.rehearsed(rehearse(seen, decision));
       recovery = new Recovery(withLog(rehearsed, decision), assessment, record, policy, health);
@@ -183,6 +185,19 @@ public final class RecoveryEngine {
         any.map(one -> policy.incidentInterval().dividedBy(one.refused() ? 2 : 1))
             .orElse(decision.recheckAfter());
     return Optional.of(new Turn(seen, recovery.assessment(), decision, any, recheck));
+  }
+
+  /** Decides, and begins a rebuild only if the cluster gets a place for it. */
+  private Decision inOrder(Recovery recovery) {
+    Decision decision = recovery.decide();
+    if (decision.reason() != Reason.RECOVERY_STARTED) {
+      return decision;
+    }
+    ClusterRef cluster = recovery.seen().goal().cluster();
+    Instant lostAt = decision.next().incident().orElseThrow().detectedAt();
+    OptionalInt ahead =
+        ports.rebuildPlaces().map(all -> all.take(cluster, lostAt)).orElse(OptionalInt.empty());
+    return ahead.isPresent() ? recovery.decideWithoutPlace(ahead.getAsInt()) : decision;
   }
 
   /**

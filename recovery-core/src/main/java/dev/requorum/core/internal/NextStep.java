@@ -16,8 +16,14 @@ import java.util.function.Supplier;
  *
  * @param message the reason in a sentence, for a human
  * @param blocked whether time alone will not end a wait, so that a human has to know
+ * @param awaitsPod whether the wait ends with a change of a pod, which a watch reports
  */
-public record NextStep(Action action, Reason reason, String message, boolean blocked) {
+public record NextStep(
+    Action action, Reason reason, String message, boolean blocked, boolean awaitsPod) {
+
+  public NextStep(Action action, Reason reason, String message, boolean blocked) {
+    this(action, reason, message, blocked, false);
+  }
 
   public static NextStep act(Action action, Reason reason, String message) {
     return new NextStep(action, reason, message, false);
@@ -33,7 +39,11 @@ public record NextStep(Action action, Reason reason, String message, boolean blo
   }
 
   public NextStep blockedIf(boolean so) {
-    return new NextStep(action, reason, message, blocked || so);
+    return new NextStep(action, reason, message, blocked || so, awaitsPod);
+  }
+
+  public NextStep awaitingPodIf(boolean so) {
+    return new NextStep(action, reason, message, blocked, so);
   }
 
   public Decision decided(RecoveryRecord next, Duration recheckAfter, List<Announcement> news) {

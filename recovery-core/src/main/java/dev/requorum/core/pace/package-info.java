@@ -1,4 +1,6 @@
-/** How fast one operator starts many new clusters. */
+/**
+ * How fast one operator starts many new clusters, and rebuilds many that have lost their quorum.
+ */
 @NullMarked
 package dev.requorum.core.pace;
 

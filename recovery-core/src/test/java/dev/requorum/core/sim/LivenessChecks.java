@@ -182,6 +182,7 @@ record LivenessChecks(World world) {
     world.etcd.locksOutWith = Optional.empty();
     world.kube.unreadable.clear();
     world.kube.refusesPods = false;
+    world.turnsWithoutPlace = 0;
     world.disks.restoresKilled = 0;
     world.buckets.vanished.clear();
     world.logs.silent = false;

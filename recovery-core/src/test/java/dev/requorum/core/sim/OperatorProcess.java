@@ -23,6 +23,7 @@ import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -120,8 +121,17 @@ final class OperatorProcess implements TurnListener, Interceptor {
     KubePorts kube = new KubePorts(world, world.kube, this);
     EtcdPorts etcd = new EtcdPorts(world, this);
     Ports ports =
-        new Ports(kube, etcd, etcd, kube, world.records.portOf(this), world.records, clock);
+        new Ports(kube, etcd, etcd, kube, world.records.portOf(this), world.records, clock)
+            .pacedBy((cluster, lostAt) -> takePlace());
     return world.readsDisks ? ports.reading(world.diskPods) : ports;
+  }
+
+  private OptionalInt takePlace() {
+    if (world.turnsWithoutPlace <= 0) {
+      return OptionalInt.empty();
+    }
+    world.report.count("turns without a place for a rebuild");
+    return OptionalInt.of(--world.turnsWithoutPlace);
   }
 
   /** So many of its next looks at Kubernetes are so many seconds old. */

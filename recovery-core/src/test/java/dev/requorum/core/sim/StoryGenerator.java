@@ -14,7 +14,7 @@ import java.util.SplittableRandom;
  * backup. One story in five also has {@link UpkeepScenarios}. In three of four the operator reads
  * disks, and half of these have {@link DiskScenarios}. One in four has {@link LogScenarios}, and
  * one in five a restore that a human asks for. One in five begins with {@link ByHandScenarios}. One
- * in 13 has a {@link RestoreQuota}.
+ * in 13 has a {@link RestoreQuota}, and in one in 11 other clusters are rebuilt first.
  */
 final class StoryGenerator {
 
@@ -114,6 +114,9 @@ final class StoryGenerator {
       limitRestores(story);
     }
     addRoutine(story);
+    if (Math.floorMod(seed, 11) == 7) {
+      story.events().add(0, Event.of(Kind.OTHER_REBUILDS, 1 + story.below(8)));
+    }
     return new Story(seed, story.setup(), story.events());
   }
 

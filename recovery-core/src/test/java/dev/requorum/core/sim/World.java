@@ -85,6 +85,10 @@ final class World {
 
   // What the owner of the cluster asks for.
   RecoveryPolicy policy = Setup.POLICY;
+
+  /** So many more times, a rebuild gets no place because other clusters have them all. */
+  int turnsWithoutPlace;
+
   int size;
   RecoveryWish.Mode mode;
   Strategy strategy;

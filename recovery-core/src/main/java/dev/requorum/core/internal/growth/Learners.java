@@ -135,7 +135,8 @@ record Learners(GrowthContext context, Seal seal, LostVolumes lostVolumes) {
               .formatted(pod, Words.quote(context.workload.whyDown(pod))));
     }
     String message = "Waiting for learner %s to start: %s".formatted(pod, whySilent(learner));
-    return hold(Reason.STARTING_LEARNER, message);
+    return hold(Reason.STARTING_LEARNER, message)
+        .awaitingPodIf(context.workload.pod(pod).filter(PodView::running).isEmpty());
   }
 
   private Optional<String> answeringInstead(String pod) {

@@ -104,7 +104,9 @@ public record Situation(
     if (step.blocked()) {
       record.ongoing().ifPresent(one -> news.add(Announcements.blocked(one, step, seen.at())));
     }
-    return step.decided(record, recheckAfter, news);
+    Duration again =
+        policy.watchedPodInterval().filter(any -> step.awaitsPod()).orElse(recheckAfter);
+    return step.decided(record, again, news);
   }
 
   private Duration pace(NextStep step) {

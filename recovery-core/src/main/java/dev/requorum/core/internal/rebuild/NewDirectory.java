@@ -123,7 +123,7 @@ record NewDirectory(RebuildContext context) {
   private Optional<Decision> waitFor(RestoreView pod) {
     String waiting =
         "Waiting for pod %s to make directory %s".formatted(pod.pod(), pod.directory());
-    return context.holdBriefly(
+    return context.awaitPod(
         Reason.RESTORING,
         pod.detail().isEmpty() ? waiting : Words.around(waiting + ": ", pod.detail(), ""));
   }
@@ -140,7 +140,7 @@ record NewDirectory(RebuildContext context) {
             .filter(start -> start.isBefore(firstTry.plus(LATEST_READING)))
             .anyMatch(start -> context.now.seen().at().isBefore(start.plus(patience)));
     return !unread.isEmpty() && waits
-        ? context.holdBriefly(
+        ? context.awaitPod(
             Reason.READING_DISKS,
             "Reading the disks of %s, now that no member can run".formatted(Messages.names(unread)))
         : Optional.empty();

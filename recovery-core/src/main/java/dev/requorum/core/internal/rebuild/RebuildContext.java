@@ -35,7 +35,6 @@ import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.RestoreTry;
 import dev.requorum.ports.record.Step;
 import dev.requorum.ports.record.Strategy;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -248,7 +247,7 @@ final class RebuildContext {
     }
     RestoreView pod = restorePod().orElseThrow();
     return pod.terminating()
-        ? holdBriefly(Reason.RESTORING, "Waiting for pod %s to be deleted".formatted(pod.pod()))
+        ? awaitPod(Reason.RESTORING, "Waiting for pod %s to be deleted".formatted(pod.pod()))
         : discard(pod, Reason.RESTORING, why);
   }
 
@@ -301,7 +300,7 @@ final class RebuildContext {
   Optional<Decision> restart(Reason reason, String how) {
     return pod()
         .flatMap(pod -> restart(pod, reason, how))
-        .or(() -> holdBriefly(reason, restarting(survivor.name(), how)));
+        .or(() -> awaitPod(reason, restarting(survivor.name(), how)));
   }
 
   Optional<Decision> restart(PodView pod, Reason reason, String how) {
@@ -317,8 +316,16 @@ final class RebuildContext {
   }
 
   Optional<Decision> holdBriefly(Reason reason, String message) {
-    Duration brief = now.policy().incidentInterval().dividedBy(4);
-    return Optional.of(now.within(NextStep.hold(reason, message), brief));
+    return briefly(NextStep.hold(reason, message));
+  }
+
+  /** Waits for a pod to start, to end or to go. */
+  Optional<Decision> awaitPod(Reason reason, String message) {
+    return briefly(NextStep.hold(reason, message).awaitingPodIf(true));
+  }
+
+  private Optional<Decision> briefly(NextStep wait) {
+    return Optional.of(now.within(wait, now.policy().incidentInterval().dividedBy(4)));
   }
 
   Optional<Decision> block(Reason reason, String message) {

@@ -44,8 +44,11 @@ record RebuiltSurvivor(RebuildContext context) {
   private Optional<Decision> waitFor(String complaint, RebuildContext verifying, Reason reason) {
     boolean corrected = context.pod().filter(pod -> pod.outdated() && !pod.running()).isPresent();
     String waiting = "Waiting for %s: %s".formatted(context.survivor.name(), complaint);
-    return corrected && context.mustStartAgain().isEmpty()
-        ? verifying.restart(reason, "with the corrected template")
+    if (corrected && context.mustStartAgain().isEmpty()) {
+      return verifying.restart(reason, "with the corrected template");
+    }
+    return context.pod().flatMap(PodView::ip).isEmpty()
+        ? verifying.awaitPod(reason, waiting)
         : verifying.holdBriefly(reason, waiting);
   }
 
