@@ -78,6 +78,7 @@ public final class EtcdChannels implements AutoCloseable {
           .build();
   private final TlsIdentities identities;
   private final Tokens tokens;
+  private final GatedCalls gate;
   private final LoadingCache<URI, Login.Accepted> accepted =
       CacheBuilder.newBuilder()
           .expireAfterAccess(KEPT_MAX)
@@ -96,6 +97,17 @@ public final class EtcdChannels implements AutoCloseable {
 
   /** For members whose authentication is on, and that ask for no certificate, too. */
   public EtcdChannels(TlsIdentities identities, Tokens tokens) {
+    this(identities, tokens, call -> true);
+  }
+
+  /**
+   * For a process that may lose the right to act, such as a leader.
+   *
+   * @param gate whether the call of this name may be sent. It is asked when the call has its
+   *     connection, and must not block. A call that it refuses fails as unavailable
+   */
+  public EtcdChannels(TlsIdentities identities, Tokens tokens, Predicate<String> gate) {
+    this.gate = new GatedCalls(gate);
     this.identities = identities;
     this.tokens = tokens;
     names.allowCoreThreadTimeOut(true);
@@ -127,6 +139,11 @@ public final class EtcdChannels implements AutoCloseable {
         new MemberChannel(endpoint, grpc, before != null, login, used -> release(url, used));
     inUse.add(channel);
     return channel;
+  }
+
+  /** A clock for limits on the calls of these channels. */
+  ListeningClock newClock() {
+    return new ListeningClock(io);
   }
 
   /** Asks one question, and waits for the answer. */
@@ -216,6 +233,7 @@ public final class EtcdChannels implements AutoCloseable {
             .directExecutor()
             .offloadExecutor(names)
             .disableRetry()
+            .intercept(gate)
             .build();
     endWhenLeft(channel, ConnectivityState.IDLE, url);
     return channel;

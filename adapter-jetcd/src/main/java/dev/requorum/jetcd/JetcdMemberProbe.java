@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * {@link MemberProbe} over one connection for each member.
@@ -29,6 +28,9 @@ import java.util.stream.Stream;
  * member may take. After that the first confirmed list is enough, up to the list's own limit. So a
  * dead member costs no more than its own limit. If confirmed lists differ, the list is unknown: the
  * membership is changing, or there are two clusters under these names.
+ *
+ * <p>The limits count only the time in which this process could have read an answer, so that a
+ * member does not seem silent because the caller lacks CPU. That extends them by a minute at most.
  *
  * <p>A learner refuses to list members, so its {@code membersAsKnown} is always unknown.
  */
@@ -53,21 +55,30 @@ public final class JetcdMemberProbe implements MemberProbe {
     if (endpoints.isEmpty()) {
       return EtcdView.nothingAsked();
     }
-    TimeLimit perMember = TimeLimit.of(limits.perMember());
-    TimeLimit list = TimeLimit.of(limits.memberList());
-    Stream<MemberLook> looks =
-        endpoints.stream().map(one -> new MemberLook(one, perMember, list).askAll(channels));
-    return view(looks.toList(), perMember, list);
+    try (ListeningClock clock = channels.newClock()) {
+      TimeLimit perMember = TimeLimit.by(clock, limits.perMember());
+      TimeLimit list = TimeLimit.by(clock, limits.memberList());
+      List<MemberLook> looks =
+          endpoints.stream()
+              .map(one -> new MemberLook(one, perMember, list).askAll(channels))
+              .toList();
+      clock.start();
+      return view(looks, perMember, list);
+    }
   }
 
   /** Asks each member for its status, and only the leader for a list. */
   @Override
   public EtcdView probeAgain(EtcdView healthy, ProbeLimits limits) {
-    TimeLimit limit = TimeLimit.of(limits.perMember());
-    Stream<MemberLook> looks =
-        healthy.answers().values().stream()
-            .map(one -> new MemberLook(one.endpoint(), limit, limit).askAgain(channels, one));
-    return view(looks.toList(), limit, limit);
+    try (ListeningClock clock = channels.newClock()) {
+      TimeLimit limit = TimeLimit.by(clock, limits.perMember());
+      List<MemberLook> looks =
+          healthy.answers().values().stream()
+              .map(one -> new MemberLook(one.endpoint(), limit, limit).askAgain(channels, one))
+              .toList();
+      clock.start();
+      return view(looks, limit, limit);
+    }
   }
 
   @Override

@@ -190,11 +190,20 @@ final class MemberChannel implements AutoCloseable {
             EtcdErrors.tlsFailure(e).ifPresent(why -> tlsFailure = Optional.of(why));
             failed = true;
             underWay.remove(call);
-            reply.completeExceptionally(e.getCause());
+            reply.completeExceptionally(
+                limit.over().isDone() ? Status.DEADLINE_EXCEEDED.asException() : e.getCause());
           }
         },
         Runnable::run);
+    var unused = limit.over().thenRun(() -> endLate(call));
     return reply;
+  }
+
+  private void endLate(ClientCall<?, ?> call) {
+    if (underWay.contains(call)) {
+      failed = true;
+      call.cancel("its time is over", null);
+    }
   }
 
   /** Why no connection over TLS could be made; empty if none was refused. */

@@ -96,7 +96,10 @@ final class MemberLook implements AutoCloseable {
     Duration wait = Duration.ofMillis(Math.max(GREETING_MILLIS, TIMES_PEER_PORT * took.toMillis()));
     return answer.cluster().isEmpty()
         ? never
-        : TimeLimit.timer(wait).thenCompose(now -> isServed() ? never : completedFuture(null));
+        : perMember
+            .timers()
+            .apply(wait)
+            .thenCompose(now -> isServed() ? never : completedFuture(null));
   }
 
   /** The first look whose list a quorum confirms; empty when no more lists can come. */

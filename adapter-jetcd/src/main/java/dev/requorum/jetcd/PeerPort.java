@@ -15,7 +15,6 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /**
@@ -55,7 +54,8 @@ final class PeerPort extends SimpleChannelInboundHandler<ByteBuf> {
     Bootstrap client = new Bootstrap().group(io).channel(NioSocketChannel.class).handler(this);
     ChannelFuture connected = client.connect(InetAddresses.forUriString(host), url.getPort());
     answer.thenRun(connected.channel()::close);
-    return answer.completeOnTimeout(Answer.NONE, limit.total().toMillis(), TimeUnit.MILLISECONDS);
+    limit.timers().apply(limit.total()).thenRun(() -> answer.complete(Answer.NONE));
+    return answer;
   }
 
   @Override

@@ -44,9 +44,16 @@ import java.util.stream.Collectors;
 /** One look at the objects of a cluster. A part that cannot be read is unknown, with the reason. */
 public final class WorkloadLook {
 
-  /** After this, a look sends no more requests, and the remaining parts are unknown. */
+  /**
+   * After this, a look in which a request has failed sends no more, and the remaining parts are
+   * unknown. An API server that does not answer would cost the limit of each request.
+   */
   private static final Duration LIMIT = Duration.ofSeconds(10);
 
+  /** The same while all requests are answered: then the API server or this process is only slow. */
+  private static final Duration LIMIT_WHILE_ANSWERED = Duration.ofMinutes(1);
+
+  private Duration limit = LIMIT_WHILE_ANSWERED;
   private final long startedNanos = System.nanoTime();
   private final ClusterReader objects;
   private final Fact<Optional<StatefulSet>> statefulSet;
@@ -195,10 +202,14 @@ public final class WorkloadLook {
   }
 
   private <T> Fact<T> read(String what, Supplier<T> request) {
-    if (System.nanoTime() - startedNanos > LIMIT.toNanos()) {
+    if (System.nanoTime() - startedNanos > limit.toNanos()) {
       return Fact.unknown(
-          what + " was not asked for: the look had taken " + LIMIT.toSeconds() + " s by then");
+          what + " was not asked for: the look had taken " + limit.toSeconds() + " s by then");
     }
-    return ApiServer.fact(request);
+    Fact<T> answer = ApiServer.fact(request);
+    if (!answer.isKnown()) {
+      limit = LIMIT;
+    }
+    return answer;
   }
 }

@@ -12,11 +12,11 @@ public interface MemberProbe {
    * Asks every endpoint for its status and its own member list, and the cluster for a linearizable
    * member list.
    *
-   * <p>Returns one answer per endpoint within the longer of the two limits, plus scheduling delays.
-   * A silent member is reported as unknown with the reason, never as an exception. A member that
-   * answers only on its peer port is distinguished from a silent one. The linearizable list
-   * requires a leader, so it fails at once if the members know none. The answers may be from
-   * different instants.
+   * <p>Returns one answer per endpoint within the longer of the two limits, plus the time that the
+   * caller's own process loses, for example for lack of CPU. A silent member is reported as unknown
+   * with the reason, never as an exception. A member that answers only on its peer port is
+   * distinguished from a silent one. The linearizable list requires a leader, so it fails at once
+   * if the members know none. The answers may be from different instants.
    *
    * @param endpoints with distinct names; may be empty
    */
