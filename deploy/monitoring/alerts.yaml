@@ -100,6 +100,13 @@ spec:
           annotations:
             summary: A member of etcd cluster {{ $labels.namespace }}/{{ $labels.name }} is missing.
             runbook_url: https://github.com/requorum/requorum/blob/main/docs/quorum-lost.md#a-member-is-missing
+        - alert: RequorumOperatorLacksCpu
+          expr: rate(requorum_cpu_wait_seconds_total[5m]) > 0.5 and rate(requorum_cpu_wait_seconds_total[5m]) > 4 * rate(process_cpu_seconds_total[5m])
+          for: 5m
+          labels: {severity: warning}
+          annotations:
+            summary: The operator in pod {{ $labels.pod }} mostly waits for a CPU, so it notices and repairs losses late.
+            runbook_url: https://github.com/requorum/requorum/blob/main/docs/quorum-lost.md#the-operator-lacks-cpu
         - alert: RequorumOperatorAbsent
           expr: absent(requorum_probe_seconds_count)
           for: 5m

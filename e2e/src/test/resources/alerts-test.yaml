@@ -89,3 +89,12 @@ tests:
     promql_expr_test:
       - {expr: &LogNotProven 'count by (namespace, name) (ALERTS{alertname="RequorumLogNotProven", alertstate="firing"})', eval_time: 21m}
       - {expr: *LogNotProven, eval_time: 22m, exp_samples: [{labels: '{namespace="etcd", name="demo"}', value: 1}]}
+  - interval: 1m
+    input_series:
+      - {series: 'requorum_cpu_wait_seconds_total{pod="starved"}', values: 0+1x20 80+60x15}
+      - {series: 'process_cpu_seconds_total{pod="starved"}', values: 0+3x36}
+      - {series: 'requorum_cpu_wait_seconds_total{pod="busy"}', values: 0+60x36}
+      - {series: 'process_cpu_seconds_total{pod="busy"}', values: 0+30x36}
+    promql_expr_test:
+      - {expr: &OperatorLacksCpu 'count by (pod) (ALERTS{alertname="RequorumOperatorLacksCpu", alertstate="firing"})', eval_time: 21m}
+      - {expr: *OperatorLacksCpu, eval_time: 31m, exp_samples: [{labels: '{pod="starved"}', value: 1}]}

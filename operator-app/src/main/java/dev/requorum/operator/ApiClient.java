@@ -20,6 +20,8 @@ import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.okhttp.OkHttpClientFactory;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import okhttp3.ConnectionPool;
 import okhttp3.OkHttpClient;
 
@@ -59,21 +61,24 @@ final class ApiClient {
     config.setHttp2Disable(true);
     config.setRequestTimeout((int) ApiServer.REQUEST_LIMIT.toMillis());
     config.setWebsocketPingInterval(PING_MILLIS);
-    return build(config, leanJson());
+    return build(config, leanJson(), new KeepingConnections(builder -> {}));
   }
 
   /**
-   * A client with the same address and rights, but connections and threads of its own. However many
-   * requests of the given client hang, they cannot take its connection.
+   * A client with the same address and rights, which sends only the writes that the gate permits.
+   * It has connections and threads of its own: however many of its requests hang, they cannot take
+   * the connection of the given client.
    */
-  static KubernetesClient apartFrom(KubernetesClient client) {
-    return build(client.getConfiguration(), client.getKubernetesSerialization());
+  static KubernetesClient behind(Predicate<String> gate, KubernetesClient client) {
+    var http = new KeepingConnections(new GatedWrites(gate)::addTo);
+    return build(client.getConfiguration(), client.getKubernetesSerialization(), http);
   }
 
-  private static KubernetesClient build(Config config, KubernetesSerialization json) {
+  private static KubernetesClient build(
+      Config config, KubernetesSerialization json, KeepingConnections http) {
     return new KubernetesClientBuilder()
         .withConfig(config)
-        .withHttpClientFactory(new KeepingConnections())
+        .withHttpClientFactory(http)
         .withKubernetesSerialization(json)
         .build();
   }
@@ -103,10 +108,16 @@ final class ApiClient {
    * time. It keeps them for seconds, not minutes: each one that was cut costs a request that fails.
    */
   private static final class KeepingConnections extends OkHttpClientFactory {
+    private final Consumer<OkHttpClient.Builder> more;
+
+    KeepingConnections(Consumer<OkHttpClient.Builder> more) {
+      this.more = more;
+    }
 
     @Override
     protected void additionalConfig(OkHttpClient.Builder builder) {
       builder.connectionPool(new ConnectionPool(IDLE_CONNECTIONS, IDLE_SECONDS, TimeUnit.SECONDS));
+      more.accept(builder);
     }
   }
 }

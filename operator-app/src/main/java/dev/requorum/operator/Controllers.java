@@ -28,6 +28,9 @@ record Controllers(KubernetesClient client, Set<String> namespaces, ExecutorServ
   private static final Duration LONGEST_RETRY = Duration.ofSeconds(30);
   private static final Duration THREADS_LIMIT = Duration.ofSeconds(2);
 
+  /** A watch that fails ends the start at once, so this only ends a start that hangs. */
+  private static final Duration FIRST_LIST_LIMIT = Duration.ofMinutes(10);
+
   /** Nothing here changes an object of the cache, so no round needs a copy. */
   private static final Cloner UNCHANGED =
       new Cloner() {
@@ -48,6 +51,7 @@ record Controllers(KubernetesClient client, Set<String> namespaces, ExecutorServ
                     .withCloseClientOnStop(false)
                     .withResourceCloner(UNCHANGED)
                     .withExecutorService(threads)
+                    .withCacheSyncTimeout(FIRST_LIST_LIMIT)
                     .withReconciliationTerminationTimeout(THREADS_LIMIT));
     operator.register(reconciler, controller -> events.accept(configure(controller)));
     return operator;

@@ -33,6 +33,7 @@ final class LateController {
   private final String meanwhile;
   private final ScheduledExecutorService starter;
   private volatile Optional<Operator> running = Optional.empty();
+  private Runnable then = () -> {};
   private boolean warned;
 
   /**
@@ -59,14 +60,23 @@ final class LateController {
                 .build());
   }
 
-  /** Returns at once. {@code then} is run when its watch is synchronized. */
-  void start(Runnable then) {
+  LateController whenSynchronized(Runnable action) {
+    then = action;
+    return this;
+  }
+
+  String plural() {
+    return HasMetadata.getPlural(kind);
+  }
+
+  /** Returns at once. */
+  void start() {
     var unused =
-        starter.scheduleWithFixedDelay(() -> tryToStart(then), 0, AGAIN_SECONDS, TimeUnit.SECONDS);
+        starter.scheduleWithFixedDelay(this::tryToStart, 0, AGAIN_SECONDS, TimeUnit.SECONDS);
   }
 
   /** Lists first, because a controller that cannot start fills the log. */
-  private void tryToStart(Runnable then) {
+  private void tryToStart() {
     try {
       var all = controllers.client().resources(kind);
       var one = new ListOptionsBuilder().withLimit(1L).build();
@@ -83,7 +93,7 @@ final class LateController {
       if (!warned) {
         LOG.warn(
             "The operator cannot watch {}: {}. Until it can, {}. Apply the other objects of this release, too: kubectl apply -f deploy/install.yaml, or a namespace's: see deploy/namespaced",
-            HasMetadata.getPlural(kind),
+            plural(),
             e instanceof KubernetesClientException why ? ApiFailure.inWords(why) : e.getMessage(),
             meanwhile);
       }

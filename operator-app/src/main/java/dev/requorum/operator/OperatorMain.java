@@ -73,7 +73,7 @@ public final class OperatorMain {
     try {
       OperatorConfig config = OperatorConfig.of(System.getenv());
       var operator =
-          new RequorumOperator(config, ApiClient.create(), listener, decorate, OperatorMain::halt);
+          new RequorumOperator(config, ApiClient::create, listener, decorate, OperatorMain::halt);
       Runtime.getRuntime().addShutdownHook(new Thread(operator::close, "shutdown"));
       log().info("started; /healthz, /readyz and /metrics on port {}", operator.httpPort());
       Thread.currentThread().join(); // for ever
@@ -83,9 +83,9 @@ public final class OperatorMain {
     }
   }
 
-  /** Ends the process at once: a round under way must not act beside another leader. */
+  /** An orderly stop would wait for the round that hangs. */
   private static void halt() {
-    log().error("the Lease is lost or no longer renewed: exiting at once");
+    log().error("a round hangs, and keeps this operator from working again: exiting");
     Runtime.getRuntime().halt(1);
   }
 }

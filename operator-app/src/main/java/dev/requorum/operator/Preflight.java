@@ -1,11 +1,9 @@
 package dev.requorum.operator;
 
 import dev.requorum.fabric8.objects.ApiFailure;
-import dev.requorum.fabric8.objects.ApiServer;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.config.OperatorConfig;
 import dev.requorum.operator.config.StartFailure;
-import dev.requorum.ports.PortFailure;
 import io.fabric8.kubernetes.api.model.ListOptions;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.api.model.authorization.v1.ResourceAttributes;
@@ -97,18 +95,17 @@ record Preflight(KubernetesClient client, OperatorConfig config) {
     if (config.podNamespace().isEmpty() || config.podName().isEmpty()) {
       throw unknownImage("POD_NAMESPACE and POD_NAME do not name its pod");
     }
-    ApiServer api = new ApiServer(client);
     String name = config.podName().get();
-    var pod = api.client().pods().inNamespace(config.podNamespace().get()).withName(name);
+    var pod = client.pods().inNamespace(config.podNamespace().get()).withName(name);
     try {
-      return api.find("Pod " + name, pod).stream()
+      return Stream.ofNullable(pod.get())
           .flatMap(found -> found.getSpec().getContainers().stream())
           .filter(container -> "operator".equals(container.getName()))
           .findFirst()
           .orElseThrow(() -> unknownImage("pod %s has no container operator".formatted(name)))
           .getImage();
-    } catch (PortFailure e) {
-      throw unknownImage(String.valueOf(e.getMessage()));
+    } catch (KubernetesClientException e) {
+      throw unknownImage("pod %s cannot be read: %s".formatted(name, ApiFailure.inWords(e)));
     }
   }
 

@@ -12,7 +12,7 @@ import dev.requorum.operator.config.StartFailure;
 import dev.requorum.operator.lease.LeaderElection;
 import dev.requorum.operator.round.ClusterWatches;
 import dev.requorum.operator.round.EtcdClusterReconciler;
-import dev.requorum.operator.round.Wiring;
+import dev.requorum.operator.round.ProcessWiring;
 import dev.requorum.operator.telemetry.HttpEndpoints;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.Operator;
@@ -33,85 +33,92 @@ public final class RequorumOperator implements AutoCloseable {
 
   private final HttpEndpoints http;
 
+  /** The client of all requests except those for the Lease. */
+  final KubernetesClient gated;
+
   /** The parts of a stop, in order, by their names in the log. */
   private final Map<String, Runnable> stops = new LinkedHashMap<>();
 
   /**
    * Starts the operator, and returns once its watches are synchronized. With leader election, the
-   * first round waits for the Lease.
+   * first round waits for the Lease. {@code /healthz} answers from the first moment, so that no
+   * probe ends a start that is only slow.
    *
-   * @param leadershipLost called when another process may lead while rounds may be under way. It
-   *     should end this process at once
+   * @param client after the start, it is used only for the Lease
+   * @param stuck called if a round hangs, and keeps this process from working. It should end the
+   *     process
    * @throws StartFailure if the API server, a definition, a permission or a port is missing
    */
   RequorumOperator(
       OperatorConfig config,
-      KubernetesClient client,
+      Supplier<KubernetesClient> client,
       TurnListener listener,
       UnaryOperator<Ports> decorate,
-      Runnable leadershipLost) {
-    Preflight preflight = new Preflight(client, config);
-    preflight.check();
-    String image = preflight.image();
-    KubernetesClient leaseClient = ApiClient.apartFrom(client);
-    LeaderElection election = new LeaderElection(leaseClient, config, leadershipLost);
-    ClusterWatches watches = new ClusterWatches(client);
-    List<TurnListener> listeners = List.of(listener, election.guard());
-    Wiring wiring = new Wiring(config, client, image, watches::find, listeners, decorate);
-    Controllers controllers = new Controllers(client, config.namespaces(), election.rounds());
-    var clusters = new EtcdClusterReconciler(wiring, watches, wiring.backups.rounds());
-    var backups =
+      Runnable stuck) {
+    http = new HttpEndpoints(config.httpPort());
+    try {
+      KubernetesClient leaseClient = client.get();
+      Preflight preflight = new Preflight(leaseClient, config);
+      preflight.check();
+      String image = preflight.image();
+      LeaderElection election = new LeaderElection(leaseClient, config, stuck);
+      gated = ApiClient.behind(election::permits, leaseClient);
+      ClusterWatches watches = new ClusterWatches(gated);
+      var options = new ProcessWiring.Options(image, election::permits, listener, decorate);
+      var wiring = new ProcessWiring(config, gated, watches::find, options);
+      Controllers controllers = new Controllers(gated, config.namespaces(), election.rounds());
+      Operator operator =
+          controllers.of(new EtcdClusterReconciler(wiring, watches), ClusterWatches::configure);
+      List<LateController> others = ofOtherKinds(controllers, wiring, watches);
+      wiring.metrics.measureLeadership(election::leads, election::stepDowns);
+      // A standby watches the same clusters as the leader, and would double each sum over them.
+      http.report(
+          () -> unreadiness(operator),
+          () -> wiring.metrics.scrape(election.leads() ? watches.clusters() : List.of()));
+      stops.put("the rounds", election::stopRounds);
+      others.forEach(one -> stops.put("the controller of " + one.plural(), one::stop));
+      stops.put("the controller", operator::stop);
+      stops.put("the etcd channels", wiring::close);
+      stops.put("the leader election", election::close);
+      stops.put("the client of the Lease", leaseClient::close);
+      stops.put("the watches", watches::close);
+      stops.put("the Kubernetes client", gated::close);
+      operator.start();
+      others.forEach(LateController::start);
+      election.start(wiring::beginAnew);
+    } catch (OperatorException e) {
+      close();
+      throw new StartFailure("%s", Throwables.getRootCause(e));
+    } catch (StartFailure e) {
+      close();
+      throw e;
+    }
+  }
+
+  private static List<LateController> ofOtherKinds(
+      Controllers controllers, ProcessWiring wiring, ClusterWatches watches) {
+    return List.of(
         new LateController(
             controllers,
             EtcdBackup.class,
             wiring.backups.reconciler(),
             it -> {},
-            "it makes backups only on schedule");
-    var restores =
+            "it makes backups only on schedule"),
         new LateController(
-            controllers, EtcdRestore.class, wiring.restores, it -> {}, "it ignores EtcdRestores");
-    var keyRestores =
+            controllers, EtcdRestore.class, wiring.restores, it -> {}, "it ignores EtcdRestores"),
         new LateController(
             controllers,
             EtcdKeyRestore.class,
             wiring.keyRestores,
             it -> {},
-            "it ignores EtcdKeyRestores");
-    var users =
+            "it ignores EtcdKeyRestores"),
         new LateController(
-            controllers,
-            EtcdUser.class,
-            wiring.access.reconciler(watches::cluster),
-            it -> it.withGenerationAware(false),
-            "it makes and removes no users");
-    Operator operator = controllers.of(clusters, ClusterWatches::configure);
-    // A standby watches the same clusters as the leader, and would double each sum over them.
-    Supplier<String> metrics =
-        () -> wiring.metrics.scrape(election.leads() ? watches.clusters() : List.of());
-    http = new HttpEndpoints(config.httpPort(), () -> unreadiness(operator), metrics);
-    stops.put("the rounds", election::stopRounds);
-    stops.put("the controller of EtcdBackups", backups::stop);
-    stops.put("the controller of EtcdRestores", restores::stop);
-    stops.put("the controller of EtcdKeyRestores", keyRestores::stop);
-    stops.put("the controller of EtcdUsers", users::stop);
-    stops.put("the controller", operator::stop);
-    stops.put("the etcd channels", wiring::close);
-    stops.put("the leader election", election::close);
-    stops.put("the client of the Lease", leaseClient::close);
-    stops.put("the HTTP server", http::close);
-    stops.put("the watches", watches::close);
-    stops.put("the Kubernetes client", client::close);
-    try {
-      operator.start();
-      backups.start(() -> {});
-      restores.start(() -> {});
-      keyRestores.start(() -> {});
-      users.start(wiring.access::usersAreKnown);
-      election.start();
-    } catch (OperatorException e) {
-      close();
-      throw new StartFailure("%s", Throwables.getRootCause(e));
-    }
+                controllers,
+                EtcdUser.class,
+                wiring.access.reconciler(watches::cluster),
+                it -> it.withGenerationAware(false),
+                "it makes and removes no users")
+            .whenSynchronized(wiring.access::usersAreKnown));
   }
 
   int httpPort() {
@@ -120,8 +127,7 @@ public final class RequorumOperator implements AutoCloseable {
 
   /**
    * Starts no more rounds, waits for those under way, gives the Lease back, and closes the client.
-   * If a round takes longer than 8 s, the Lease is kept and {@code leadershipLost} is called,
-   * because nothing renews the Lease any more.
+   * If a round takes longer than 8 s, its writes are refused, and the Lease has to expire.
    */
   @Override
   public void close() {
@@ -132,6 +138,7 @@ public final class RequorumOperator implements AutoCloseable {
         LOG.warn("{} did not stop in an orderly way", stop.getKey(), e);
       }
     }
+    http.close();
   }
 
   private static Optional<String> unreadiness(Operator operator) {

@@ -2,10 +2,12 @@ package dev.requorum.operator;
 
 import static dev.requorum.operator.world.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.requorum.operator.world.CuttingRelay;
 import dev.requorum.operator.world.OperatorWorld;
 import dev.requorum.operator.world.TestCluster;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Resource;
@@ -36,16 +38,24 @@ class LeaseTest {
   }
 
   @Test
-  @DisplayName("begins no round before it has the Lease, and tells when another process takes it")
+  @DisplayName("begins no round before it has the Lease, and leads again after another process has")
   void standby() throws Exception {
     world.add("requorum", Lease.class, "requorum", "spec: {holderIdentity: other}");
-    operator.set("LEASE_DURATION", "4s").set("LEASE_RENEW_DEADLINE", "3s");
-    operator.set("LEASE_RETRY_PERIOD", "1s");
     roundMayEnd.complete(null);
     startUntilFirstRound();
 
     OperatorWorld.edit(lease, held -> held.getSpec().setHolderIdentity("other"));
-    assertThat(operator.leadershipLost.await(1, TimeUnit.MINUTES)).isTrue();
+    awaitMetric("requorum_leader 0.0");
+    eventually(() -> assertThat(holder()).isEqualTo("requorum-0"));
+    cluster.edit(it -> it.getSpec().paused = true);
+    cluster.awaitCondition("Progressing", "Paused");
+
+    OperatorWorld.edit(
+        lease,
+        held -> {
+          held.getSpec().setHolderIdentity("other");
+          held.getSpec().setLeaseDurationSeconds(3600);
+        });
     operator.close();
     assertThat(holder()).as("it gives back only its own Lease").isEqualTo("other");
   }
@@ -65,14 +75,14 @@ class LeaseTest {
   }
 
   @Test
-  @DisplayName("ends before another process may lead, when the API server no longer hears it")
+  @DisplayName("steps down before another process may lead, when the API server no longer hears it")
   void unheard() throws Exception {
     try (CuttingRelay relay = new CuttingRelay(world.operator().getConfiguration())) {
       operator.start(ApiClient.create(relay.config()));
       eventually(() -> assertThat(holder()).isEqualTo("requorum-0"));
       relay.silence();
 
-      assertThat(operator.leadershipLost.await(1, TimeUnit.MINUTES)).isTrue();
+      awaitMetric("requorum_leader 0.0");
       var last = lease.get().getSpec();
       assertThat(last.getRenewTime().plusSeconds(last.getLeaseDurationSeconds())).isInTheFuture();
     }
@@ -82,18 +92,17 @@ class LeaseTest {
   @DisplayName("keeps its Lease while its other requests hang, and no new connection is answered")
   void otherRequestsHang() throws Exception {
     try (CuttingRelay relay = new CuttingRelay(world.operator().getConfiguration())) {
-      KubernetesClient client = ApiClient.create(relay.config());
-      operator.start(client);
+      operator.start(ApiClient.create(relay.config()));
       eventually(() -> assertThat(holder()).isEqualTo("requorum-0"));
       relay.takeNoMore();
       var pastTheDeadline = renewTime().plus(operator.config().lease().renewDeadline());
 
       eventually(
           () -> {
-            sendRequestThatHangs(client);
+            sendRequestThatHangs(operator.running.gated);
             assertThat(renewTime()).isAfter(pastTheDeadline);
           });
-      assertThat(operator.leadershipLost.getCount()).isOne();
+      assertThat(operator.get("/metrics")).contains("requorum_leader 1.0");
     }
   }
 
@@ -117,16 +126,35 @@ class LeaseTest {
     roundMayEnd.complete(null);
     operator.close();
     assertThat(holder()).isEmpty();
-    assertThat(operator.leadershipLost.getCount()).isOne();
   }
 
   @Test
-  @DisplayName("keeps its Lease and tells at once, when it stops and a round does not end")
+  @DisplayName("keeps its Lease, when it stops and a round does not end")
   void roundDoesNotEnd() throws Exception {
     startUntilFirstRound();
     operator.close();
     assertThat(holder()).isEqualTo("requorum-0");
-    assertThat(operator.leadershipLost.getCount()).isZero();
+  }
+
+  @Test
+  @DisplayName("sends no write while another process has the Lease, and still reads")
+  void writesOfStandby() {
+    world.add(
+        "requorum",
+        Lease.class,
+        "requorum",
+        "spec: {holderIdentity: other, leaseDurationSeconds: 3600}");
+    operator.start();
+    var maps = operator.running.gated.configMaps().inNamespace(cluster.namespace());
+    var map =
+        maps.resource(new ConfigMapBuilder().withNewMetadata().withName("late").and().build());
+
+    assertThatThrownBy(map::create).hasMessageContaining("this operator does not lead");
+    assertThat(map.get()).isNull();
+  }
+
+  private void awaitMetric(String line) {
+    eventually(() -> assertThat(operator.get("/metrics")).contains(line));
   }
 
   /** No interrupt ends the round before it may end. */

@@ -13,12 +13,10 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.CountDownLatch;
 
 /** The operator in this JVM. It watches one namespace, and has no leader election by default. */
 public final class TestOperator implements AutoCloseable {
 
-  final CountDownLatch leadershipLost = new CountDownLatch(1);
   Runnable onDecision = () -> {};
   RequorumOperator running;
   public final Map<String, String> environment = new HashMap<>();
@@ -47,8 +45,7 @@ public final class TestOperator implements AutoCloseable {
   }
 
   void start(KubernetesClient client, TurnListener listener) {
-    running =
-        new RequorumOperator(config(), client, listener, ports -> ports, leadershipLost::countDown);
+    running = new RequorumOperator(config(), () -> client, listener, ports -> ports, () -> {});
   }
 
   String get(String path) throws IOException {

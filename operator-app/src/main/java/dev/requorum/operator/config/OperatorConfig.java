@@ -16,6 +16,7 @@ public record OperatorConfig(
     Set<String> namespaces,
     Lease lease,
     int threads,
+    int rebuildsAtOnce,
     int httpPort,
     String imageRegistry,
     String domain,
@@ -29,6 +30,9 @@ public record OperatorConfig(
 
   private static final String DOMAIN =
       "[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*";
+
+  /** With the look itself, it is below the longest gap that counts as observed. */
+  private static final Duration WATCHED_POD_INTERVAL = Duration.ofSeconds(3);
 
   /** The leader election. After a restart with the same identity, a leader still leads. */
   public record Lease(
@@ -74,6 +78,7 @@ public record OperatorConfig(
         env.names("WATCH_NAMESPACES"),
         readLease(env),
         env.number("RECONCILE_THREADS", 1, 256).orElse(64),
+        env.number("REBUILDS_AT_ONCE", 1, 256).orElse(4),
         env.number("HTTP_PORT", 0, 65_535).orElse(8080),
         env.text("IMAGE_REGISTRY").orElse("gcr.io/etcd-development/etcd"),
         env.matching("CLUSTER_DOMAIN", DOMAIN, "a DNS domain such as cluster.local")
@@ -115,7 +120,8 @@ public record OperatorConfig(
     if (memberList.toSeconds() > 30) {
       throw new StartFailure("MEMBER_LIST_LIMIT must be 30s or less, not %s", memberList);
     }
-    RecoveryPolicy.Builder policy = RecoveryPolicy.builder();
+    RecoveryPolicy.Builder policy =
+        RecoveryPolicy.builder().watchedPodInterval(WATCHED_POD_INTERVAL);
     env.duration("INCIDENT_INTERVAL").ifPresent(policy::incidentInterval);
     env.duration("SILENT_NODE_DELAY").ifPresent(policy::silentNodeDelay);
     env.duration("CALM_INTERVAL").ifPresent(policy::calmInterval);

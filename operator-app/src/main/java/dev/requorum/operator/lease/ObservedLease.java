@@ -34,17 +34,23 @@ final class ObservedLease extends LeaseLock {
   private final OperatorConfig.Lease lease;
   private final LongSupplier nanoTime;
   private final LongConsumer renewed;
+  private final Runnable notOurs;
   private @Nullable Lease stored;
   private boolean written;
   private @Nullable LeaseSpec seen;
   private long seenAt;
 
-  /** After each renewal by this process, {@code renewed} gets the time at which it began. */
-  ObservedLease(OperatorConfig.Lease lease, LongSupplier nanoTime, LongConsumer renewed) {
+  /**
+   * @param renewed after each renewal by this process, gets the time at which the renewal began
+   * @param notOurs called each time that the Lease is missing, or does not name this process
+   */
+  ObservedLease(
+      OperatorConfig.Lease lease, LongSupplier nanoTime, LongConsumer renewed, Runnable notOurs) {
     super(lease.namespace(), lease.name(), lease.identity());
     this.lease = lease;
     this.nanoTime = nanoTime;
     this.renewed = renewed;
+    this.notOurs = notOurs;
   }
 
   /** Sends no request if this process wrote the Lease last. If it did not, the next write fails. */
@@ -53,7 +59,11 @@ final class ObservedLease extends LeaseLock {
     if (!written) {
       stored = client.leases().inNamespace(lease.namespace()).withName(lease.name()).get();
     }
-    return stored == null ? null : toRecord(stored);
+    LeaderElectionRecord found = stored == null ? null : toRecord(stored);
+    if (found == null || !lease.identity().equals(found.getHolderIdentity())) {
+      notOurs.run();
+    }
+    return found;
   }
 
   @Override

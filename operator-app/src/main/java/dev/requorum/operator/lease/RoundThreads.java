@@ -3,39 +3,37 @@ package dev.requorum.operator.lease;
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import com.google.common.util.concurrent.Uninterruptibles;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedTransferQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Runs the rounds, and begins none before {@link #begin} or after {@link #stop}. A look at a calm
- * cluster takes milliseconds, but one at silent members waits for seconds. So there are as many
- * threads as rounds that wait, up to a limit.
+ * Runs the rounds, and begins none while the gate is closed, or after {@link #stop}. A look at a
+ * calm cluster takes milliseconds, but one at silent members waits for seconds. So there are as
+ * many threads as rounds that wait, up to a limit.
  */
 final class RoundThreads extends ThreadPoolExecutor {
 
   private static final int IDLE_SECONDS = 10;
 
-  private final CompletableFuture<Void> begun = new CompletableFuture<>();
+  private final WriteGate gate;
 
-  RoundThreads(int most) {
+  RoundThreads(int most, WriteGate gate) {
     super(0, most, IDLE_SECONDS, TimeUnit.SECONDS, new ToIdleThreads());
+    this.gate = gate;
     setThreadFactory(new ThreadFactoryBuilder().setNameFormat("round-%d").build());
     setRejectedExecutionHandler((round, threads) -> unlessStopped(() -> getQueue().add(round)));
   }
 
-  void begin() {
-    begun.complete(null);
-  }
-
-  boolean takesRounds() {
-    return begun.isDone() && !isShutdown();
-  }
-
   @Override
   public void execute(Runnable round) {
-    var unused = begun.thenRun(() -> super.execute(() -> unlessStopped(round)));
+    gate.whenOpen(() -> super.execute(() -> unlessStopped(() -> runOrPutBack(round))));
+  }
+
+  private void runOrPutBack(Runnable round) {
+    if (!gate.pass(round)) {
+      execute(round);
+    }
   }
 
   private void unlessStopped(Runnable action) {

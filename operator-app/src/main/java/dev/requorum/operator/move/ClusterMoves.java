@@ -15,7 +15,6 @@ import dev.requorum.jetcd.EtcdChannels;
 import dev.requorum.jetcd.JetcdMemberProbe;
 import dev.requorum.jetcd.JetcdMembership;
 import dev.requorum.jetcd.JetcdSourceEtcd;
-import dev.requorum.jetcd.TlsIdentities;
 import dev.requorum.jetcd.Tokens;
 import dev.requorum.operator.api.BootstrapSpec;
 import dev.requorum.operator.api.EtcdCluster;
@@ -31,6 +30,7 @@ import dev.requorum.ports.record.RecoveryRecord;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Connects the {@link MoveEngine} with {@code spec.bootstrap.join}. Methods throw {@link
@@ -48,7 +48,7 @@ public final class ClusterMoves implements AutoCloseable {
   private final Ports ports;
   private final TurnListener listener;
   private final AllowedHosts hosts;
-  private final TlsIdentities identities;
+  private final Function<Tokens, EtcdChannels> channels;
   private final Cache<Caller, EtcdChannels> connections =
       CacheBuilder.newBuilder()
           .expireAfterAccess(IDLE)
@@ -56,17 +56,20 @@ public final class ClusterMoves implements AutoCloseable {
               idle -> Optional.ofNullable(idle.getValue()).ifPresent(EtcdChannels::close))
           .build();
 
+  /**
+   * @param channels makes new connections that log in with these tokens
+   */
   public ClusterMoves(
       ApiServer api,
       Ports ports,
       TurnListener listener,
       AllowedHosts hosts,
-      TlsIdentities identities) {
+      Function<Tokens, EtcdChannels> channels) {
     this.api = api;
     this.ports = ports;
     this.listener = listener;
     this.hosts = hosts;
-    this.identities = identities;
+    this.channels = channels;
   }
 
   /**
@@ -108,24 +111,23 @@ public final class ClusterMoves implements AutoCloseable {
 
   /** See {@link MoveEngine#turn}. */
   public Optional<MoveTurn> turn(ClusterRequest request) {
-    EtcdChannels channels =
+    EtcdChannels own =
         connections
             .asMap()
             .computeIfAbsent(
                 new Caller(request.cluster().uid(), login(request.cluster())), this::connect);
     MovePorts source =
         new MovePorts(
-            new JetcdMemberProbe(channels),
-            new JetcdMembership(channels),
-            new JetcdSourceEtcd(channels),
+            new JetcdMemberProbe(own),
+            new JetcdMembership(own),
+            new JetcdSourceEtcd(own),
             new SourceReader(api),
             new StoredMoves(api));
     return new MoveEngine(ports, source, listener).turn(goal(request), request.policy());
   }
 
   private EtcdChannels connect(Caller caller) {
-    return new EtcdChannels(
-        identities,
+    return channels.apply(
         caller
             .login()
             .map(login -> Tokens.ofUser(login.user(), login.password()))

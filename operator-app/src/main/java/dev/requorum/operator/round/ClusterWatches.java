@@ -3,6 +3,8 @@ package dev.requorum.operator.round;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonIncludeProperties;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.requorum.fabric8.task.RestorePod;
+import dev.requorum.fabric8.task.Task;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.objects.Ownership;
 import dev.requorum.ports.ClusterRef;
@@ -39,6 +41,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The watches of all clusters and their objects. They tell that an object has changed, but not how:
@@ -56,6 +59,10 @@ public final class ClusterWatches implements AutoCloseable {
           Service.class,
           PodDisruptionBudget.class);
 
+  private static final String INSTANCE = "app.kubernetes.io/instance";
+  private static final String READINGS =
+      "app.kubernetes.io/name=requorum,app.kubernetes.io/component=%s,%s"
+          .formatted(Task.READING.component(), INSTANCE);
   private static final long PAGE = 200;
 
   @JsonIgnoreProperties({"managedFields", "annotations", "finalizers"})
@@ -113,7 +120,11 @@ public final class ClusterWatches implements AutoCloseable {
     clusters = context.getPrimaryCache()::list;
     byName = context.getPrimaryCache()::get;
     KINDS.forEach(kind -> sources.put(kind, source(kind, context)));
-    return KINDS.stream().map(sources::get);
+    return Stream.concat(
+        KINDS.stream().map(sources::get),
+        Stream.of(
+            taskPods(RestorePod.LABEL, RestorePod.LABEL, context),
+            taskPods(READINGS, INSTANCE, context)));
   }
 
   public Optional<EtcdCluster> cluster(ClusterRef ref) {
@@ -145,20 +156,40 @@ public final class ClusterWatches implements AutoCloseable {
   static long readyPods(Context<EtcdCluster> context) {
     return context
         .getSecondaryResourcesAsStream(Pod.class)
+        .filter(pod -> !clusterOf(pod).isEmpty())
         .filter(pod -> !pod.isMarkedForDeletion() && Readiness.isPodReady(pod))
         .count();
   }
 
   private <R extends HasMetadata> InformerEventSource<R, EtcdCluster> source(
       Class<R> kind, EventSourceContext<EtcdCluster> context) {
-    return new InformerEventSource<>(
+    return source(
         InformerEventSourceConfiguration.from(kind, EtcdCluster.class)
             .withName(kind.getSimpleName())
-            .withKubernetesClient(client)
             .withLabelSelector(Ownership.APP + "," + Ownership.CONTROLLER)
+            .withSecondaryToPrimaryMapper(ClusterWatches::clusterOf),
+        context);
+  }
+
+  /** A recovery waits for these pods, and looks again as soon as one changes. */
+  private InformerEventSource<Pod, EtcdCluster> taskPods(
+      String selector, String clusterLabel, EventSourceContext<EtcdCluster> context) {
+    return source(
+        InformerEventSourceConfiguration.from(Pod.class, EtcdCluster.class)
+            .withName("Pod with " + selector)
+            .withLabelSelector(selector)
+            .withSecondaryToPrimaryMapper(
+                pod -> named(pod, pod.getMetadata().getLabels().get(clusterLabel))),
+        context);
+  }
+
+  private <R extends HasMetadata> InformerEventSource<R, EtcdCluster> source(
+      InformerEventSourceConfiguration.Builder<R> watch, EventSourceContext<EtcdCluster> context) {
+    return new InformerEventSource<>(
+        watch
+            .withKubernetesClient(client)
             .withNamespacesInheritedFromController()
             .withInformerListLimit(PAGE)
-            .withSecondaryToPrimaryMapper(ClusterWatches::clusterOf)
             .build(),
         context);
   }
@@ -167,9 +198,13 @@ public final class ClusterWatches implements AutoCloseable {
     Map<String, String> labels =
         Objects.requireNonNullElse(object.getMetadata().getLabels(), Map.of());
     String name = labels.get(Ownership.APP);
-    return name != null && name.equals(labels.get(Ownership.CONTROLLER))
-        ? Set.of(new ResourceID(name, object.getMetadata().getNamespace()))
-        : Set.of();
+    return named(object, Objects.equals(name, labels.get(Ownership.CONTROLLER)) ? name : null);
+  }
+
+  private static Set<ResourceID> named(HasMetadata object, @Nullable String cluster) {
+    return cluster == null
+        ? Set.of()
+        : Set.of(new ResourceID(cluster, object.getMetadata().getNamespace()));
   }
 
   @Override

@@ -15,11 +15,9 @@ import dev.requorum.fabric8.TaskPodMetadata;
 import dev.requorum.fabric8.objects.ApiServer;
 import dev.requorum.jetcd.EtcdChannels;
 import dev.requorum.jetcd.HttpDiskMetrics;
-import dev.requorum.jetcd.JetcdAccounts;
 import dev.requorum.jetcd.JetcdDefragmenter;
 import dev.requorum.jetcd.JetcdMemberProbe;
 import dev.requorum.jetcd.JetcdMembership;
-import dev.requorum.operator.access.AuthSecrets;
 import dev.requorum.operator.access.ClusterAccess;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.backup.BootstrapFetch;
@@ -33,37 +31,34 @@ import dev.requorum.operator.database.DiskHealth;
 import dev.requorum.operator.move.ClusterMoves;
 import dev.requorum.operator.objects.ClientServices;
 import dev.requorum.operator.objects.ClusterObjects;
-import dev.requorum.operator.objects.MemberDomains;
 import dev.requorum.operator.objects.NetworkPolicies;
 import dev.requorum.operator.objects.OperatorImage;
 import dev.requorum.operator.spec.SpecReader;
 import dev.requorum.operator.spec.TaskPodsAsked;
 import dev.requorum.operator.status.StatusWriter;
-import dev.requorum.operator.telemetry.OperatorMetrics;
 import dev.requorum.operator.telemetry.TransitionLog;
 import dev.requorum.operator.volumes.VolumeUpkeep;
 import dev.requorum.ports.ClusterRef;
+import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.UptimeClock;
-import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
-import java.util.function.Function;
-import java.util.function.UnaryOperator;
+import java.util.function.Predicate;
 
-/** Creates what all rounds share: the recovery engine, and the door of each subject. */
-public final class Wiring implements AutoCloseable {
+/**
+ * Creates what the rounds share: the recovery engine, and the door of each subject. It is made anew
+ * after another operator may have led, so that nothing in memory contradicts what that one did.
+ */
+final class Wiring implements AutoCloseable {
 
-  public final ClusterBackups backups;
-  public final ClusterRestores restores;
-  public final ClusterKeyRestores keyRestores;
-  public final ClusterAccess access;
-  public final OperatorMetrics metrics;
+  final ClusterBackups backups;
+  final ClusterRestores restores;
+  final ClusterKeyRestores keyRestores;
+  final ClusterAccess access;
   final KubernetesClient client;
   final SpecReader specs;
   final ClusterCertificates certificates;
@@ -78,70 +73,65 @@ public final class Wiring implements AutoCloseable {
   final RecoveryEngine engine;
   final DowngradeEngine downgrades;
   final StatusWriter status;
-  final RebuildsFirst rebuildsFirst;
+  final Rebuilds rebuilds;
   final FirstRounds firstRounds;
+  final CalmClusters calm = new CalmClusters(this);
   final Duration overlap;
-  private final EtcdChannels channels;
 
-  /**
-   * @param image of the operator, for the pods that read, copy and remove data
-   * @param watched finds the object of the same kind and name in the watches
-   * @param listeners called in their order, after the log and the metrics
-   */
-  public Wiring(
-      OperatorConfig config,
-      KubernetesClient client,
-      String image,
-      Function<HasMetadata, Optional<? extends HasMetadata>> watched,
-      List<TurnListener> listeners,
-      UnaryOperator<Ports> decorate) {
-    this.client = client;
+  Wiring(ProcessWiring process) {
+    OperatorConfig config = process.config;
+    InstantSource clock = process.clock;
+    EtcdChannels channels = process.channels;
+    String image = process.options.image();
+    client = process.client;
+    backups = process.backups;
+    restores = process.restores;
+    keyRestores = process.keyRestores;
+    access = process.access;
+    certificates = process.certificates;
     overlap = config.caOverlap();
     firstRounds = new FirstRounds(config.threads());
-    InstantSource clock = InstantSource.system();
-    MemberDomains domains = new MemberDomains(client, config.domain());
-    specs = new SpecReader(config.policy(), config.imageRegistry(), domains);
-    certificates = new ClusterCertificates(client, clock, config.caOverlap(), domains);
-
-    AuthSecrets keys = new AuthSecrets(client, clock);
-    channels = new EtcdChannels(certificates, keys);
-    access =
-        new ClusterAccess(
-            client, clock, keys, certificates, member -> new JetcdAccounts(channels, member));
-    clientServices = new ClientServices(client, clock, watched);
+    rebuilds = new Rebuilds(config.rebuildsAtOnce(), clock);
+    specs = new SpecReader(config.policy(), config.imageRegistry(), process.domains);
+    clientServices = new ClientServices(client, clock, process.watched);
     networkPolicies = new NetworkPolicies(client, clock, config.podNamespace());
     disks =
         new DiskHealth(
             new HttpDiskMetrics(), new JetcdMembership(channels), config.diskInterval(), clock);
-    metrics = new OperatorMetrics(clock, certificates::end, disks::speeds);
-    backups = new ClusterBackups(client, image, certificates, keys, clock);
-    restores = new ClusterRestores(client, image, clock);
-    keyRestores = new ClusterKeyRestores(client, image, certificates, clock);
     var own = new OperatorImage(image, new BootstrapFetch(new ApiServer(client), image));
-    objects = new ClusterObjects(client, clock, config.caOverlap(), own, watched);
-    rebuildsFirst = new RebuildsFirst(new JetcdMembership(channels));
-    ports =
-        decorate.apply(
-            new Ports(
-                    new Fabric8Workload(client),
-                    metrics.timed(new JetcdMemberProbe(channels)),
-                    rebuildsFirst,
-                    new Fabric8Restoration(client, image, backups.source(), this::taskPods),
-                    new Fabric8RecoveryRecords(client),
-                    new Fabric8Announcer(client, config.lease().identity()),
-                    clock)
-                .timedBy(UptimeClock.start(UUID.randomUUID(), System::nanoTime))
-                .reading(new Fabric8DiskReader(client, image, this::taskPods)));
-    List<TurnListener> all = new ArrayList<>(List.of(new TransitionLog(), metrics, rebuildsFirst));
-    all.addAll(listeners);
-    engine = new RecoveryEngine(ports, new InOrder(all));
+    objects = new ClusterObjects(client, clock, config.caOverlap(), own, process.watched);
+    ports = process.options.decorate().apply(ports(process));
+    TurnListener listeners =
+        new InOrder(
+            List.of(
+                new WhileLeading(process.options.gate()),
+                new TransitionLog(),
+                process.metrics,
+                rebuilds,
+                process.options.listener()));
+    engine = new RecoveryEngine(ports, listeners);
     downgrades = new DowngradeEngine(ports.workload(), ports.membership());
     volumes = new VolumeUpkeep(ports.restoration(), new ApiServer(client), image);
     databases = new Databases(ports.probe(), ports.membership(), new JetcdDefragmenter(channels));
     status = new StatusWriter(client, ports.announcer(), clock);
     moves =
         new ClusterMoves(
-            new ApiServer(client), ports, new InOrder(all), config.joinHosts(), certificates);
+            new ApiServer(client), ports, listeners, config.joinHosts(), process::connect);
+  }
+
+  private Ports ports(ProcessWiring process) {
+    String image = process.options.image();
+    return new Ports(
+            new Fabric8Workload(client),
+            process.metrics.timed(new JetcdMemberProbe(process.channels)),
+            new RebuildsFirst(new JetcdMembership(process.channels), rebuilds, process.clock),
+            new Fabric8Restoration(client, image, backups.source(), this::taskPods),
+            new Fabric8RecoveryRecords(client),
+            new Fabric8Announcer(client, process.config.lease().identity()),
+            process.clock)
+        .timedBy(UptimeClock.start(UUID.randomUUID(), System::nanoTime))
+        .pacedBy(rebuilds)
+        .reading(new Fabric8DiskReader(client, image, this::taskPods));
   }
 
   private TaskPodMetadata taskPods(ClusterRef cluster) {
@@ -154,7 +144,18 @@ public final class Wiring implements AutoCloseable {
   @Override
   public void close() {
     moves.close();
-    channels.close();
+  }
+
+  /** What a look found while this process stood still is not logged, counted or stored. */
+  private record WhileLeading(Predicate<String> gate) implements TurnListener {
+
+    @Override
+    public void decided(Observation seen, RecoveryRecord before, Decision decision) {
+      String turn = "a turn of " + seen.goal().cluster();
+      if (!gate.test(turn)) {
+        throw new PortFailure("take " + turn, "this operator does not lead");
+      }
+    }
   }
 
   private record InOrder(List<TurnListener> listeners) implements TurnListener {

@@ -24,8 +24,11 @@ public final class HttpEndpoints implements AutoCloseable {
       Executors.newFixedThreadPool(
           2, new ThreadFactoryBuilder().setNameFormat("http-%d").setDaemon(true).build());
 
-  /** Starts listening. Port 0 is any free port. The unreadiness is empty while all is well. */
-  public HttpEndpoints(int port, Supplier<Optional<String>> unreadiness, Supplier<String> metrics) {
+  private volatile Supplier<Optional<String>> unreadiness = () -> Optional.of("it is starting");
+  private volatile Supplier<String> metrics = () -> "";
+
+  /** Starts listening, and is not ready. Port 0 is any free port. */
+  public HttpEndpoints(int port) {
     try {
       server = HttpServer.create(new InetSocketAddress(port), BACKLOG);
     } catch (IOException e) {
@@ -38,6 +41,12 @@ public final class HttpEndpoints implements AutoCloseable {
     server.createContext("/readyz", exchange -> answer(exchange, unreadiness.get()));
     server.createContext("/metrics", exchange -> answer(exchange, 200, PROMETHEUS, metrics.get()));
     server.start();
+  }
+
+  /** From now on, answers with these. The unreadiness is empty while all is well. */
+  public void report(Supplier<Optional<String>> unreadiness, Supplier<String> metrics) {
+    this.unreadiness = unreadiness;
+    this.metrics = metrics;
   }
 
   public int port() {

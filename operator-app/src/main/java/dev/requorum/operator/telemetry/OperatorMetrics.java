@@ -20,6 +20,7 @@ import dev.requorum.ports.etcd.MemberStatus;
 import dev.requorum.ports.etcd.ProbeLimits;
 import dev.requorum.ports.record.RecoveryRecord;
 import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
@@ -38,7 +39,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -49,6 +52,7 @@ public final class OperatorMetrics implements TurnListener {
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
   private final Map<ClusterRef, Look> looks = new ConcurrentHashMap<>();
   private final AtomicBoolean turned = new AtomicBoolean();
+  private final CpuTimes cpu = new CpuTimes(Path.of("/proc/self/task"));
   private final InstantSource clock;
   private final Function<EtcdCluster, Map<String, DiskSpeed>> disks;
   private final Function<ClusterRef, Optional<Instant>> certificatesEnd;
@@ -62,6 +66,23 @@ public final class OperatorMetrics implements TurnListener {
     this.certificatesEnd = certificatesEnd;
     Gauge.builder("process.resident.memory.bytes", OperatorMetrics::residentBytes)
         .description("Resident memory of the operator's process")
+        .register(registry);
+    FunctionCounter.builder("process.cpu.seconds", cpu, CpuTimes::usedSeconds)
+        .description("CPU time that the operator's process has used")
+        .register(registry);
+    FunctionCounter.builder("requorum.cpu.wait.seconds", cpu, CpuTimes::waitedSeconds)
+        .description("Time for which the operator's threads were ready to run, and got no CPU")
+        .register(registry);
+  }
+
+  /** Adds the metrics of the leader election. Call it once. */
+  public void measureLeadership(BooleanSupplier leads, LongSupplier stepDowns) {
+    Gauge.builder("requorum.leader", () -> leads.getAsBoolean() ? 1 : 0)
+        .description("Whether this operator has the Lease")
+        .register(registry);
+    // The registry keeps only a weak reference to the first argument.
+    FunctionCounter.builder("requorum.step.downs", this, any -> (double) stepDowns.getAsLong())
+        .description("Times that this operator was late for its Lease, or lost it")
         .register(registry);
   }
 

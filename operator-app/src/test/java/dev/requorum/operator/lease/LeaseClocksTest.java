@@ -1,16 +1,18 @@
 package dev.requorum.operator.lease;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.requorum.operator.TestOperator;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import io.fabric8.kubernetes.client.extended.leaderelection.LeaderElector;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,7 +24,8 @@ class LeaseClocksTest {
   private final ZonedDateTime start = ZonedDateTime.now(ZoneOffset.UTC);
   private final AtomicLong nanoTime = new AtomicLong();
   private final ObservedLease lease =
-      new ObservedLease(new TestOperator("any").config().lease(), nanoTime::get, begun -> {});
+      new ObservedLease(
+          new TestOperator("any").config().lease(), nanoTime::get, begun -> {}, () -> {});
 
   @ParameterizedTest(name = "its clock is ahead by {0}")
   @ValueSource(strings = {"PT0S", "PT13S", "PT24H", "-PT13S", "-PT24H"})
@@ -47,18 +50,27 @@ class LeaseClocksTest {
   @Test
   @DisplayName("a leader does not act after the deadline, counted from the start of its renewal")
   void noActAfterwards() {
-    try (var deadline = new RenewDeadline(Duration.ofSeconds(8), nanoTime::get, () -> {})) {
-      for (int renewal = 0; renewal < 3; renewal++) {
-        long begun = nanoTime.get();
-        pass(5); // the call is slow
-        deadline.renewed(begun);
-        pass(2);
-        deadline.recorded(null, null, null);
-      }
-      pass(1);
-      assertThatThrownBy(() -> deadline.recorded(null, null, null))
-          .hasMessageContaining("not renewed in time");
-    }
+    var deadline = new RenewDeadline(Duration.ofSeconds(8), nanoTime::get, () -> Instant.EPOCH);
+    long begun = nanoTime.get();
+    pass(5); // the call is slow
+    BooleanSupplier inTime = deadline.after(begun);
+
+    pass(2);
+    assertThat(inTime.getAsBoolean()).isTrue();
+    pass(1);
+    assertThat(inTime.getAsBoolean()).isFalse();
+  }
+
+  @Test
+  @DisplayName("a leader does not act after its machine was suspended, which stops that clock")
+  void suspended() {
+    AtomicReference<Instant> now = new AtomicReference<>(Instant.EPOCH);
+    var deadline = new RenewDeadline(Duration.ofSeconds(8), nanoTime::get, now::get);
+    BooleanSupplier inTime = deadline.after(nanoTime.get());
+
+    now.set(Instant.EPOCH.plusSeconds(8));
+
+    assertThat(inTime.getAsBoolean()).isFalse();
   }
 
   private void pass(int seconds) {

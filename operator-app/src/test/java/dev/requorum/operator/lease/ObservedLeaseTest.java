@@ -35,7 +35,9 @@ class ObservedLeaseTest {
   void acquire() {
     TestOperator operator = new TestOperator(namespace);
     operator.environment.put("LEASE_NAMESPACE", namespace);
-    lease = new ObservedLease(operator.config().lease(), System::nanoTime, begun -> renewals++);
+    lease =
+        new ObservedLease(
+            operator.config().lease(), System::nanoTime, begun -> renewals++, () -> {});
     lease.create(client, heldNow());
     requests.clear();
     renewals = 0;

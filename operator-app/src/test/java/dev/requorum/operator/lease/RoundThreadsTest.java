@@ -19,8 +19,10 @@ class RoundThreadsTest {
   private final Semaphore begun = new Semaphore(0);
   private final CompletableFuture<Void> mayEnd = new CompletableFuture<>();
 
+  private final WriteGate gate = new WriteGate(System::nanoTime);
+
   @AutoClose("shutdown")
-  private final RoundThreads threads = new RoundThreads(3);
+  private final RoundThreads threads = new RoundThreads(3, gate);
 
   @BeforeEach
   void runThreeOfSix() throws InterruptedException {
@@ -32,7 +34,7 @@ class RoundThreadsTest {
           });
     }
     assertThat(threads.getPoolSize()).as("before this process leads").isZero();
-    threads.begin();
+    gate.renewed(() -> true);
     begun.acquire(3);
   }
 
@@ -43,6 +45,19 @@ class RoundThreadsTest {
     mayEnd.complete(null);
     begun.acquire(3);
     assertThat(threads.isTerminated()).isFalse();
+  }
+
+  @Test
+  @DisplayName("keep the rounds that wait for a thread while another process leads")
+  void stepDown() throws InterruptedException {
+    gate.notOurs();
+    mayEnd.complete(null);
+    eventually(() -> assertThat(threads.getCompletedTaskCount()).isEqualTo(6));
+    assertThat(begun.availablePermits()).isZero();
+
+    gate.renewed(() -> true);
+
+    begun.acquire(3);
   }
 
   @Test

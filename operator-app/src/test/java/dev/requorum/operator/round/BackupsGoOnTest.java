@@ -4,6 +4,7 @@ import static dev.requorum.operator.world.OperatorWorld.patchStatus;
 import static dev.requorum.operator.world.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.requorum.core.engine.TurnListener;
 import dev.requorum.jetcd.TlsIdentities;
 import dev.requorum.jetcd.Tokens;
 import dev.requorum.operator.TestOperator;
@@ -66,14 +67,15 @@ class BackupsGoOnTest {
   @AutoClose private final KubernetesClient client = cluster.world().operator();
 
   @AutoClose
-  private final Wiring wiring =
-      new Wiring(
+  private final ProcessWiring process =
+      new ProcessWiring(
           new TestOperator(cluster.namespace()).config(),
           client,
-          "operator",
           this::find,
-          List.of(),
-          ports -> ports);
+          new ProcessWiring.Options(
+              "operator", write -> true, TurnListener.none(), ports -> ports));
+
+  private final Wiring wiring = process.current();
 
   @BeforeAll
   void start() {

@@ -6,6 +6,7 @@ import static dev.requorum.operator.world.TestCluster.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.requorum.core.engine.TurnListener;
 import dev.requorum.fabric8.objects.ClaimAnnotations;
 import dev.requorum.operator.TestOperator;
 import dev.requorum.operator.api.EtcdCluster;
@@ -25,7 +26,6 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AutoClose;
@@ -52,14 +52,15 @@ class BootstrapRoundTest {
   @AutoClose private final KubernetesClient client = demo.world().operator();
 
   @AutoClose
-  private final Wiring wiring =
-      new Wiring(
+  private final ProcessWiring process =
+      new ProcessWiring(
           new TestOperator(demo.namespace()).config(),
           client,
-          "operator:1",
           any -> Optional.empty(),
-          List.of(),
-          ports -> ports);
+          new ProcessWiring.Options(
+              "operator:1", write -> true, TurnListener.none(), ports -> ports));
+
+  private final Wiring wiring = process.current();
 
   @Test
   @DisplayName("says which backup it began with")

@@ -41,14 +41,15 @@ class ClusterRoundTest {
   @AutoClose private final KubernetesClient client = demo.world().operator();
 
   @AutoClose
-  private final Wiring wiring =
-      new Wiring(
+  private final ProcessWiring process =
+      new ProcessWiring(
           new TestOperator(demo.namespace()).config(),
           client,
-          "no image",
           this::find,
-          List.of(TestOperator.listener(() -> turns++)),
-          ports -> ports);
+          new ProcessWiring.Options(
+              "no image", write -> true, TestOperator.listener(() -> turns++), ports -> ports));
+
+  private final Wiring wiring = process.current();
 
   @Test
   @Tag("S06")

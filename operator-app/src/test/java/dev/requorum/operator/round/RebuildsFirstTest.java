@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.reflect.Reflection;
 import dev.requorum.operator.status.Turns;
-import dev.requorum.ports.Copy;
 import dev.requorum.ports.Outcome;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.etcd.Membership;
@@ -19,9 +18,13 @@ import org.junit.jupiter.api.Test;
 @Tag("unit")
 class RebuildsFirstTest {
 
+  private Instant now = Instant.EPOCH;
+  private final Rebuilds rebuilds = new Rebuilds(1, () -> now);
   private final RebuildsFirst membership =
       new RebuildsFirst(
-          Reflection.newProxy(Membership.class, (proxy, method, arguments) -> Outcome.done()));
+          Reflection.newProxy(Membership.class, (proxy, method, arguments) -> Outcome.done()),
+          rebuilds,
+          () -> now);
   private final Turns other = Turns.healthy().record(SampleRecords.rebuilding());
   private final Instant start =
       SampleRecords.rebuilding().ongoing().orElseThrow().startedAt().orElseThrow();
@@ -37,13 +40,15 @@ class RebuildsFirstTest {
   @Test
   @DisplayName("No cluster waits longer than 30 s, or for a human")
   void bounded() {
+    assertThat(addLearner(other, start).isDone()).isFalse();
     assertThat(addLearner(other, start.plusSeconds(30)).isDone()).isTrue();
     assertThat(addLearner(other.blocked(Reason.NO_SURVIVOR, ""), start).isDone()).isTrue();
   }
 
   private Outcome addLearner(Turns before, Instant at) {
     var turn = before.turn();
-    membership.decided(Copy.with(turn.observation(), "at", at), turn.record(), turn.decision());
+    now = at;
+    rebuilds.decided(turn.observation(), turn.record(), turn.decision());
     return membership.addLearner(List.of(), URI.create("http://other-1:2380"));
   }
 }

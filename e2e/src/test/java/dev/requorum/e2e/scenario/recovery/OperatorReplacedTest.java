@@ -47,8 +47,9 @@ class OperatorReplacedTest extends Scenario {
   }
 
   @Test
-  @DisplayName("that the API server no longer hears has exited when the standby begins to lead")
-  void leaderExits() {
+  @DisplayName(
+      "that the API server no longer hears has stepped down when the standby begins to lead")
+  void leaderStepsDown() {
     assumeTrue(!Site.isCluster(), "only the local world can cut a process off from the API server");
     Party leader = LocalOperator.party(namespace);
     operator();
@@ -63,7 +64,7 @@ class OperatorReplacedTest extends Scenario {
     afterTest(() -> site.world().heal(leader, Party.apiServer()));
 
     awaitLeader("standby");
-    assertThat(operator().log().substring(logged)).contains("exiting at once");
+    assertThat(operator().log().substring(logged)).contains("stepping down");
   }
 
   private void awaitLeader(String name) {
