@@ -118,6 +118,7 @@ public final class LeaderElection implements AutoCloseable {
     if (closed) {
       return;
     }
+    observed.readAgain();
     LeaderElectionConfig config =
         new LeaderElectionConfig(
             observed,

@@ -53,6 +53,11 @@ final class ObservedLease extends LeaseLock {
     this.notOurs = notOurs;
   }
 
+  /** After a gap, another process may have written the Lease. */
+  synchronized void readAgain() {
+    written = false;
+  }
+
   /** Sends no request if this process wrote the Lease last. If it did not, the next write fails. */
   @Override
   public synchronized @Nullable LeaderElectionRecord get(KubernetesClient client) {
