@@ -23,6 +23,7 @@ KEYS_BENCH := dev.requorum.e2e.bench.KeysBench
 MOVE_BENCH := dev.requorum.e2e.bench.MoveBench
 CLUSTER_BENCH := dev.requorum.e2e.bench.ClusterBench
 REBUILD_BENCH := dev.requorum.e2e.bench.RebuildBench
+MANY_BENCH := dev.requorum.e2e.bench.ManyLossesBench
 BESIDE_RELEASE ?= 20269f0
 # What the binaries are for; the demo needs one version of etcd.
 WORLD := local
@@ -35,10 +36,12 @@ RUN := -DLOG_LEVEL=OFF -cp "$$(cat $(CLASSPATH_FILE))"
 in_the_world = REQUORUM_BIN="$$(cat $(BIN_FILE))" $(WORLD_JAVA) $(RUN)
 on_a_cluster = scripts/on-cluster $(PLAIN_JAVA) $(RUN)
 rebuilds = scripts/bench rebuild scripts/on-cluster scripts/beside-release $(BESIDE_RELEASE) $(PLAIN_JAVA) $(RUN) $(REBUILD_BENCH)
+# That release requested 50m.
+many = EARLIER_CPU=50m scripts/bench many scripts/on-cluster scripts/beside-release f62bfdcd $(PLAIN_JAVA) $(RUN) $(MANY_BENCH)
 fleet = REQUORUM_BIN="$$(cat $(BIN_FILE))" scripts/bench fleet scripts/fleet $(FLEET) $(FLEET_NODES) $(FLEET_SECONDS)
 
 .PHONY: help demo picture check test bench bench-rebuild bench-fleet bench-log bench-keys bench-move binaries package ready image format lint clean tools world-tools cluster cluster-down cluster-tools e2e
-.PHONY: bench-backup release install-library assurance scenarios ipv6 recipes sim sim-faults sim-neighbors sim-guided sim-mutants disks histories chaos crashpoints upgrades smallest mutation coverage api
+.PHONY: bench-many bench-backup release install-library assurance scenarios ipv6 recipes sim sim-faults sim-neighbors sim-guided sim-mutants disks histories chaos crashpoints upgrades smallest mutation coverage api
 
 help:
 	@echo 'make demo           a real cluster loses its quorum and comes back'
@@ -58,6 +61,7 @@ help:
 	@echo '                    CLUSTER=1 measures on a real Kubernetes. The table has the figures of both'
 	@echo 'make bench-rebuild  measures only rebuilds on our own cluster, beside BESIDE_RELEASE=20269f0, and prints where the time goes.'
 	@echo '                    GRACE_SECONDS=60 is the longer of two grace periods, REBUILD_MIB=1024 the size of the large cluster'
+	@echo 'make bench-many     measures only CLUSTERS=12 that lose their quorum at once on our own cluster, beside release f62bfdcd'
 	@echo 'make bench-backup   measures only backups and large clusters. BACKUP_PARTS=lost,digits,sizes,text chooses'
 	@echo 'make bench-fleet    measures only the 1,000 clusters: calm, and with hourly backups, for FLEET_SECONDS=60 each'
 	@echo 'make bench-log      measures only the continuous log: its cost under hard use, its losses, and a replay. LOG_PARTS=delete,outage chooses'
@@ -119,6 +123,7 @@ demo: tools package
 
 bench: tools package
 	@[ "$(RUNS)" = 0 ] || $(rebuilds)
+	@[ "$(RUNS)" = 0 ] || $(many)
 	@scripts/bench cluster $(on_a_cluster) $(CLUSTER_BENCH)
 	@scripts/bench
 else
@@ -138,6 +143,10 @@ endif
 
 bench-rebuild: tools package
 	@$(rebuilds)
+	@scripts/bench
+
+bench-many: tools package
+	@$(many)
 	@scripts/bench
 
 bench-backup: ready

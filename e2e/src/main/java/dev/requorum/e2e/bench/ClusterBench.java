@@ -5,19 +5,15 @@ import dev.requorum.e2e.fixture.ClusterSite;
 import dev.requorum.e2e.fixture.OperatorDeployment;
 import dev.requorum.e2e.fixture.Program;
 import dev.requorum.e2e.fixture.TestCluster;
-import dev.requorum.e2e.fixture.TestMember;
-import java.time.Instant;
-import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
  * {@code make bench CLUSTER=1}: recoveries on the cluster that {@code $KUBECONFIG} names: one that
- * is left alone, one whose operator is replaced in the middle, and many at once. Then the start of
- * the operator, which is all that {@code RUNS=0} measures.
+ * is left alone, one whose operator is replaced in the middle, and one while others grow. Then the
+ * start of the operator, which is all that {@code RUNS=0} measures.
  */
 public record ClusterBench(Bench bench) {
-  private static final List<Integer> LOST = List.of(0, 2);
   private static final String NEVER = "etcd-operator: never";
 
   public static void main(String[] args) {
@@ -40,20 +36,17 @@ public record ClusterBench(Bench bench) {
     RecoveryFigures leftAlone = new RecoveryFigures(bench.applications);
     RecoveryFigures restarted = new RecoveryFigures(bench.applications);
     RecoveryFigures amongMany = new RecoveryFigures(bench.applications);
-    Figure allWhole = new Figure("s");
     for (int i = 1; i <= runs; i++) {
       leftAlone.loseMajority(bench.cluster("run-" + i), () -> {});
       TestCluster cluster = bench.cluster("restart-" + i);
       restarted.loseMajority(cluster, () -> replaceInTheMiddle(cluster));
       bench.measureGrowth(bench.cluster("growth-" + i));
-      measureMany("many-" + i, amongMany, allWhole);
+      measureMany("many-" + i, amongMany);
     }
     leftAlone.writesBack.print("writes accepted again, real Kubernetes", NEVER, 5);
     leftAlone.allVoters.print("three voters again, real Kubernetes", NEVER, 12);
     restarted.allVoters.print("the same, operator restarted, real Kubernetes", NEVER, 27);
     amongMany.writesBack.print("writes accepted again while 12 other clusters grow", NEVER, 10);
-    allWhole.print(
-        "12 clusters lose their majority at once: all whole, with 5 s of grace period", NEVER, 60);
     bench.printGrowth();
   }
 
@@ -65,10 +58,10 @@ public record ClusterBench(Bench bench) {
   }
 
   /**
-   * One cluster recovers while twelve grow. Then the twelve lose their majority at once. They have
-   * no applications: two cores cannot carry those beside 39 members.
+   * One cluster recovers while twelve grow. They have no applications: two cores cannot carry those
+   * beside 39 members.
    */
-  private void measureMany(String name, RecoveryFigures amongMany, Figure allWhole) {
+  private void measureMany(String name, RecoveryFigures amongMany) {
     var many = IntStream.range(0, 12).mapToObj(i -> bench.cluster(name + "-" + i)).toList();
     many.forEach(one -> one.create(Bench.SPEC, Application.compacting(), "size: 1"));
     many.forEach(TestCluster::awaitHealthy);
@@ -77,15 +70,6 @@ public record ClusterBench(Bench bench) {
         bench.cluster(name + "-other"), () -> many.forEach(one -> one.change("size: 3")));
     many.forEach(TestCluster::awaitHealthy);
 
-    var members = many.stream().flatMap(one -> one.members(LOST).stream()).toList();
-    List<String> lost = members.stream().map(TestMember::name).toList();
-    bench.site.holdDown(bench.namespace, lost);
-    Instant start = Instant.now();
-    members.forEach(member -> member.claim().delete());
-    many.forEach(one -> one.awaitPhase("Rebuilding", "ScalingOut"));
-    bench.site.release(bench.namespace, lost);
-    many.forEach(one -> one.awaitPhase("Completed"));
-    allWhole.addSecondsSince(start);
     many.forEach(TestCluster::delete);
   }
 }
