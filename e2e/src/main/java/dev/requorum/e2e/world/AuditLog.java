@@ -30,9 +30,18 @@ public final class AuditLog {
   public static List<Request> of(String namespace, String serviceAccount) {
     String user =
         "\"username\":\"system:serviceaccount:%s:%s\"".formatted(namespace, serviceAccount);
+    return requestsWith(user);
+  }
+
+  /** All requests so far of the clients with this User-Agent. */
+  public static List<Request> ofAgent(String agent) {
+    return requestsWith("\"userAgent\":\"%s\"".formatted(agent));
+  }
+
+  private static List<Request> requestsWith(String field) {
     return Layout.read(FILE)
         .lines()
-        .filter(line -> line.contains(user))
+        .filter(line -> line.contains(field))
         .map(line -> Serialization.unmarshal(line, JsonNode.class))
         .filter(event -> event.has("objectRef"))
         .map(AuditLog::request)

@@ -44,6 +44,19 @@ public final class WorldProcess {
     return process.isAlive();
   }
 
+  /** Sends SIGSTOP. */
+  public void freeze() {
+    Command.shell("kill -STOP " + pid());
+  }
+
+  public boolean isFrozen() {
+    return Layout.read(Path.of("/proc/" + pid() + "/status")).contains("State:\tT");
+  }
+
+  public void wake() {
+    Command.shell("kill -CONT " + pid());
+  }
+
   /** Sends SIGKILL, and returns when it has ended. */
   public void kill() {
     process.destroyForcibly();
