@@ -108,7 +108,7 @@
           <groups>${scenario.groups}</groups>
           <excludedGroups>${scenario.excluded}</excludedGroups>
           <reportsDirectory>${scenario.reports}</reportsDirectory>
-          <argLine>-Xms512m -Xmx512m -XX:MetaspaceSize=256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
+          <argLine>-Xms512m -Xmx512m -XX:MetaspaceSize=256m -XX:+UseSerialGC -XX:+UseTransparentHugePages -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m</argLine>
           <enableProcessChecker>ping</enableProcessChecker>
           <environmentVariables>
             <REQUORUM_SITE>${scenario.site}</REQUORUM_SITE>

@@ -15,7 +15,7 @@
   <properties>
     <module.name>dev.requorum.core</module.name>
     <!-- Stories run four times as fast with the optimizing compiler. With less inlining, it is done sooner. -->
-    <argLine>-XX:FreqInlineSize=60 -XX:InlineSmallCode=500 -XX:TypeProfileLevel=0 -XX:+UseSerialGC -XX:MetaspaceSize=256m</argLine>
+    <argLine>-XX:FreqInlineSize=60 -XX:InlineSmallCode=500 -XX:TypeProfileLevel=0 -Xms1g -Xmn256m -XX:+UseSerialGC -XX:+UseTransparentHugePages -XX:MetaspaceSize=256m</argLine>
   </properties>
 
   <dependencies>
