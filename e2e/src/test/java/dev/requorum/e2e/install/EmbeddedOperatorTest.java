@@ -38,6 +38,7 @@ class EmbeddedOperatorTest extends Scenario {
   }
 
   @Test
+  @Tag(ASSURANCE)
   @DisplayName("on Spring Boot creates a member, and records that it is healthy")
   void turnsOnSpringBoot() throws IOException {
     startStore(ExampleOperator.SPRING_BOOT, 1);

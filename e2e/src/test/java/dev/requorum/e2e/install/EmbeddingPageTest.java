@@ -3,12 +3,14 @@ package dev.requorum.e2e.install;
 import static dev.requorum.e2e.install.ExampleOperator.EXAMPLES;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.requorum.e2e.stage.Scenario;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("As docs/embedding.md says")
@@ -34,6 +36,7 @@ class EmbeddingPageTest {
   }
 
   @Test
+  @Tag(Scenario.ASSURANCE)
   @DisplayName("an operator on Spring Boot keeps Netty 4.1 and vert.x 4, and excludes nothing")
   void nothingIsReplaced() throws IOException {
     try (var jar = new ZipFile(ExampleOperator.SPRING_BOOT.built().toFile())) {

@@ -47,7 +47,7 @@ public abstract class Scenario {
   /** The tag of scenarios that {@code make test} leaves out. */
   public static final String ASSURANCE = "assurance";
 
-  /** The tag of a test that such a scenario builds on, in a class that is {@link InOrder}. */
+  /** The tag of a test that such a scenario needs, in a class that is {@link InOrder}. */
   public static final String PREREQUISITE = "prerequisite";
 
   protected static final Duration LIMIT = TestCluster.LIMIT;

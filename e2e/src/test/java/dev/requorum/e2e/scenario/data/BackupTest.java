@@ -138,6 +138,7 @@ class BackupTest extends Scenario {
   @Test
   @Order(4)
   @Tag("S27")
+  @Tag(ASSURANCE)
   @DisplayName(
       "a cluster with passwords that loses all disks comes back from its newest backup, which is encrypted")
   void allDisksLost() {

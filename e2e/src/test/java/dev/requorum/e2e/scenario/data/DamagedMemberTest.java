@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @DisplayName("One member of three crashes at each start")
 class DamagedMemberTest extends Scenario {
   @Test
+  @Tag(ASSURANCE)
   @DisplayName("with a damaged database: it is replaced, its volume is kept, and nothing is lost")
   void isReplaced() {
     start();

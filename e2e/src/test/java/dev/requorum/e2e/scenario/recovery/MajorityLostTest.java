@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 @OnAnySite
 @InOrder
 @Order(1)
-@DisplayName("A cluster of three loses its majority three times")
+@DisplayName("A cluster of three loses its majority again and again")
 class MajorityLostTest extends Scenario {
   private static final String LEARNER =
       """
@@ -48,7 +48,7 @@ class MajorityLostTest extends Scenario {
       """;
 
   private String firstIncident;
-  private Baseline second;
+  private Baseline beforeLastLoss;
   @AutoClose private GitOps gitOps;
 
   @Test
@@ -63,13 +63,14 @@ class MajorityLostTest extends Scenario {
   @Tag("S23")
   @Tag("S24")
   @Tag("S25")
+  @Tag(PREREQUISITE)
   @DisplayName("with the volumes: a voter and a learner are no quorum, and the voter is restored")
   void volumesGone() {
     operator();
     gitOps = new GitOps(client, "EtcdCluster");
     start(PLAIN_TEXT, "recovery: {coolDown: 1s}");
     cluster.awaitCondition("Ready", "True");
-    Baseline before = Baseline.of(cluster, 1);
+    beforeLastLoss = Baseline.of(cluster, 1);
     addLearnerByHand();
 
     Instant loss = Instant.now();
@@ -80,7 +81,7 @@ class MajorityLostTest extends Scenario {
         "S25 three healthy members %d s after the loss, with a grace period of 5 s%n",
         Duration.between(loss, Instant.now()).toSeconds());
 
-    before.assertRecoveredBy("Restore");
+    beforeLastLoss.assertRecoveredBy("Restore");
     applications.awaitWrites();
     var recovery = cluster.recovery();
     firstIncident = recovery.id;
@@ -142,13 +143,14 @@ class MajorityLostTest extends Scenario {
   @Tag("S21")
   @Tag("S22")
   @Tag("S23")
+  @Tag(ASSURANCE)
   @DisplayName(
       "only the processes: it is restored although an ended pod stays, and keeps all volumes")
   void processesDead() {
     cluster.acknowledgeLoss();
     cluster.awaitCondition("DataLossPossible", "False");
     assertThat(cluster.recovery().acknowledgedAt).isNotBlank();
-    second = Baseline.of(cluster, 2, 0, 1);
+    beforeLastLoss = Baseline.of(cluster, 2, 0, 1);
 
     Yaml.patch(member(0).pod(), "metadata: {finalizers: [requorum.dev/e2e-stuck]}");
     cluster.holdDown(List.of(0, 1));
@@ -156,7 +158,7 @@ class MajorityLostTest extends Scenario {
     Yaml.patch(member(0).pod(), "metadata: {finalizers: null}");
     cluster.release(List.of(0, 1));
 
-    second.assertRecoveredBy("Restore");
+    beforeLastLoss.assertRecoveredBy("Restore");
     applications.awaitWrites();
     assertThat(cluster.attempts()).isEqualTo(2);
     assertThat(cluster.recovery().history).singleElement().returns(firstIncident, old -> old.id);
@@ -166,6 +168,7 @@ class MajorityLostTest extends Scenario {
   @Order(4)
   @Tag("S21")
   @Tag("S23")
+  @Tag(PREREQUISITE)
   @DisplayName("the audit mark and the former data stay until that very loss is acknowledged")
   void acknowledged() {
     assertThat(cluster.condition("DataLossPossible").getStatus()).isEqualTo("True");
@@ -176,7 +179,7 @@ class MajorityLostTest extends Scenario {
     for (var member : cluster.members()) {
       cluster.await(
           "nothing is kept", () -> member.claimAnnotation(ClaimAnnotations.KEPT).isEmpty());
-      assertThatThrownBy(() -> member.revisionIn(second.directory()))
+      assertThatThrownBy(() -> member.revisionIn(beforeLastLoss.directory()))
           .hasMessageContaining("no such file or directory");
     }
     cluster.await("no Job is left", () -> client.batch().v1().jobs().list().getItems().isEmpty());
@@ -191,12 +194,13 @@ class MajorityLostTest extends Scenario {
   @Tag("S16")
   @DisplayName("with ForceNewCluster: it is rebuilt as the same cluster, beside all former data")
   void forced() {
+    int attempts = cluster.attempts();
     cluster.change(FORCED);
     Baseline before = Baseline.of(cluster, 0, 1, 2);
 
     cluster.loseProcesses(List.of(1, 2));
 
     before.assertRecoveredBy("ForceNewCluster");
-    assertThat(cluster.attempts()).isEqualTo(3);
+    assertThat(cluster.attempts()).isEqualTo(attempts + 1);
   }
 }

@@ -24,6 +24,7 @@ class ConsentTest extends Scenario {
   private static final List<Integer> LOST = List.of(0, 2);
 
   @Test
+  @Tag(ASSURANCE)
   @DisplayName("a rebuild waits for the hash of its plan")
   void approved() {
     start(PLAIN_TEXT, WISH);

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 class FreshestSurvivorTest extends Scenario {
   @Test
   @Tag("S24")
+  @Tag(ASSURANCE)
   @DisplayName("the cluster is rebuilt from 3, with all writes, also with etcd 3.5")
   void writesAreKept() {
     start("size: 5, version: 3.5.36");
