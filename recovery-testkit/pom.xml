@@ -65,6 +65,8 @@
             </goals>
             <phase>generate-sources</phase>
             <configuration>
+              <!-- Also in the profile "built": the jars of the sources and the Javadoc need them. -->
+              <skip>false</skip>
               <outputDirectory>${project.build.sourceDirectory}</outputDirectory>
               <resources>
                 <resource>
