@@ -76,7 +76,7 @@ help:
 	@echo 'make e2e            runs the scenarios on it, or on the cluster in KUBECONFIG'
 	@echo
 	@echo 'make assurance      runs all that follow, which search for unknown mistakes (docs/assurance.md)'
-	@echo 'make scenarios      the scenarios that make test leaves out'
+	@echo 'make scenarios      the scenarios and long tests that make test leaves out'
 	@echo 'make smallest       starts each benchmark and hunt in its smallest form'
 	@echo 'make ipv6           a rebuild, a backup and a restore over TLS, on a network that has only IPv6'
 	@echo 'make recipes        Go clients, Patroni and a kube-apiserver through recoveries (docs/recipes.md). Needs what make cluster needs'
@@ -235,8 +235,10 @@ scenarios: world-tools binaries
 	@e2e/binaries/ensure.sh --for cluster kubectl >/dev/null || true
 	@e2e/binaries/ensure.sh --for versions etcd etcdctl etcdutl >/dev/null || true
 	@scripts/example all
-	@REQUORUM_BIN="$$(cat $(BIN_FILE))" scripts/maven target/scenarios.log test -pl e2e -am -Dspotless.check.skip \
-	  '-Dscenario.groups=assurance | rule-off | prerequisite' -Dprograms.excluded=none '-Dtest=**/e2e/**/*Test,HardLifeTest,ReplayTest' -Dsurefire.failIfNoSpecifiedTests=false
+	@rm -rf */target/surefire-reports $(E2E)/cluster
+	@REQUORUM_BIN="$$(cat $(BIN_FILE))" scripts/maven target/scenarios.log test -pl e2e -am -Dspotless.check.skip -Dmaven.test.failure.ignore \
+	  -Dgroups=assurance -DexcludedGroups=none '-Dscenario.groups=assurance | rule-off | prerequisite'
+	@scripts/count-tests
 
 ipv6: world-tools binaries
 	@REQUORUM_NETWORK=ipv6 REQUORUM_BIN="$$(cat $(BIN_FILE))" scripts/maven target/ipv6.log test -pl e2e -am -Dspotless.check.skip \

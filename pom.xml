@@ -50,6 +50,8 @@
     <!-- Test runs are short, and share few cores with the servers that they start. The heap is so large that no full
          collection is needed: on busy cores, one can outlast the time limit of a request. -->
     <argLine>-Xms2g -Xmn128m -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m -XX:+UseSerialGC -XX:+UseTransparentHugePages -XX:MetaspaceSize=256m</argLine>
+    <!-- make scenarios runs these -->
+    <excludedGroups>assurance</excludedGroups>
     <junit.version>5.14.1</junit.version>
     <jqwik.version>1.9.3</jqwik.version>
     <assertj.version>3.27.7</assertj.version>

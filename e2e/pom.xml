@@ -19,6 +19,8 @@
     <scenario.site>local</scenario.site>
     <scenario.groups />
     <scenario.excluded>real-nodes</scenario.excluded>
+    <!-- Surefire would take that of the parent if scenario.excluded is empty. -->
+    <excludedGroups />
     <scenario.reports>${project.build.directory}/surefire-reports</scenario.reports>
   </properties>
 

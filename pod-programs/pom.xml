@@ -14,9 +14,6 @@
 
   <properties>
     <module.name>dev.requorum.programs</module.name>
-    <!-- make scenarios runs these -->
-    <programs.excluded>assurance</programs.excluded>
-    <excludedGroups>${programs.excluded}</excludedGroups>
   </properties>
 
   <dependencies>

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -34,6 +35,7 @@ class AdviceStoriesTest {
 
   @ParameterizedTest
   @MethodSource("stories")
+  @Tag("assurance")
   @DisplayName("A story in which the person does something goes wrong if the person does nothing")
   void isNeeded(Path file) throws IOException {
     List<String> lines = Files.readAllLines(file);

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -31,6 +32,7 @@ class CatalogueTest {
   }
 
   @Test
+  @Tag("assurance")
   @DisplayName("A hunt for several bugs at once finds a story for each that fails with it alone")
   void hunt() {
     List<String> names = List.of("act before record", "original started", "silent is gone");
@@ -46,6 +48,7 @@ class CatalogueTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("dev.requorum.core.sim.Catalogue#bugs")
+  @Tag("assurance")
   @DisplayName("Each planted bug has a story that goes wrong with the bug, and well without it")
   void found(PlantedBug bug) throws IOException {
     Story story = Story.read(Files.readAllLines(bug.story(ROOT)));

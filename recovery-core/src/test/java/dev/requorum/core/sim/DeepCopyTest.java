@@ -6,6 +6,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -17,6 +18,7 @@ class DeepCopyTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
+  @Tag("assurance")
   @DisplayName(
       "A story that is copied halfway goes on exactly alike, and leaves the original alone")
   void alike(long seed) {

@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class GuidedSearchTest {
@@ -24,6 +25,7 @@ class GuidedSearchTest {
           .thenTurns(20);
 
   @Test
+  @Tag("assurance")
   @DisplayName("Later rounds go on from the middle of stories that earlier ones have played")
   void goesOn() {
     GuidedSearch search = new GuidedSearch();

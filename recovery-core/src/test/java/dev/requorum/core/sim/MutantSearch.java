@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 
 /**
  * Plants all bugs, and measures how long random stories and the {@link GuidedSearch} take to find
- * each: {@code make sim-mutants}. Keeps that story, shortened, for {@code make test}, unless the
- * bug has one.
+ * each: {@code make sim-mutants}. Keeps that story, shortened, for {@code make scenarios}, unless
+ * the bug has one.
  */
 public final class MutantSearch {
 
