@@ -52,7 +52,7 @@ help:
 	@echo 'make test           all tests, on a real Kubernetes if there is one. The last line counts them'
 	@echo '                    KUBERNETES=required fails if there is none'
 	@echo 'make format         formats all sources'
-	@echo 'make lint           compiles all sources with Error Prone and NullAway, as make test does'
+	@echo 'make lint           compiles all sources with Error Prone and NullAway. make test lints only the product'
 	@echo 'make image          builds the image of the operator, without Docker: $(IMAGE_TAR)'
 	@echo 'make install-library  puts the libraries for other operators into the local Maven repository (docs/embedding.md)'
 	@echo 'make release        VERSION=1.2.3 writes images, chart, manifests, plugin and libraries into target/release (CONTRIBUTING.md)'

@@ -23,6 +23,7 @@ jobs:
           key: binaries-${{ hashFiles('e2e/binaries/**') }}
       - name: Allow user namespaces
         run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
+      - run: make lint
       - run: make test
       - if: failure()
         uses: actions/upload-artifact@v4
