@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -21,6 +22,7 @@ class CalmFleetTest {
 
   @Test
   @ResourceLock("the addresses of played members")
+  @Tag("assurance")
   @DisplayName("runs as make bench starts it, and the Lease has the priority of a leader election")
   void smallest() throws Exception {
     String log = "LOG=" + work.resolve("operator.log");

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code SEED} chooses the version and the damage. {@code scripts/disks} plays many more cases. */
 @Tag("D01")
+@Tag("assurance")
 @DisplayName("On damaged files of a real etcd")
 class ComparisonTest {
   private static final long SEED = Long.parseLong(System.getenv().getOrDefault("SEED", "1"));

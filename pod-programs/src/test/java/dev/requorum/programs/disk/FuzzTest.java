@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** {@code FUZZ} sets the number of tries for each version, and {@code SEED} what they are. */
 @Tag("D01")
+@Tag("assurance")
 @DisplayName("Whatever happens to the bytes of a data directory")
 class FuzzTest {
   private static final int TRIES = Integer.parseInt(System.getenv().getOrDefault("FUZZ", "700"));

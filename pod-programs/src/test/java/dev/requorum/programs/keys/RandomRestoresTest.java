@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code -Drequorum.keys.cases=200} plays more. */
 @Tag("B09")
+@Tag("assurance")
 @DisplayName("A restore of keys on real etcd, for random histories, prefixes, moments and options,")
 class RandomRestoresTest {
   private static final int CASES = Integer.getInteger("requorum.keys.cases", 8);

@@ -35,6 +35,7 @@ class HardLifeTest {
 
   @ParameterizedTest(name = "etcd {0}")
   @ValueSource(strings = {"3.5.36", VERSION})
+  @Tag("assurance")
   @DisplayName(
       "gives only what is live after overwrites of ten times the quota, and that takes writes at once")
   void overwrites(String version) throws IOException, InterruptedException {

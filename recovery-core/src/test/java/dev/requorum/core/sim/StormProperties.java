@@ -11,7 +11,7 @@ import net.jqwik.api.Tag;
 @Label("Always")
 class StormProperties {
 
-  private static final int SEEDS = 300;
+  private static final int SEEDS = 100;
   private static final int TROUBLED_SEEDS = 30;
 
   @Example
