@@ -45,6 +45,7 @@ class DisasterTest extends Scenario {
   }
 
   @Test
+  @Tag(ASSURANCE)
   @DisplayName(
       "two are replaced. A cluster on their disks is restored, one on network volumes waits")
   void twoOfThree() {
