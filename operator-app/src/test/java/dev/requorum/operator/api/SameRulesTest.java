@@ -104,7 +104,12 @@ class SameRulesTest {
                 .doesNotThrowAnyException());
     refused.forEach(one -> object(lax, "stored-" + refused.indexOf(one), one).create());
 
-    world.admin().resource(inAnotherGroup(OperatorWorld.definition("etcdclusters"))).update();
+    // The API server still writes the status of the new definition, which can cause a conflict.
+    eventually(
+        () -> {
+          var strict = inAnotherGroup(OperatorWorld.definition("etcdclusters"));
+          assertThatCode(world.admin().resource(strict)::update).doesNotThrowAnyException();
+        });
     eventually(
         () ->
             assertThatThrownBy(object(lax, "new", refused.get(0)).dryRun()::create)
