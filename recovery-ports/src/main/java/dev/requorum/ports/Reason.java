@@ -37,7 +37,9 @@ public enum Reason implements Worded {
   LOCKED_OUT,
   /** The loss is certain; the grace window is not over. */
   WAITING_GRACE_PERIOD,
-  /** The cluster would be rebuilt now, but others that lost their quorum earlier go first. */
+  /**
+   * The members are stopped for a rebuild, and clusters that lost their quorum earlier go first.
+   */
   WAITING_FOR_OTHER_REBUILDS,
   /** The loss was over before the window was. */
   HEALED,

@@ -47,7 +47,8 @@ public final class EtcdClusterReconciler implements Reconciler<EtcdCluster> {
                 process.backups.rounds(),
                 process.restores.rounds(),
                 process.keyRestores.rounds(),
-                process.access.rounds()))
+                process.access.rounds(),
+                process.woken))
         .toList();
   }
 
@@ -103,11 +104,12 @@ public final class EtcdClusterReconciler implements Reconciler<EtcdCluster> {
   private Optional<Duration> round(Wiring wiring, EtcdCluster seen, Set<Object> versions) {
     wiring.calm.remove(seen.ref());
     return ClusterRound.run(
-        wiring,
-        seen,
-        (turn, policy) -> {
-          wiring.calm.add(seen.ref(), versions, turn, policy);
-          newClusters.started(seen);
-        });
+            wiring,
+            seen,
+            (turn, policy) -> {
+              wiring.calm.add(seen.ref(), versions, turn, policy);
+              newClusters.started(seen);
+            })
+        .map(asked -> wiring.rebuilds.pace(seen.ref(), asked));
   }
 }

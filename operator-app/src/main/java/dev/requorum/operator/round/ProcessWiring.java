@@ -7,6 +7,7 @@ import dev.requorum.jetcd.JetcdAccounts;
 import dev.requorum.jetcd.Tokens;
 import dev.requorum.operator.access.AuthSecrets;
 import dev.requorum.operator.access.ClusterAccess;
+import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.backup.ClusterBackups;
 import dev.requorum.operator.backup.ClusterKeyRestores;
 import dev.requorum.operator.backup.ClusterRestores;
@@ -14,8 +15,11 @@ import dev.requorum.operator.certificates.ClusterCertificates;
 import dev.requorum.operator.config.OperatorConfig;
 import dev.requorum.operator.objects.MemberDomains;
 import dev.requorum.operator.telemetry.OperatorMetrics;
+import dev.requorum.ports.ClusterRef;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import io.javaoperatorsdk.operator.processing.event.source.inbound.SimpleInboundEventSource;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.Function;
@@ -51,6 +55,7 @@ public final class ProcessWiring implements AutoCloseable {
   final MemberDomains domains;
   final ClusterCertificates certificates;
   final EtcdChannels channels;
+  final SimpleInboundEventSource<EtcdCluster> woken = new SimpleInboundEventSource<>("queue");
   private volatile Wiring current;
 
   /**
@@ -84,6 +89,11 @@ public final class ProcessWiring implements AutoCloseable {
   /** All connections to etcd are made here, so that none bypasses the gate. */
   EtcdChannels connect(Tokens tokens) {
     return new EtcdChannels(certificates, tokens, options.gate());
+  }
+
+  /** Starts a round of this cluster. */
+  void wake(ClusterRef cluster) {
+    woken.propagateEvent(new ResourceID(cluster.name(), cluster.namespace()));
   }
 
   Wiring current() {

@@ -1,5 +1,7 @@
 package dev.requorum.operator.round;
 
+import com.google.common.collect.Comparators;
+import com.google.common.collect.Sets;
 import com.google.common.util.concurrent.Monitor;
 import dev.requorum.core.Decision;
 import dev.requorum.core.Observation;
@@ -12,6 +14,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.OptionalInt;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /**
  * Keeps the {@link RebuildQueue} of this operator. It sends no request. Another operator begins
@@ -22,34 +26,51 @@ import java.util.OptionalInt;
 final class Rebuilds implements RebuildPlaces, TurnListener {
 
   private final InstantSource clock;
+  private final Consumer<ClusterRef> wake;
   private final Monitor monitor = new Monitor();
   private final Monitor.Guard none = monitor.newGuard(this::areNone);
   private volatile RebuildQueue queue;
 
-  Rebuilds(int places, InstantSource clock) {
+  /**
+   * @param wake starts a round of a cluster that need not wait any longer
+   */
+  Rebuilds(int places, InstantSource clock, Consumer<ClusterRef> wake) {
+    this.wake = wake;
     this.clock = clock;
     this.queue = RebuildQueue.empty(places);
   }
 
   @Override
   public OptionalInt take(ClusterRef cluster, Instant lostAt) {
-    monitor.enter();
-    try {
-      queue = queue.asking(cluster, lostAt, clock.instant());
-      return queue.ahead(cluster);
-    } finally {
-      monitor.leave();
-    }
+    return change(cluster, now -> now.asking(cluster, lostAt, clock.instant())).ahead(cluster);
   }
 
   @Override
   public void decided(Observation seen, RecoveryRecord before, Decision decision) {
+    ClusterRef cluster = seen.goal().cluster();
+    change(cluster, now -> now.after(cluster, before, decision, clock.instant()));
+  }
+
+  private RebuildQueue change(ClusterRef inTurn, UnaryOperator<RebuildQueue> change) {
+    RebuildQueue before;
+    RebuildQueue next;
     monitor.enter();
     try {
-      queue = queue.after(seen.goal().cluster(), decision, clock.instant());
+      before = queue;
+      next = change.apply(before);
+      queue = next;
     } finally {
       monitor.leave();
     }
+    Sets.difference(next.due(), before.due()).stream()
+        .filter(cluster -> !cluster.equals(inTurn))
+        .forEach(wake);
+    return next;
+  }
+
+  /** When the next round of a cluster is due, if its last round has asked for this time. */
+  Duration pace(ClusterRef cluster, Duration asked) {
+    return queue.holdsBack(cluster) ? Comparators.max(asked, RebuildQueue.ASK_AGAIN) : asked;
   }
 
   /** Whether no cluster is rebuilt, or waits for that. */

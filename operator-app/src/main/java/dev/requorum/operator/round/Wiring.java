@@ -91,7 +91,7 @@ final class Wiring implements AutoCloseable {
     certificates = process.certificates;
     overlap = config.caOverlap();
     firstRounds = new FirstRounds(config.threads());
-    rebuilds = new Rebuilds(config.rebuildsAtOnce(), clock);
+    rebuilds = new Rebuilds(config.rebuildsAtOnce(), clock, process::wake);
     specs = new SpecReader(config.policy(), config.imageRegistry(), process.domains);
     clientServices = new ClientServices(client, clock, process.watched);
     networkPolicies = new NetworkPolicies(client, clock, config.podNamespace());

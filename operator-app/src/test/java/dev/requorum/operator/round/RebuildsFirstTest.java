@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class RebuildsFirstTest {
 
   private Instant now = Instant.EPOCH;
-  private final Rebuilds rebuilds = new Rebuilds(1, () -> now);
+  private final Rebuilds rebuilds = new Rebuilds(1, () -> now, cluster -> {});
   private final RebuildsFirst membership =
       new RebuildsFirst(
           Reflection.newProxy(Membership.class, (proxy, method, arguments) -> Outcome.done()),
@@ -27,7 +27,7 @@ class RebuildsFirstTest {
           () -> now);
   private final Turns other = Turns.healthy().record(SampleRecords.rebuilding());
   private final Instant start =
-      SampleRecords.rebuilding().ongoing().orElseThrow().startedAt().orElseThrow();
+      SampleRecords.rebuilding().ongoing().orElseThrow().progress().since();
 
   @Test
   @DisplayName("No cluster gets a new member until a rebuilt one accepts writes")

@@ -16,6 +16,7 @@ import dev.requorum.core.internal.incident.WorkloadQueries;
 import dev.requorum.core.internal.quorum.QuorumAssessor;
 import dev.requorum.core.internal.rebuild.Rehearsals;
 import dev.requorum.core.internal.recovery.Recovery;
+import dev.requorum.core.pace.RebuildQueue;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.core.rebuild.SurvivorHealth;
 import dev.requorum.ports.ClusterGoal;
@@ -149,7 +150,7 @@ public final class RecoveryEngine {
     Assessment assessment = QuorumAssessor.assess(look, record.lastKnown());
     Observation seen = withRemains(withEvidence(look, assessment, record), assessment, record);
     Recovery recovery = new Recovery(seen, assessment, record, policy, health);
-    Decision decision = inOrder(recovery);
+    Decision decision = inOrder(recovery, before);
     if (needsNewPods(before, decision)) {
       Observation rehearsed = seen.rehearsed(rehearse(seen, decision));
       recovery = new Recovery(withLog(rehearsed, decision), assessment, record, policy, health);
@@ -187,10 +188,10 @@ public final class RecoveryEngine {
     return Optional.of(new Turn(seen, recovery.assessment(), decision, any, recheck));
   }
 
-  /** Decides, and begins a rebuild only if the cluster gets a place for it. */
-  private Decision inOrder(Recovery recovery) {
+  /** Decides, and lets a rebuild go on behind the fence only if the cluster gets a place. */
+  private Decision inOrder(Recovery recovery, RecoveryRecord before) {
     Decision decision = recovery.decide();
-    if (decision.reason() != Reason.RECOVERY_STARTED) {
+    if (!RebuildQueue.needsPlace(before, decision)) {
       return decision;
     }
     ClusterRef cluster = recovery.seen().goal().cluster();

@@ -9,11 +9,11 @@ import java.util.OptionalInt;
 public interface RebuildPlaces {
 
   /**
-   * Takes a place for a cluster whose rebuild would begin in this turn. A cluster that gets none is
-   * left as it is, and asks again in its next turn if the quorum is still lost.
+   * Takes a place for a cluster whose members are stopped, and whose new directory would be begun
+   * in this turn. A cluster that gets none asks again after {@link RebuildQueue#ASK_AGAIN}.
    *
    * @param lostAt when the loss was first seen
-   * @return how many other clusters wait before this one; empty if its rebuild may begin
+   * @return how many other clusters wait before this one; empty if its rebuild may go on
    */
   OptionalInt take(ClusterRef cluster, Instant lostAt);
 }

@@ -15,6 +15,7 @@ import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Copy;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.record.Phase;
+import dev.requorum.ports.record.RecoveryRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -22,6 +23,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import net.jqwik.api.Example;
@@ -68,7 +70,7 @@ class RebuildQueueProperties {
 
   @Property(tries = 181)
   @Tag("O05")
-  @Label("A rebuild keeps its place for a minute at most, even if the clock is set back")
+  @Label("A step of a rebuild keeps its place for a minute at most, even if the clock is set back")
   void placesBecomeFree(@ForAll @IntRange(min = -90, max = 90) int secondsLater) {
     RebuildQueue queue = ask(full(1), 0, NOW.plusSeconds(secondsLater));
 
@@ -77,19 +79,47 @@ class RebuildQueueProperties {
 
   @Example
   @Tag("O05")
-  @Label("A cluster has its place until it accepts writes, or needs a human")
+  @Label(
+      "A cluster has its place from the end of its fence until it accepts writes or needs a human, and the next one is due then")
   void placeIsGivenBack() {
     Operator operator = afterLoss(Operator.ofSteady(3));
-    operator.untilPhase(Phase.REBUILDING);
-    Decision rebuilding = operator.step().decision();
-    Instant start = rebuilding.next().ongoing().orElseThrow().startedAt().orElseThrow();
-    operator.untilPhase(Phase.SCALING_OUT);
-    Decision serving = operator.step().decision();
-    RebuildQueue taken = RebuildQueue.empty(1).after(cluster(0), rebuilding, start);
+    List<Decision> all = Stream.generate(operator::step).limit(TURNS).map(Turn::decision).toList();
+    Decision restoring = first(all, Reason.RESTORING);
+    Instant now = restoring.next().ongoing().orElseThrow().progress().since();
+    RebuildQueue fencing = after(RebuildQueue.empty(1), first(all, Reason.STOPPING), now);
+    RebuildQueue taken = ask(after(fencing, restoring, now), 1, now);
 
-    assertThat(ask(taken, 1, start).ahead(cluster(1))).hasValue(0);
-    assertThat(List.of(serving, Copy.with(rebuilding, "blocked", true)))
-        .allMatch(next -> taken.after(cluster(0), next, start).isIdle(start));
+    assertThat(ask(fencing, 1, now).ahead(cluster(1))).isEmpty();
+    assertThat(taken.ahead(cluster(1))).hasValue(0);
+    assertThat(taken.due()).isEmpty();
+    assertThat(
+            List.of(first(all, Reason.RECOVERY_SCALING_OUT), Copy.with(restoring, "blocked", true)))
+        .allMatch(next -> after(taken, next, now).due().equals(Set.of(cluster(1))));
+  }
+
+  @Property(tries = 20)
+  @Tag("O05")
+  @Label(
+      "If grace periods begin again, only the first few of these clusters are looked at often, and the next one follows when one goes on")
+  void lateLooks(
+      @ForAll @IntRange(min = 1, max = 4) int places,
+      @ForAll @IntRange(min = 5, max = 9) int clusters) {
+    Operator operator = afterLoss(Operator.ofSteady(3));
+    List<Decision> all = Stream.generate(operator::step).limit(TURNS).map(Turn::decision).toList();
+    Decision fromZero = first(all, Reason.WAITING_GRACE_PERIOD);
+    RebuildQueue atFirstLook = RebuildQueue.empty(places);
+    RebuildQueue again = RebuildQueue.empty(places);
+    for (int number = 0; number < clusters; number++) {
+      atFirstLook = atFirstLook.after(cluster(number), RecoveryRecord.empty(), fromZero, NOW);
+      again = again.after(cluster(number), fromZero.next(), fromZero, NOW);
+    }
+    List<ClusterRef> inOrder =
+        IntStream.range(0, clusters).mapToObj(RebuildQueueProperties::cluster).toList();
+
+    assertThat(inOrder).noneMatch(atFirstLook::holdsBack);
+    assertThat(inOrder).filteredOn(again::holdsBack).isEqualTo(inOrder.subList(places, clusters));
+    assertThat(after(again, first(all, Reason.RECOVERY_STARTED), NOW).due())
+        .contains(cluster(places));
   }
 
   @Example
@@ -105,7 +135,7 @@ class RebuildQueueProperties {
   @Property(tries = 4)
   @Tag("O05")
   @Label(
-      "A cluster without a place is left as it is, costs no attempt, and is rebuilt as soon as it gets one")
+      "A cluster without a place gets no restore pod, is not reported as blocked, and goes on as soon as it gets one")
   void leftAlone(@ForAll @IntRange(max = 3) int ahead) {
     Operator operator = afterLoss(Operator.ofSteady(3));
     Sandbox world = operator.world();
@@ -116,12 +146,14 @@ class RebuildQueueProperties {
     List<Turn> turns = Stream.generate(queued::step).limit(TURNS).toList();
 
     Turn last = turns.get(TURNS - 1);
-    assertThat(turns).allMatch(turn -> turn.decision().action() instanceof Action.None);
+    assertThat(turns)
+        .map(Turn::decision)
+        .noneMatch(one -> one.blocked() || one.action() instanceof Action.Restore);
     assertThat(last.decision().reason()).isEqualTo(Reason.WAITING_FOR_OTHER_REBUILDS);
     assertThat(last.decision().message()).endsWith("number %d in the queue".formatted(ahead + 1));
-    assertThat(last.recheckAfter()).isLessThan(operator.policy().longestCredit());
-    assertThat(world.record().attempts()).isZero();
-    assertThat(operator.step().decision().reason()).isEqualTo(Reason.RECOVERY_STARTED);
+    assertThat(operator.step().decision().action()).isInstanceOf(Action.Restore.class);
+    operator.untilPhase(Phase.COMPLETED);
+    assertThat(world.record().attempts()).isOne();
   }
 
   @Example
@@ -137,6 +169,15 @@ class RebuildQueueProperties {
         .filteredOn(turn -> turn.decision().message().contains("to make directory"))
         .isNotEmpty()
         .allMatch(turn -> turn.recheckAfter().equals(seldom));
+  }
+
+  private static Decision first(List<Decision> all, Reason reason) {
+    return all.stream().filter(one -> one.reason() == reason).findFirst().orElseThrow();
+  }
+
+  /** After a turn of the cluster with the number 0. */
+  private static RebuildQueue after(RebuildQueue queue, Decision decision, Instant now) {
+    return queue.after(cluster(0), decision.next(), decision, now);
   }
 
   private static Operator afterLoss(Operator operator) {

@@ -110,7 +110,7 @@ record Event(Kind kind, int a, int b, int c) {
     DELETE_RESTORE(
         "somebody deletes the restore's pod", (w, e) -> w.kube.restore.ifPresent(Pod::delete)),
     OTHER_REBUILDS(
-        "other clusters are rebuilt first, for the next %d turns that would begin a rebuild",
+        "other clusters are rebuilt first, for the next %d turns that would begin a new directory",
         (w, e) -> w.turnsWithoutPlace = e.a),
     REFUSE_PODS("a quota refuses all new pods", (w, e) -> w.kube.refusesPods = true),
     ACCEPT_PODS("the quota is gone", (w, e) -> w.kube.refusesPods = false),

@@ -29,6 +29,7 @@ import dev.requorum.core.internal.quorum.QuorumRule;
 import dev.requorum.core.internal.rebuild.Rebuild;
 import dev.requorum.core.internal.rebuild.Rehearsals;
 import dev.requorum.core.internal.rebuild.ReturnedDirectory;
+import dev.requorum.core.pace.RebuildQueue;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.core.quorum.Verdict;
 import dev.requorum.core.quorum.Voter;
@@ -45,7 +46,6 @@ import dev.requorum.ports.record.RecoveryRecord;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 
 /**
  * Decides from one observation and the record: the membership of a healthy cluster, and the phases
@@ -118,24 +118,25 @@ public final class Recovery {
   }
 
   public Decision decide(Rehearsals rehearsals) {
-    return decide(rehearsals, OptionalInt.empty());
-  }
-
-  /** Decides for a cluster that may not begin a rebuild yet, and waits behind so many others. */
-  public Decision decideWithoutPlace(int ahead) {
-    return decide(Rehearsals.none(), OptionalInt.of(ahead));
-  }
-
-  private Decision decide(Rehearsals rehearsals, OptionalInt ahead) {
     Decision decision =
         switch (now.record().incident().map(Incident::phase).orElse(Phase.COMPLETED)) {
-          case DETECTING -> ReturnedDirectory.reopen(now).orElseGet(() -> detecting(ahead));
+          case DETECTING -> ReturnedDirectory.reopen(now).orElseGet(this::detecting);
           case REBUILDING -> Rebuild.next(now, health, rehearsals);
           case SCALING_OUT -> scalingOut();
           case COMPLETED -> withoutIncident();
         };
     boolean rebuilds = Incidents.rebuilding(decision.next()).isPresent();
     return decision.action() instanceof Action.None && !rebuilds ? meanwhile(decision) : decision;
+  }
+
+  /** Decides for a rebuild whose members are stopped, and which waits behind so many others. */
+  public Decision decideWithoutPlace(int ahead) {
+    Reason reason = Reason.WAITING_FOR_OTHER_REBUILDS;
+    String message =
+        "Waiting for the rebuilds of other clusters. This cluster is number %d in the queue"
+            .formatted(ahead + 1);
+    return now.noting(draft -> draft.saying(reason, message))
+        .decide(hold(reason, message), RebuildQueue.ASK_AGAIN);
   }
 
   private Decision withoutIncident() {
@@ -206,7 +207,7 @@ public final class Recovery {
     return now.with(owing).knowing(LastKnownUpdate.after(seen, assessment, now.known(), interval));
   }
 
-  private Decision detecting(OptionalInt ahead) {
+  private Decision detecting() {
     if (assessment.verdict() == Verdict.QUORATE) {
       return now.forget("The quorum is back, and nothing was changed");
     }
@@ -225,7 +226,7 @@ public final class Recovery {
     if (!window.isOver()) {
       return next.within(window.waiting(now), window.left());
     }
-    return window.waitingForDisks(now).map(next::within).orElseGet(() -> plan(next, ahead));
+    return window.waitingForDisks(now).map(next::within).orElseGet(() -> plan(next));
   }
 
   private Optional<NextStep> doubtAboutLoss(GraceWindow window) {
@@ -252,29 +253,14 @@ public final class Recovery {
   }
 
   /** Commits to a rebuild: the attempt is counted, and nothing is done before that is stored. */
-  private Decision plan(Situation observed, OptionalInt ahead) {
+  private Decision plan(Situation observed) {
     Plan plan = Plan.of(now);
     Situation next = observed.noting(draft -> draft.planning(plan.plan()));
     if (plan.hold().isPresent()) {
       return next.within(plan.hold().get());
     }
-    if (ahead.isPresent()) {
-      return awaitPlace(next, ahead.getAsInt());
-    }
     return next.with(next.record().withOneMoreAttempt())
         .enter(Phase.REBUILDING, Reason.RECOVERY_STARTED, Words.plan(plan.plan().orElseThrow()));
-  }
-
-  /** Clusters behind the first look less often, but so often that no gap counts as long. */
-  private Decision awaitPlace(Situation planned, int ahead) {
-    String message =
-        "Waiting for the rebuilds of other clusters. This cluster is number %d in the queue"
-            .formatted(ahead + 1);
-    Reason reason = Reason.WAITING_FOR_OTHER_REBUILDS;
-    Duration again = ahead == 0 ? policy.incidentInterval() : policy.longestCredit().dividedBy(2);
-    return planned
-        .noting(draft -> draft.saying(reason, message))
-        .decide(hold(reason, message), again);
   }
 
   private Decision scalingOut() {
