@@ -43,6 +43,8 @@
     <zstd.version>1.5.7-4</zstd.version>
     <jagged.version>1.0.0</jagged.version>
     <micrometer.version>1.16.4</micrometer.version>
+    <!-- The one that Micrometer uses. -->
+    <prometheus.version>1.4.3</prometheus.version>
     <slf4j.version>2.0.17</slf4j.version>
     <logback.version>1.5.21</logback.version>
     <jspecify.version>1.0.0</jspecify.version>
@@ -189,6 +191,11 @@
         <groupId>io.micrometer</groupId>
         <artifactId>micrometer-registry-prometheus</artifactId>
         <version>${micrometer.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.prometheus</groupId>
+        <artifactId>prometheus-metrics-exposition-textformats</artifactId>
+        <version>${prometheus.version}</version>
       </dependency>
       <dependency>
         <groupId>org.slf4j</groupId>
