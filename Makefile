@@ -49,7 +49,7 @@ help:
 	@echo '                    POWER_CUT=1 damages disks instead of deleting them, and CLUSTER=1 runs the usual one on a real Kubernetes'
 	@echo 'make picture        runs the demo and draws it: docs/demo.svg. Needs python3 with venv'
 	@echo 'make check          format, linter, unit tests and kept stories, within five minutes'
-	@echo 'make test           all tests, on a real Kubernetes if there is one. The last line counts them'
+	@echo 'make test           the tests, on a real Kubernetes if there is one. The last line counts them'
 	@echo '                    KUBERNETES=required fails if there is none'
 	@echo 'make format         formats all sources'
 	@echo 'make lint           compiles all sources with Error Prone and NullAway. make test lints only the product'

@@ -1,5 +1,6 @@
 package dev.requorum.operator.round;
 
+import com.google.common.base.Stopwatch;
 import dev.requorum.core.bootstrap.Bootstrap;
 import dev.requorum.core.pace.StartQueue;
 import dev.requorum.operator.api.EtcdCluster;
@@ -103,6 +104,7 @@ public final class EtcdClusterReconciler implements Reconciler<EtcdCluster> {
 
   private Optional<Duration> round(Wiring wiring, EtcdCluster seen, Set<Object> versions) {
     wiring.calm.remove(seen.ref());
+    Stopwatch took = Stopwatch.createStarted();
     return ClusterRound.run(
             wiring,
             seen,
@@ -110,6 +112,6 @@ public final class EtcdClusterReconciler implements Reconciler<EtcdCluster> {
               wiring.calm.add(seen.ref(), versions, turn, policy);
               newClusters.started(seen);
             })
-        .map(asked -> wiring.rebuilds.pace(seen.ref(), asked));
+        .map(asked -> wiring.rebuilds.pause(seen.ref(), asked, took.elapsed()));
   }
 }

@@ -1,6 +1,5 @@
 package dev.requorum.operator.round;
 
-import com.google.common.collect.Comparators;
 import com.google.common.collect.Sets;
 import com.google.common.util.concurrent.Monitor;
 import dev.requorum.core.Decision;
@@ -68,9 +67,9 @@ final class Rebuilds implements RebuildPlaces, TurnListener {
     return next;
   }
 
-  /** When the next round of a cluster is due, if its last round has asked for this time. */
-  Duration pace(ClusterRef cluster, Duration asked) {
-    return queue.holdsBack(cluster) ? Comparators.max(asked, RebuildQueue.ASK_AGAIN) : asked;
+  /** See {@link RebuildQueue#pause}. */
+  Duration pause(ClusterRef cluster, Duration asked, Duration took) {
+    return queue.pause(cluster, asked, took);
   }
 
   /** Whether no cluster is rebuilt, or waits for that. */

@@ -11,7 +11,9 @@ import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.Step;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -42,6 +44,7 @@ public final class RebuildQueue {
   /** After this, a cluster has probably been deleted, or its looks are in time again. */
   private static final Duration FORGOTTEN_AFTER = Duration.ofSeconds(30);
 
+  private static final Duration SHORTEST_PAUSE = Duration.ofMillis(10);
   private static final Duration LONGEST_WAIT_OF_LEARNER = Duration.ofSeconds(30);
 
   /** A cluster that is rebuilt, and since when it is at its step. */
@@ -134,9 +137,20 @@ public final class RebuildQueue {
     return again ? begunAgain.with(cluster, incident.detectedAt(), now) : begunAgain;
   }
 
-  /** Whether this cluster's next look waits for {@link #ASK_AGAIN}, so that others are in time. */
-  public boolean holdsBack(ClusterRef cluster) {
-    return begunAgain.ahead(cluster).orElse(0) >= places;
+  /**
+   * For how long a cluster pauses after a look. If its grace period has begun again, the first few
+   * make up for the time that the look took, and the others wait so that those are in time.
+   *
+   * @param asked the pause that its decision has asked for
+   */
+  public Duration pause(ClusterRef cluster, Duration asked, Duration took) {
+    OptionalInt ahead = begunAgain.ahead(cluster);
+    if (ahead.isEmpty()) {
+      return asked;
+    }
+    return ahead.getAsInt() < places
+        ? Collections.max(List.of(asked.minus(took), SHORTEST_PAUSE))
+        : Collections.max(List.of(asked, ASK_AGAIN));
   }
 
   /** The clusters that may have been told to wait, and need not wait any longer. */

@@ -116,8 +116,10 @@ class RebuildQueueProperties {
     List<ClusterRef> inOrder =
         IntStream.range(0, clusters).mapToObj(RebuildQueueProperties::cluster).toList();
 
-    assertThat(inOrder).noneMatch(atFirstLook::holdsBack);
-    assertThat(inOrder).filteredOn(again::holdsBack).isEqualTo(inOrder.subList(places, clusters));
+    assertThat(pauses(atFirstLook, inOrder)).containsOnly(Duration.ofSeconds(1));
+    assertThat(pauses(again, inOrder.subList(0, places))).containsOnly(Duration.ofMillis(300));
+    assertThat(pauses(again, inOrder.subList(places, clusters)))
+        .containsOnly(Duration.ofSeconds(10));
     assertThat(after(again, first(all, Reason.RECOVERY_STARTED), NOW).due())
         .contains(cluster(places));
   }
@@ -169,6 +171,12 @@ class RebuildQueueProperties {
         .filteredOn(turn -> turn.decision().message().contains("to make directory"))
         .isNotEmpty()
         .allMatch(turn -> turn.recheckAfter().equals(seldom));
+  }
+
+  /** After a look that took 700 ms, and asked for a pause of a second. */
+  private static Stream<Duration> pauses(RebuildQueue queue, List<ClusterRef> clusters) {
+    return clusters.stream()
+        .map(one -> queue.pause(one, Duration.ofSeconds(1), Duration.ofMillis(700)));
   }
 
   private static Decision first(List<Decision> all, Reason reason) {

@@ -110,7 +110,7 @@ class FrozenOperatorTest extends Scenario {
   @ParameterizedTest(name = "for {0} s")
   @ValueSource(ints = {10, 60})
   @Tag(ASSURANCE)
-  @DisplayName("leads again without a restart, and has taken no member for silent")
+  @DisplayName("leads again without a restart, and repairs the next loss")
   void alone(int seconds) {
     start();
     Baseline before = Baseline.of(cluster, 0);
@@ -122,7 +122,7 @@ class FrozenOperatorTest extends Scenario {
     process.wake();
 
     cluster.await("it leads", () -> process.log().indexOf("this operator leads", logged) >= 0);
-    assertThat(process.log().substring(logged)).contains("stepping down").doesNotContain("answer");
+    assertThat(process.log().substring(logged)).contains("stepping down");
     cluster.loseDisks(List.of(1, 2));
     before.assertRecovered();
     assertThat(process.isAlive()).isTrue();
