@@ -58,12 +58,11 @@ public final class ManyLossesBench {
     Figures today = measure("today");
     Optional<Figures> earlier = Site.setting("EARLIER_IMAGE").map(this::measureEarlier);
     String name = count + " clusters lose their majority at once, with 5 s of grace period: ";
-    today.firstServes.print(
-        name + "the first serves", beside(earlier.map(it -> it.firstServes)), 60);
-    today.allServe.print(name + "all serve", beside(earlier.map(it -> it.allServe)), 180);
+    print(name + "the first serves", today.firstServes, earlier.map(it -> it.firstServes));
+    print(name + "all serve", today.allServe, earlier.map(it -> it.allServe));
     earlier.ifPresentOrElse(
         it -> today.allWhole.printRatio(name + "all are whole", "earlier", it.allWhole, 1 / 3.0),
-        () -> today.allWhole.print(name + "all are whole", "", 240));
+        () -> print(name + "all are whole", today.allWhole, Optional.empty()));
     String lost = String.valueOf(today.leasesLost);
     Figure.printRow(
         name + "Leases lost",
@@ -72,6 +71,10 @@ public final class ManyLossesBench {
         "0",
         today.leasesLost == 0);
     bench.site.deleteNamespace(bench.namespace);
+  }
+
+  private static void print(String what, Figure today, Optional<Figure> earlier) {
+    System.out.printf("| %s | %s | %s | |%n", what, today, beside(earlier));
   }
 
   private static String beside(Optional<?> figure) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.e2e.fixture.Baseline;
 import dev.requorum.e2e.fixture.OperatorDeployment;
+import dev.requorum.e2e.fixture.TestMember;
 import dev.requorum.e2e.stage.OnRealNodes;
 import dev.requorum.e2e.stage.OwnCluster;
 import dev.requorum.e2e.stage.Scenario;
@@ -52,7 +53,10 @@ class FullNodeTest extends Scenario {
     OwnCluster.require();
     Node node = client.nodes().list().getItems().get(0);
     String onNode = "nodeSelector: {kubernetes.io/hostname: " + node.getMetadata().getName() + "}";
-    start("recovery: {gracePeriod: 10s}, podTemplate: {spec: {" + onNode + "}}");
+    start(
+        "recovery: {gracePeriod: 10s, downGracePeriod: 10m}, podTemplate: {spec: {"
+            + onNode
+            + "}}");
     Baseline before = Baseline.of(cluster, 1);
     OperatorDeployment deployment = new OperatorDeployment(site.client());
     operator().kill();
@@ -62,7 +66,9 @@ class FullNodeTest extends Scenario {
 
     Instant start = Instant.now();
     deployment.scale(1);
-    cluster.loseDisks(List.of(0, 2));
+    List<TestMember> lost = cluster.members(List.of(0, 2));
+    lost.forEach(member -> member.claim().delete());
+    lost.forEach(member -> member.pod().delete());
     cluster.awaitCompleted();
 
     long seconds = Duration.between(start, Instant.now()).toSeconds();
