@@ -38,6 +38,19 @@ final class ApiClient {
   @JsonIncludeProperties({"conditions", "volumesAttached", "allocatable"})
   private interface OnlyWhatIsUsed {}
 
+  /** Makes the two clients of an operator. */
+  @FunctionalInterface
+  interface Source {
+
+    /** For the checks at the start, and then only for the Lease. */
+    KubernetesClient first();
+
+    /** For all other requests. */
+    default KubernetesClient gated(Predicate<String> gate, KubernetesClient first) {
+      return behind(gate, first);
+    }
+  }
+
   private ApiClient() {}
 
   /** Finds the API server as kubectl and pods do. */
@@ -69,7 +82,7 @@ final class ApiClient {
    * It has connections and threads of its own: however many of its requests hang, they cannot take
    * the connection of the given client.
    */
-  static KubernetesClient behind(Predicate<String> gate, KubernetesClient client) {
+  private static KubernetesClient behind(Predicate<String> gate, KubernetesClient client) {
     var http = new KeepingConnections(new GatedWrites(gate)::addTo);
     return build(client.getConfiguration(), client.getKubernetesSerialization(), http);
   }

@@ -21,7 +21,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,25 +43,24 @@ public final class RequorumOperator implements AutoCloseable {
    * first round waits for the Lease. {@code /healthz} answers from the first moment, so that no
    * probe ends a start that is only slow.
    *
-   * @param client after the start, it is used only for the Lease
    * @param stuck called if a round hangs, and keeps this process from working. It should end the
    *     process
    * @throws StartFailure if the API server, a definition, a permission or a port is missing
    */
   RequorumOperator(
       OperatorConfig config,
-      Supplier<KubernetesClient> client,
+      ApiClient.Source clients,
       TurnListener listener,
       UnaryOperator<Ports> decorate,
       Runnable stuck) {
     http = new HttpEndpoints(config.httpPort());
     try {
-      KubernetesClient leaseClient = client.get();
+      KubernetesClient leaseClient = clients.first();
       Preflight preflight = new Preflight(leaseClient, config);
       preflight.check();
       String image = preflight.image();
       LeaderElection election = new LeaderElection(leaseClient, config, stuck);
-      gated = ApiClient.behind(election::permits, leaseClient);
+      gated = clients.gated(election::permits, leaseClient);
       ClusterWatches watches = new ClusterWatches(gated);
       var options = new ProcessWiring.Options(image, election::permits, listener, decorate);
       var wiring = new ProcessWiring(config, gated, watches::find, options);

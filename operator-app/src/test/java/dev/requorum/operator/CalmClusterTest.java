@@ -38,7 +38,7 @@ class CalmClusterTest {
   void requests() throws InterruptedException {
     cluster.create(PlayedBackup.SPEC);
     operator.onDecision = looks::release;
-    operator.set("CALM_INTERVAL", "1s").start(countingClient());
+    operator.set("CALM_INTERVAL", "1s").startWithoutGate(countingClient());
     awaitNoRequests();
 
     cluster.object(Service.class, "").delete();

@@ -13,6 +13,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /** The operator in this JVM. It watches one namespace, and has no leader election by default. */
 public final class TestOperator implements AutoCloseable {
@@ -45,7 +46,28 @@ public final class TestOperator implements AutoCloseable {
   }
 
   void start(KubernetesClient client, TurnListener listener) {
-    running = new RequorumOperator(config(), () -> client, listener, ports -> ports, () -> {});
+    start(() -> client, listener);
+  }
+
+  /** Its rounds use this very client, so that a test can see their requests. */
+  void startWithoutGate(KubernetesClient client) {
+    var clients =
+        new ApiClient.Source() {
+          @Override
+          public KubernetesClient first() {
+            return OperatorWorld.shared().operator();
+          }
+
+          @Override
+          public KubernetesClient gated(Predicate<String> gate, KubernetesClient first) {
+            return client;
+          }
+        };
+    start(clients, listener(onDecision));
+  }
+
+  private void start(ApiClient.Source clients, TurnListener listener) {
+    running = new RequorumOperator(config(), clients, listener, ports -> ports, () -> {});
   }
 
   String get(String path) throws IOException {
