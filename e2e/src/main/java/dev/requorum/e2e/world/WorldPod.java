@@ -47,7 +47,7 @@ public record WorldPod(World world, Party party) {
 
   /** Its sockets stay open, and go on taking in data. */
   public void pause() {
-    process().ifPresent(process -> Command.shell("kill -STOP " + process.pid()));
+    process().ifPresent(WorldProcess::freeze);
   }
 
   /** Stops these pods with one signal. */
@@ -59,7 +59,7 @@ public record WorldPod(World world, Party party) {
   }
 
   public void resume() {
-    process().ifPresent(process -> Command.shell("kill -CONT " + process.pid()));
+    process().ifPresent(WorldProcess::wake);
   }
 
   /** Lets so many kilobits pass in a second, each way, until the pod ends or the result is run. */
