@@ -24,7 +24,7 @@ public record TaskLauncher(ApiServer api, ClusterRef cluster) {
   /**
    * Creates the pod, and returns it.
    *
-   * @throws KubernetesClientException if that fails. A refusal is always that of the small pod
+   * @throws KubernetesClientException if that fails. A refusal means that the small pod was refused
    */
   public Pod create(Pod small) {
     Optional<Pod> raised =

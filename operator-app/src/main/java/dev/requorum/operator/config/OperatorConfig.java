@@ -31,7 +31,7 @@ public record OperatorConfig(
   private static final String DOMAIN =
       "[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*";
 
-  /** With the look itself, it is below the longest gap that counts as observed. */
+  /** Leaves two seconds for the round, because a gap of more than 5 s is not counted in full. */
   private static final Duration WATCHED_POD_INTERVAL = Duration.ofSeconds(3);
 
   /** The leader election. After a restart with the same identity, a leader still leads. */

@@ -41,7 +41,7 @@ class FullNodeTest extends Scenario {
         containers: [%s]
       """;
 
-  /** No image here has a shell, so it runs that of this machine. */
+  /** No image here has a shell, so the container runs the shell of this machine. */
   private static final String BUSY =
       "{name: busy-%d, image: '%s', resources: {requests: {cpu: 750m}},"
           + " volumeMounts: [{name: machine, mountPath: /host/usr, readOnly: true}],"
