@@ -9,7 +9,7 @@ rules:
     verbs: [get, patch]
   - apiGroups: [""]
     resources: [pods]
-    verbs: [get, list, create, delete]
+    verbs: [get, list, watch, create, delete]
   - apiGroups: [""]
     resources: [pods/eviction]
     verbs: [create]

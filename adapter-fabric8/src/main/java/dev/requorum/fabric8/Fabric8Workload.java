@@ -1,6 +1,7 @@
 package dev.requorum.fabric8;
 
 import dev.requorum.fabric8.internal.InitialClusterWriter;
+import dev.requorum.fabric8.internal.PodReplay;
 import dev.requorum.fabric8.internal.StatefulSetWriter;
 import dev.requorum.fabric8.internal.WorkloadLook;
 import dev.requorum.fabric8.objects.ApiServer;
@@ -39,7 +40,7 @@ import java.util.Set;
  * version that was read just before. Deletions carry the uid as precondition. Every request is
  * bounded in time.
  *
- * <p>RBAC: {@code statefulsets} (apps) get, patch; {@code pods} get, list, delete; {@code
+ * <p>RBAC: {@code statefulsets} (apps) get, patch; {@code pods} get, list, watch, delete; {@code
  * pods/eviction} create; {@code persistentvolumeclaims} get, list, delete; {@code configmaps} get,
  * create, patch; {@code events} list; {@code etcdclusters} (operator.etcd.io) get; cluster-wide
  * {@code nodes} list, {@code persistentvolumes} get, patch, and {@code leases}
@@ -62,6 +63,12 @@ public final class Fabric8Workload implements Workload {
   @Override
   public WorkloadView observe(ClusterRef cluster, WorkloadQuery query) {
     return new WorkloadLook(api, cluster).view(query);
+  }
+
+  @Override
+  public Set<String> unchangedPods(
+      ClusterRef cluster, Set<String> members, String from, String to) {
+    return new PodReplay(api, cluster.namespace()).unchanged(members, from, to);
   }
 
   @Override

@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The input of one turn: the goal, and the state that Kubernetes and etcd reported.
@@ -29,7 +30,7 @@ import java.util.Optional;
  * @param disks the readings of the members' disks, including those that are out of date
  * @param hashes the voters' hashes at one revision, if a comparison has ended with this observation
  * @param log the continuous log. It is looked for only when a restore is about to be ordered
- * @param additions holds {@link #uptime}
+ * @param additions holds {@link #uptime} and {@link #unchangedPods}
  */
 public record Observation(
     Instant at,
@@ -45,6 +46,10 @@ public record Observation(
     Additions additions) {
 
   private static final Additions.Key<Uptime> UPTIME = new Additions.Key<>("uptime", Uptime.class);
+  private static final Additions.Key<UnchangedPods> UNCHANGED_PODS =
+      new Additions.Key<>("unchangedPods", UnchangedPods.class);
+
+  private record UnchangedPods(Set<String> names) {}
 
   /** Creates an observation without additions. */
   public Observation(
@@ -195,7 +200,22 @@ public record Observation(
   }
 
   public Observation withUptime(Optional<Uptime> uptime) {
-    Additions next = additions.with(UPTIME, uptime);
+    return with(additions.with(UPTIME, uptime));
+  }
+
+  /**
+   * The members of which it is known that no pod was created or deleted since the last look that
+   * the incident has recorded.
+   */
+  public Set<String> unchangedPods() {
+    return additions.get(UNCHANGED_PODS).map(UnchangedPods::names).orElse(Set.of());
+  }
+
+  public Observation withUnchangedPods(Set<String> names) {
+    return with(additions.with(UNCHANGED_PODS, Optional.of(new UnchangedPods(Set.copyOf(names)))));
+  }
+
+  private Observation with(Additions next) {
     return new Observation(
         at, goal, workload, etcd, restore, refusal, remains, disks, hashes, log, next);
   }

@@ -6,6 +6,7 @@ import dev.requorum.fabric8.objects.ApiFailure;
 import dev.requorum.fabric8.objects.ApiServer;
 import dev.requorum.fabric8.objects.Causes;
 import dev.requorum.fabric8.objects.ClusterReader;
+import dev.requorum.fabric8.objects.ClusterReader.ListedPods;
 import dev.requorum.fabric8.objects.Nodes;
 import dev.requorum.fabric8.objects.Pods;
 import dev.requorum.fabric8.objects.StatefulSets;
@@ -60,6 +61,7 @@ public final class WorkloadLook {
   private final Set<String> wanted = new HashSet<>();
   private final Fact<Map<String, PersistentVolumeClaim>> claims;
   private final Fact<Map<String, Pod>> pods;
+  private final Optional<String> podsVersion;
   private final Fact<List<Node>> nodes;
 
   /** Reads the objects that several parts of the view need. */
@@ -72,7 +74,9 @@ public final class WorkloadLook {
     Map<String, String> labels = set.map(StatefulSets::podLabels).orElseGet(objects::defaultLabels);
     claims = read("the claims", () -> objects.claims(labels, wanted));
     Set<String> members = Sets.union(wanted, claims.value().orElse(Map.of()).keySet());
-    pods = read("the pods", () -> objects.pods(labels, members));
+    Fact<ListedPods> listed = read("the pods", () -> objects.listPods(labels, members));
+    pods = listed.map(ListedPods::byName);
+    podsVersion = listed.value().map(ListedPods::version);
     nodes = read("the nodes", api::nodes);
   }
 
@@ -92,6 +96,7 @@ public final class WorkloadLook {
             set.map(live -> RecoveryRisks.of(objects.cluster(), live, found(state)))
                 .orElse(List.of()),
             versions(found(state)))
+        .withPodsVersion(podsVersion)
         .withNodesMayBeReadLater(
             nodes.why().filter(why -> !ApiFailure.lacksRight(why)).isPresent());
   }

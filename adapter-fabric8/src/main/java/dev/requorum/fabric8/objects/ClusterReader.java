@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.KubernetesResourceList;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -166,19 +167,28 @@ public record ClusterReader(ApiServer api, ClusterRef cluster) {
    * members are also found by name, because a pod keeps running if its labels are removed.
    */
   public Map<String, Pod> pods(Map<String, String> labels, Set<String> members) {
+    return listPods(labels, members).byName();
+  }
+
+  /** Pods, and the resource version of the list that they come from. */
+  public record ListedPods(Map<String, Pod> byName, String version) {}
+
+  /** As {@link #pods}. */
+  public ListedPods listPods(Map<String, String> labels, Set<String> members) {
+    KubernetesResourceList<Pod> listed = list(Pod.class, labels);
     Map<String, Pod> pods = new TreeMap<>();
-    list(Pod.class, labels).forEach(pod -> pods.put(pod.getMetadata().getName(), pod));
+    listed.getItems().forEach(pod -> pods.put(pod.getMetadata().getName(), pod));
     pods.keySet().removeIf(name -> cluster.ordinalOf(name).isEmpty());
     members.forEach(member -> pods.computeIfAbsent(member, name -> pod(name).orElse(null)));
     pods.values().removeIf(Pods::hasEnded);
-    return pods;
+    return new ListedPods(pods, listed.getMetadata().getResourceVersion());
   }
 
   /** Returns the members' claims by member. They are found in the same way as the pods. */
   public Map<String, PersistentVolumeClaim> claims(
       Map<String, String> labels, Set<String> members) {
     Map<String, PersistentVolumeClaim> claims = new TreeMap<>();
-    for (PersistentVolumeClaim claim : list(PersistentVolumeClaim.class, labels)) {
+    for (PersistentVolumeClaim claim : list(PersistentVolumeClaim.class, labels).getItems()) {
       Volumes.member(cluster, claim.getMetadata().getName())
           .ifPresent(member -> claims.put(member, claim));
     }
@@ -186,10 +196,9 @@ public record ClusterReader(ApiServer api, ClusterRef cluster) {
     return claims;
   }
 
-  private <T extends HasMetadata> List<T> list(Class<T> kind, Map<String, String> labels) {
+  private <T extends HasMetadata> KubernetesResourceList<T> list(
+      Class<T> kind, Map<String, String> labels) {
     var all = api.client().resources(kind).inNamespace(cluster.namespace()).withLabels(labels);
-    return api.call(
-        "list %ss of %s".formatted(HasMetadata.getKind(kind), cluster),
-        () -> all.list().getItems());
+    return api.call("list %ss of %s".formatted(HasMetadata.getKind(kind), cluster), all::list);
   }
 }

@@ -1,6 +1,5 @@
 package dev.requorum.operator.round;
 
-import com.google.common.base.Stopwatch;
 import dev.requorum.core.bootstrap.Bootstrap;
 import dev.requorum.core.pace.StartQueue;
 import dev.requorum.operator.api.EtcdCluster;
@@ -104,14 +103,12 @@ public final class EtcdClusterReconciler implements Reconciler<EtcdCluster> {
 
   private Optional<Duration> round(Wiring wiring, EtcdCluster seen, Set<Object> versions) {
     wiring.calm.remove(seen.ref());
-    Stopwatch took = Stopwatch.createStarted();
     return ClusterRound.run(
-            wiring,
-            seen,
-            (turn, policy) -> {
-              wiring.calm.add(seen.ref(), versions, turn, policy);
-              newClusters.started(seen);
-            })
-        .map(asked -> wiring.rebuilds.pause(seen.ref(), asked, took.elapsed()));
+        wiring,
+        seen,
+        (turn, policy) -> {
+          wiring.calm.add(seen.ref(), versions, turn, policy);
+          newClusters.started(seen);
+        });
   }
 }

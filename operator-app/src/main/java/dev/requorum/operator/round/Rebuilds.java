@@ -47,7 +47,7 @@ final class Rebuilds implements RebuildPlaces, TurnListener {
   @Override
   public void decided(Observation seen, RecoveryRecord before, Decision decision) {
     ClusterRef cluster = seen.goal().cluster();
-    change(cluster, now -> now.after(cluster, before, decision, clock.instant()));
+    change(cluster, now -> now.after(cluster, decision, clock.instant()));
   }
 
   private RebuildQueue change(ClusterRef inTurn, UnaryOperator<RebuildQueue> change) {
@@ -65,11 +65,6 @@ final class Rebuilds implements RebuildPlaces, TurnListener {
         .filter(cluster -> !cluster.equals(inTurn))
         .forEach(wake);
     return next;
-  }
-
-  /** See {@link RebuildQueue#pause}. */
-  Duration pause(ClusterRef cluster, Duration asked, Duration took) {
-    return queue.pause(cluster, asked, took);
   }
 
   /** Whether no cluster is rebuilt, or waits for that. */

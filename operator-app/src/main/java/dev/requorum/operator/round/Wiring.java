@@ -130,6 +130,7 @@ final class Wiring implements AutoCloseable {
             new Fabric8Announcer(client, process.config.lease().identity()),
             process.clock)
         .timedBy(UptimeClock.start(UUID.randomUUID(), System::nanoTime))
+        .remembering(new RecentBookmarks())
         .pacedBy(rebuilds)
         .reading(new Fabric8DiskReader(client, image, this::taskPods));
   }

@@ -35,6 +35,8 @@ public record Ports(
       new Additions.Key<>("uptimeClock", UptimeClock.class);
   private static final Additions.Key<RebuildPlaces> REBUILD_PLACES =
       new Additions.Key<>("rebuildPlaces", RebuildPlaces.class);
+  private static final Additions.Key<PodBookmarks> POD_BOOKMARKS =
+      new Additions.Key<>("podBookmarks", PodBookmarks.class);
 
   /** Creates ports without additions. */
   public Ports(
@@ -99,6 +101,16 @@ public record Ports(
 
   public Ports pacedBy(RebuildPlaces places) {
     return with(additions.with(REBUILD_PLACES, Optional.of(places)));
+  }
+
+  /** Without them, a long gap between two looks can begin a grace period again for no reason. */
+  public Optional<PodBookmarks> podBookmarks() {
+    return additions.get(POD_BOOKMARKS);
+  }
+
+  /** The bookmarks are of use only together with {@link #timedBy}. */
+  public Ports remembering(PodBookmarks bookmarks) {
+    return with(additions.with(POD_BOOKMARKS, Optional.of(bookmarks)));
   }
 
   private Ports with(Additions next) {

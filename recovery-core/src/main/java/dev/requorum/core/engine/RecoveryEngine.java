@@ -12,6 +12,7 @@ import dev.requorum.core.internal.account.Announcements;
 import dev.requorum.core.internal.growth.HashChecks;
 import dev.requorum.core.internal.growth.TemplateChange;
 import dev.requorum.core.internal.incident.Incidents;
+import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.internal.incident.WorkloadQueries;
 import dev.requorum.core.internal.quorum.QuorumAssessor;
 import dev.requorum.core.internal.rebuild.Rehearsals;
@@ -57,6 +58,7 @@ public final class RecoveryEngine {
   private final Ports ports;
   private final Effects effects;
   private final Readers readers;
+  private final PodHistory history;
   private final TurnListener listener;
   private final SurvivorHealth health;
 
@@ -68,6 +70,7 @@ public final class RecoveryEngine {
     this.ports = ports;
     this.effects = new Effects(ports);
     this.readers = new Readers(ports.disks());
+    this.history = new PodHistory(ports);
     this.listener = listener;
     this.health = health;
   }
@@ -148,7 +151,8 @@ public final class RecoveryEngine {
     RecoveryRecord before = stored.record();
     RecoveryRecord record = basis.record();
     Assessment assessment = QuorumAssessor.assess(look, record.lastKnown());
-    Observation seen = withRemains(withEvidence(look, assessment, record), assessment, record);
+    Observation followed = history.addedTo(new Situation(look, assessment, record, policy));
+    Observation seen = withRemains(withEvidence(followed, assessment, record), assessment, record);
     Recovery recovery = new Recovery(seen, assessment, record, policy, health);
     Decision decision = inOrder(recovery, before);
     if (needsNewPods(before, decision)) {
@@ -164,6 +168,7 @@ public final class RecoveryEngine {
     if (isOvertaken(cluster, before, decision)) {
       return Optional.empty();
     }
+    history.recorded(seen, decision.next());
     listener.recorded(seen, before, decision);
     Effects.Result result = effects.act(seen, recovery.assessment(), decision.action());
     listener.acted(seen, before, decision);

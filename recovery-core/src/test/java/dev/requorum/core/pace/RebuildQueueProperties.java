@@ -15,7 +15,6 @@ import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Copy;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.record.Phase;
-import dev.requorum.ports.record.RecoveryRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -97,33 +96,6 @@ class RebuildQueueProperties {
         .allMatch(next -> after(taken, next, now).due().equals(Set.of(cluster(1))));
   }
 
-  @Property(tries = 20)
-  @Tag("O05")
-  @Label(
-      "If grace periods begin again, only the first few of these clusters are looked at often, and the next one follows when one goes on")
-  void lateLooks(
-      @ForAll @IntRange(min = 1, max = 4) int places,
-      @ForAll @IntRange(min = 5, max = 9) int clusters) {
-    Operator operator = afterLoss(Operator.ofSteady(3));
-    List<Decision> all = Stream.generate(operator::step).limit(TURNS).map(Turn::decision).toList();
-    Decision fromZero = first(all, Reason.WAITING_GRACE_PERIOD);
-    RebuildQueue atFirstLook = RebuildQueue.empty(places);
-    RebuildQueue again = RebuildQueue.empty(places);
-    for (int number = 0; number < clusters; number++) {
-      atFirstLook = atFirstLook.after(cluster(number), RecoveryRecord.empty(), fromZero, NOW);
-      again = again.after(cluster(number), fromZero.next(), fromZero, NOW);
-    }
-    List<ClusterRef> inOrder =
-        IntStream.range(0, clusters).mapToObj(RebuildQueueProperties::cluster).toList();
-
-    assertThat(pauses(atFirstLook, inOrder)).containsOnly(Duration.ofSeconds(1));
-    assertThat(pauses(again, inOrder.subList(0, places))).containsOnly(Duration.ofMillis(300));
-    assertThat(pauses(again, inOrder.subList(places, clusters)))
-        .containsOnly(Duration.ofSeconds(10));
-    assertThat(after(again, first(all, Reason.RECOVERY_STARTED), NOW).due())
-        .contains(cluster(places));
-  }
-
   @Example
   @Tag("O05")
   @Label("A cluster that was deleted while it waited holds up no other after 30 s")
@@ -173,19 +145,13 @@ class RebuildQueueProperties {
         .allMatch(turn -> turn.recheckAfter().equals(seldom));
   }
 
-  /** After a look that took 700 ms, and asked for a pause of a second. */
-  private static Stream<Duration> pauses(RebuildQueue queue, List<ClusterRef> clusters) {
-    return clusters.stream()
-        .map(one -> queue.pause(one, Duration.ofSeconds(1), Duration.ofMillis(700)));
-  }
-
   private static Decision first(List<Decision> all, Reason reason) {
     return all.stream().filter(one -> one.reason() == reason).findFirst().orElseThrow();
   }
 
   /** After a turn of the cluster with the number 0. */
   private static RebuildQueue after(RebuildQueue queue, Decision decision, Instant now) {
-    return queue.after(cluster(0), decision.next(), decision, now);
+    return queue.after(cluster(0), decision, now);
   }
 
   private static Operator afterLoss(Operator operator) {

@@ -41,6 +41,9 @@ final class ControlPlane {
   final Set<WorkloadPart> unreadable = EnumSet.noneOf(WorkloadPart.class);
   final Map<String, Pod> pods = new TreeMap<>();
 
+  /** The name of each pod that was created or deleted, in order. Its size is the pods' version. */
+  final List<String> podHistory = new ArrayList<>();
+
   /** By the names of their members. */
   final Map<String, Claim> claims = new TreeMap<>();
 
@@ -136,6 +139,7 @@ final class ControlPlane {
       Pod pod = new Pod(name, ordinal, nextUid("pod"), claim, template);
       pod.made = Optional.of(now);
       pods.put(name, pod);
+      podHistory.add(name);
     }
   }
 
@@ -218,6 +222,7 @@ final class ControlPlane {
       return;
     }
     pods.remove(pod.name);
+    podHistory.add(pod.name);
     claim(pod.name).filter(claim -> claim.terminating).ifPresent(any -> claims.remove(pod.name));
   }
 
@@ -268,6 +273,7 @@ final class ControlPlane {
                 Optional.of(Long.toString(initialClusterVersion)),
                 claims.values().stream()
                     .collect(Collectors.toMap(claim -> claim.uid, Claim::version))))
+        .withPodsVersion(fact(WorkloadPart.PODS, Integer.toString(podHistory.size())).value())
         .withNodesMayBeReadLater(unreadable.contains(WorkloadPart.NODES))
         .withNodesOfFormerVolumes(nodesOfFormerVolumes());
   }

@@ -60,6 +60,19 @@ record KubePorts(World world, ControlPlane kube, OperatorProcess operator)
   }
 
   @Override
+  public Set<String> unchangedPods(
+      ClusterRef cluster, Set<String> members, String from, String to) {
+    int first = Integer.parseInt(from);
+    int last = Integer.parseInt(to);
+    Set<String> unchanged = new HashSet<>();
+    if (first <= last && !kube.unreadable.contains(WorkloadPart.PODS)) {
+      unchanged.addAll(members);
+      kube.podHistory.subList(first, last).forEach(unchanged::remove);
+    }
+    return unchanged;
+  }
+
+  @Override
   public Outcome resize(ClusterRef cluster, StatefulSetView seen, OrdinalWindow window) {
     if (kube.window.equals(window)) {
       return done();

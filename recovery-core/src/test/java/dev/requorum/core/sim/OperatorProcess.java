@@ -3,11 +3,13 @@ package dev.requorum.core.sim;
 import dev.requorum.core.Action;
 import dev.requorum.core.Decision;
 import dev.requorum.core.Observation;
+import dev.requorum.core.engine.PodBookmarks;
 import dev.requorum.core.engine.Ports;
 import dev.requorum.core.engine.RecoveryEngine;
 import dev.requorum.core.engine.Turn;
 import dev.requorum.core.engine.TurnListener;
 import dev.requorum.core.internal.account.Words;
+import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Fact;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.etcd.MemberId;
@@ -32,7 +34,7 @@ import java.util.stream.IntStream;
  * One process of the operator. It sees the network from its machine, and dies with it. Its calls
  * get through unless the network or a planned {@link Interruption} stops them.
  */
-final class OperatorProcess implements TurnListener, Interceptor {
+final class OperatorProcess implements TurnListener, Interceptor, PodBookmarks {
 
   private static final int LEASE_SECONDS = 4;
   private static final int TURNS_OF_UPKEEP = 20;
@@ -82,6 +84,7 @@ final class OperatorProcess implements TurnListener, Interceptor {
   private int staleLooks;
   private int staleSeconds;
   private boolean busy;
+  private Optional<Bookmark> bookmark = Optional.empty();
 
   /** The turn that the next one continues, whatever happens in between, as in the real operator. */
   private Optional<Turn> continued = Optional.empty();
@@ -122,8 +125,19 @@ final class OperatorProcess implements TurnListener, Interceptor {
     EtcdPorts etcd = new EtcdPorts(world, this);
     Ports ports =
         new Ports(kube, etcd, etcd, kube, world.records.portOf(this), world.records, clock)
+            .remembering(this)
             .pacedBy((cluster, lostAt) -> takePlace());
     return world.readsDisks ? ports.reading(world.diskPods) : ports;
+  }
+
+  @Override
+  public Optional<Bookmark> find(ClusterRef cluster) {
+    return bookmark;
+  }
+
+  @Override
+  public void keep(ClusterRef cluster, Bookmark next) {
+    bookmark = Optional.of(next);
   }
 
   private OptionalInt takePlace() {

@@ -330,6 +330,11 @@ public final class Sandbox {
     world.kube.serveOverTls();
   }
 
+  /** As a quota or a webhook does. */
+  public void refusePods(boolean refused) {
+    world.kube.refusesPods = refused;
+  }
+
   public void hide(WorkloadPart part) {
     world.kube.unreadable.add(part);
   }

@@ -83,6 +83,7 @@ final class Snapshots {
       return;
     }
     world.running().forEach(world.etcd::kill);
+    world.kube.podHistory.addAll(world.kube.pods.keySet());
     world.kube.pods.clear();
     taken.forEach(
         (name, copy) -> world.member(name).claim().orElseThrow().directories.put("", copy));

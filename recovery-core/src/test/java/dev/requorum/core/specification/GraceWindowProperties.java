@@ -3,12 +3,17 @@ package dev.requorum.core.specification;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.core.RecoveryPolicy;
+import dev.requorum.core.engine.Ports;
+import dev.requorum.core.engine.RecoveryEngine;
+import dev.requorum.core.engine.TurnListener;
 import dev.requorum.core.model.Loss;
 import dev.requorum.core.model.Operator;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.record.Phase;
 import dev.requorum.ports.record.Strategy;
+import dev.requorum.ports.record.Uptime;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
 import net.jqwik.api.Example;
@@ -64,6 +69,31 @@ class GraceWindowProperties extends OperatedCluster {
       assertThat(observedLost().minus(before)).isBetween(Duration.ZERO, POLICY.longestCredit());
     }
     assertThat(world.record().attempts()).isZero();
+  }
+
+  @Property(tries = 40)
+  @Tag("S01")
+  @Label(
+      "However far apart the looks are, the grace period of members without pods goes on, unless"
+          + " their pods came and went in between")
+  void lateLooks(@ForAll @IntRange(min = 6, max = 120) int seconds, @ForAll boolean podsCame) {
+    givenHealthy(3);
+    InstantSource clock = world.ports().clock();
+    Ports timed =
+        world.ports().timedBy(() -> new Uptime("only", Duration.ofMillis(clock.millis())));
+    Operator late = new Operator(world, POLICY, new RecoveryEngine(timed, TurnListener.none()));
+    world.refusePods(true);
+    Loss.TWO_VOLUMES.hit(world);
+    late.turn();
+
+    world.refusePods(!podsCame);
+    pass(3);
+    world.refusePods(true);
+    Loss.TWO_VOLUMES.gone().forEach(world::deletePodByForce);
+    world.advance(Duration.ofSeconds(seconds));
+    late.turn();
+
+    assertThat(observedLost()).isEqualTo(podsCame ? Duration.ZERO : POLICY.longestCredit());
   }
 
   @Property

@@ -3,6 +3,7 @@ package dev.requorum.ports.kubernetes;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Outcome;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Observes and changes the Kubernetes objects that run a cluster's members.
@@ -29,6 +30,22 @@ public interface Workload {
    */
   default WorkloadView observe(ClusterRef cluster, WorkloadQuery query) {
     return observe(cluster);
+  }
+
+  /**
+   * Returns those of the given members of which no pod was created, has ended or was deleted
+   * between two views. A member is left out if that is not known. It can take seconds, and changes
+   * nothing.
+   *
+   * <p>The default implementation knows of none. With it, a rebuild waits while the lost members
+   * have no pods and the looks are further apart than {@code RecoveryPolicy.longestCredit}.
+   *
+   * @param from the {@link WorkloadView#podsVersion} of the earlier view
+   * @param to that of the later view
+   */
+  default Set<String> unchangedPods(
+      ClusterRef cluster, Set<String> members, String from, String to) {
+    return Set.of();
   }
 
   /**

@@ -23,8 +23,8 @@ import java.util.function.Predicate;
  * @param risks settings that could block a recovery, and how to correct them. Informational: {@link
  *     Restoration#rehearse} must refuse anything that is certain to block a rebuild
  * @param versions for the writes that are decided on this view
- * @param additions holds {@link #nodesMayBeReadLater}, {@link #nodeOfFormerVolume} and {@link
- *     #heartbeat}
+ * @param additions holds {@link #nodesMayBeReadLater}, {@link #nodeOfFormerVolume}, {@link
+ *     #heartbeat} and {@link #podsVersion}
  */
 public record WorkloadView(
     Fact<Optional<StatefulSetView>> statefulSet,
@@ -45,6 +45,8 @@ public record WorkloadView(
 
   private static final Additions.Key<Heartbeats> HEARTBEATS =
       new Additions.Key<>("heartbeats", Heartbeats.class);
+  private static final Additions.Key<String> PODS_VERSION =
+      new Additions.Key<>("podsVersion", String.class);
 
   private record FormerVolumes(Map<String, String> nodesByClaimUid) {}
 
@@ -247,6 +249,17 @@ public record WorkloadView(
   public WorkloadView withHeartbeats(Map<String, Instant> byNode) {
     Heartbeats all = new Heartbeats(Map.copyOf(byNode));
     return with(additions.with(HEARTBEATS, byNode.isEmpty() ? Optional.empty() : Optional.of(all)));
+  }
+
+  /**
+   * The point in the history of pods at which they were read, for {@link Workload#unchangedPods}.
+   */
+  public Optional<String> podsVersion() {
+    return additions.get(PODS_VERSION);
+  }
+
+  public WorkloadView withPodsVersion(Optional<String> version) {
+    return with(additions.with(PODS_VERSION, version));
   }
 
   private WorkloadView with(Additions next) {

@@ -94,6 +94,30 @@ public abstract class WorkloadContract extends WorkloadFixture {
 
   @Test
   @Tag("S06")
+  @DisplayName("A pod that came and went between two looks is not among the unchanged ones")
+  void unchangedPods() {
+    givenCluster(world(), 2);
+    resize(0, 1);
+    world.settle(cluster);
+    String never = cluster.memberName(5);
+    Set<String> members = Set.of(first, last, never);
+    String earlier = view().podsVersion().orElseThrow();
+
+    resize(0, 2);
+    world.settle(cluster);
+    resize(0, 1);
+    world.settle(cluster);
+    String later = view().podsVersion().orElseThrow();
+
+    assertThat(pods()).extracting(PodView::name).containsExactly(first);
+    assertThat(workload.unchangedPods(cluster, members, earlier, later))
+        .containsExactlyInAnyOrder(first, never);
+    assertThat(workload.unchangedPods(cluster, members, later, later)).isEqualTo(members);
+    assertThat(workload.unchangedPods(cluster, members, later, earlier)).isEmpty();
+  }
+
+  @Test
+  @Tag("S06")
   @Tag("S24")
   @DisplayName(
       "A resize to one ordinal keeps that pod and all claims. A second one changes nothing")

@@ -20,10 +20,13 @@ public record ReplacedPods(Situation now) {
 
   /** False after a short gap, in which no volume is attached, used and deleted again. */
   public boolean mayHaveQuorum() {
-    List<Voter> voters = now.assessment().voters();
     return new LookGap(now).mayBeLong()
-        && QuorumRule.mayBeMajority(
-            voters.stream().filter(this::lostPodUnseen).count(), voters.size());
+        && QuorumRule.mayBeMajority(members().size(), now.assessment().voters().size());
+  }
+
+  /** The voters that do not run, and may have lost a pod since the last look. */
+  public List<String> members() {
+    return now.assessment().voters().stream().filter(this::lostPodUnseen).map(Voter::name).toList();
   }
 
   /**
@@ -49,6 +52,7 @@ public record ReplacedPods(Situation now) {
     Optional<PodView> pod = now.workload().pod(voter.name());
     return !voter.runs()
         && mayHaveHadPod(voter)
+        && !now.seen().unchangedPods().contains(voter.name())
         && (pod.isEmpty() || pod.flatMap(PodView::made).filter(newestSeen::isBefore).isPresent());
   }
 

@@ -21,6 +21,7 @@ import dev.requorum.ports.record.Uptime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -53,6 +54,22 @@ class ReplacedPodsTest {
 
     Decision decision =
         look.decide(sawNewPod(Recorded.detecting(look, Duration.ofSeconds(30), 50)));
+
+    assertThat(evidence(decision.next()).observedLost()).hasSeconds(observed);
+  }
+
+  @Table(
+      """
+      0 1 no pod      | demo-0 demo-1 | 35
+      0 1 no pod      | demo-0        | 35
+      0 1 no pod      | demo-2        | 0
+      """)
+  @DisplayName("a member does not count if Kubernetes shows that it had no pod in the gap")
+  void history(String given, String unchanged, int observed) {
+    Look look = Look.of(NEW_CLAIMS).but(given).but("after 5 s");
+    Observation seen = look.seen().withUnchangedPods(Set.of(unchanged.split(" ", -1)));
+
+    Decision decision = decide(seen, Recorded.detecting(look, Duration.ofSeconds(30), 50));
 
     assertThat(evidence(decision.next()).observedLost()).hasSeconds(observed);
   }
@@ -122,10 +139,12 @@ class ReplacedPodsTest {
   }
 
   private static RecoveryRecord recordAfter(Look look, Uptime uptime, RecoveryRecord before) {
-    Observation seen = look.seen().withUptime(Optional.of(uptime));
+    return decide(look.seen().withUptime(Optional.of(uptime)), before).next();
+  }
+
+  private static Decision decide(Observation seen, RecoveryRecord before) {
     return new Recovery(seen, before, RecoveryPolicy.defaults(), SurvivorHealth.leadsItself())
-        .decide()
-        .next();
+        .decide();
   }
 
   @Test
