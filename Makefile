@@ -52,7 +52,7 @@ help:
 	@echo 'make test           the tests, on a real Kubernetes if there is one. The last line counts them'
 	@echo '                    KUBERNETES=required fails if there is none'
 	@echo 'make format         formats all sources'
-	@echo 'make lint           compiles all sources with Error Prone and NullAway. make test lints only the product'
+	@echo 'make lint           checks the format, and compiles all sources with Error Prone and NullAway'
 	@echo 'make image          builds the image of the operator, without Docker: $(IMAGE_TAR)'
 	@echo 'make install-library  puts the libraries for other operators into the local Maven repository (docs/embedding.md)'
 	@echo 'make release        VERSION=1.2.3 writes images, chart, manifests, plugin and libraries into target/release (CONTRIBUTING.md)'
@@ -299,6 +299,7 @@ format: tools
 	@scripts/maven target/format.log spotless:apply -pl '!bom'
 
 lint: tools
+	@scripts/maven target/format.log spotless:check -fae -pl '!bom'
 	@rm -rf */target/classes */target/test-classes $(CLASSPATH_FILE)
 	@scripts/maven target/lint.log package -T2 -Plint -DskipTests
 

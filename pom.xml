@@ -447,7 +447,7 @@
       </build>
     </profile>
     <profile>
-      <!-- make lint: Error Prone for all code, NullAway for the product. make test lints only the product. -->
+      <!-- make lint: Error Prone for all code, NullAway for the product. -->
       <id>lint</id>
       <properties>
         <!-- Off are matters of taste, and checks that do not understand records or String.formatted. -->
@@ -455,7 +455,6 @@
         <!-- Test code, and classes that mirror JSON, in which any field can be null. -->
         <nullaway.unchecked>dev.requorum.e2e,dev.requorum.fabric8.spec,dev.requorum.fabric8.status,dev.requorum.operator.api</nullaway.unchecked>
         <error-prone>-Xplugin:ErrorProne ${error-prone.off} -XepExcludedPaths:.*/target/.* -XepOpt:NullAway:AnnotatedPackages=dev.requorum -XepOpt:NullAway:UnannotatedSubPackages=${nullaway.unchecked}</error-prone>
-        <error-prone.tests>${error-prone} -Xep:NullAway:OFF</error-prone.tests>
       </properties>
       <build>
         <plugins>
@@ -494,7 +493,7 @@
                 <id>default-testCompile</id>
                 <configuration>
                   <compilerArgs combine.children="append">
-                    <arg>${error-prone.tests}</arg>
+                    <arg>${error-prone} -Xep:NullAway:OFF</arg>
                   </compilerArgs>
                 </configuration>
               </execution>

@@ -58,7 +58,7 @@
 
   <profiles>
     <profile>
-      <!-- make coverage, and make test: fails below 95 % of the branches -->
+      <!-- make coverage: fails below 95 % of the branches -->
       <id>coverage</id>
       <build>
         <plugins>

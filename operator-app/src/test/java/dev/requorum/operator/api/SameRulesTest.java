@@ -70,6 +70,7 @@ class SameRulesTest {
 
   @ParameterizedTest(name = "{0}")
   @CsvFileSource(resources = "/typed-times.txt", delimiter = '|')
+  @Tag("assurance")
   @DisplayName("takes the times that the operator and the plugin take")
   void times(String typed, Instant meant) {
     assertThat(Times.instant(typed)).isEqualTo(Optional.ofNullable(meant));

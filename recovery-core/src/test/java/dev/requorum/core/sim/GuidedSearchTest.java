@@ -43,6 +43,7 @@ class GuidedSearchTest {
   }
 
   @Test
+  @Tag("assurance")
   @DisplayName("Some rounds go on from a story that once failed")
   void keptStory() {
     Story kept = new Story(4711, REBUILD.setup(), REBUILD.events());
