@@ -13,6 +13,7 @@ import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.Phase;
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.client.informers.cache.Store;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -29,7 +30,6 @@ public final class ManyLossesBench {
   private static final List<Integer> LOST = List.of(0, 2);
   private static final Duration LIMIT = Duration.ofMinutes(20);
 
-  /** Each look of the benchmark takes CPU from the recoveries. */
   private static final Duration PAUSE = Duration.ofSeconds(1);
 
   private static final class Figures {
@@ -110,22 +110,25 @@ public final class ManyLossesBench {
     Figures figures = new Figures();
     int lostBefore = leasesLost();
     Instant start = Instant.now();
-    members.forEach(member -> member.claim().delete());
-    follow(figures, start, () -> bench.site.release(bench.namespace, lost));
+    try (var watch = bench.site.client(bench.namespace).resources(EtcdCluster.class).inform()) {
+      members.forEach(member -> member.claim().delete());
+      follow(figures, start, watch.getStore(), () -> bench.site.release(bench.namespace, lost));
+    }
     figures.leasesLost = leasesLost() - lostBefore;
     many.forEach(TestCluster::delete);
     return figures;
   }
 
   /** The lost members get pods again when all rebuilds have begun. */
-  private void follow(Figures figures, Instant start, Runnable release) {
+  private void follow(
+      Figures figures, Instant start, Store<EtcdCluster> clusters, Runnable release) {
     Progress before = new Progress(0, 0, 0);
     while (before.whole() < count) {
       if (Instant.now().isAfter(start.plus(LIMIT))) {
         throw new IllegalStateException("gave up after %s: %s".formatted(LIMIT, before));
       }
       Uninterruptibles.sleepUninterruptibly(PAUSE);
-      Progress now = progress();
+      Progress now = progress(clusters.list());
       if (!now.equals(before)) {
         System.out.printf("%4d s: %s%n", Duration.between(start, Instant.now()).toSeconds(), now);
       }
@@ -146,9 +149,9 @@ public final class ManyLossesBench {
   /** How many clusters have come at least so far. */
   private record Progress(long begun, long serving, long whole) {}
 
-  private Progress progress() {
+  private static Progress progress(List<EtcdCluster> clusters) {
     List<Phase> phases =
-        bench.site.client(bench.namespace).resources(EtcdCluster.class).list().getItems().stream()
+        clusters.stream()
             .flatMap(cluster -> cluster.recordOrEmpty().incident().map(Incident::phase).stream())
             .toList();
     return new Progress(

@@ -1,24 +1,24 @@
 package dev.requorum.operator.round;
 
 import com.google.common.collect.Sets;
-import com.google.common.util.concurrent.Monitor;
 import dev.requorum.core.Decision;
 import dev.requorum.core.Observation;
 import dev.requorum.core.engine.TurnListener;
+import dev.requorum.core.pace.LearnerQueue;
 import dev.requorum.core.pace.RebuildPlaces;
 import dev.requorum.core.pace.RebuildQueue;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.record.RecoveryRecord;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 
 /**
- * Keeps the {@link RebuildQueue} of this operator. It sends no request. Another operator begins
- * with an empty queue, and has the same one after a turn of each cluster.
+ * Keeps the {@link RebuildQueue} and the {@link LearnerQueue} of this operator. It sends no
+ * request. Another operator begins with empty queues, and has the same ones after a turn of each
+ * cluster.
  *
  * <p>Safe for use by many threads.
  */
@@ -26,58 +26,49 @@ final class Rebuilds implements RebuildPlaces, TurnListener {
 
   private final InstantSource clock;
   private final Consumer<ClusterRef> wake;
-  private final Monitor monitor = new Monitor();
-  private final Monitor.Guard none = monitor.newGuard(this::areNone);
-  private volatile RebuildQueue queue;
+  private RebuildQueue rebuilds;
+  private LearnerQueue learners = LearnerQueue.EMPTY;
+  private Set<ClusterRef> woken = Set.of();
 
   /**
-   * @param wake starts a round of a cluster that need not wait any longer
+   * @param wake asks for a round of a cluster that need not wait any longer, and returns at once
    */
   Rebuilds(int places, InstantSource clock, Consumer<ClusterRef> wake) {
     this.wake = wake;
     this.clock = clock;
-    this.queue = RebuildQueue.empty(places);
+    this.rebuilds = RebuildQueue.empty(places);
   }
 
   @Override
-  public OptionalInt take(ClusterRef cluster, Instant lostAt) {
-    return change(cluster, now -> now.asking(cluster, lostAt, clock.instant())).ahead(cluster);
+  public synchronized OptionalInt take(ClusterRef cluster, Instant lostAt) {
+    rebuilds = rebuilds.asking(cluster, lostAt, clock.instant());
+    return rebuilds.ahead(cluster);
+  }
+
+  @Override
+  public synchronized boolean mayAddLearner(ClusterRef cluster) {
+    Instant now = clock.instant();
+    learners = learners.asking(cluster, now);
+    return learners.due(rebuilds, now).contains(cluster);
   }
 
   @Override
   public void decided(Observation seen, RecoveryRecord before, Decision decision) {
     ClusterRef cluster = seen.goal().cluster();
-    change(cluster, now -> now.after(cluster, decision, clock.instant()));
+    newlyDue(cluster, decision).stream().filter(one -> !one.equals(cluster)).forEach(wake);
   }
 
-  private RebuildQueue change(ClusterRef inTurn, UnaryOperator<RebuildQueue> change) {
-    RebuildQueue before;
-    RebuildQueue next;
-    monitor.enter();
-    try {
-      before = queue;
-      next = change.apply(before);
-      queue = next;
-    } finally {
-      monitor.leave();
-    }
-    Sets.difference(next.due(), before.due()).stream()
-        .filter(cluster -> !cluster.equals(inTurn))
-        .forEach(wake);
-    return next;
+  private synchronized Set<ClusterRef> newlyDue(ClusterRef inTurn, Decision decision) {
+    Instant now = clock.instant();
+    rebuilds = rebuilds.after(inTurn, decision, now);
+    learners = learners.after(inTurn, decision);
+    Set<ClusterRef> before = woken;
+    woken = Sets.union(rebuilds.due(), learners.due(rebuilds, now));
+    return Sets.difference(woken, before);
   }
 
   /** Whether no cluster is rebuilt, or waits for that. */
-  boolean areNone() {
-    return queue.isIdle(clock.instant());
-  }
-
-  /** Waits until {@link #areNone}; false if the limit has passed. */
-  boolean awaitNone(Duration limit) {
-    boolean entered = monitor.enterWhenUninterruptibly(none, limit);
-    if (entered) {
-      monitor.leave();
-    }
-    return entered;
+  synchronized boolean areNone() {
+    return rebuilds.isIdle(clock.instant());
   }
 }

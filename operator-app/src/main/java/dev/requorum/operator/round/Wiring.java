@@ -124,7 +124,7 @@ final class Wiring implements AutoCloseable {
     return new Ports(
             new Fabric8Workload(client),
             process.metrics.timed(new JetcdMemberProbe(process.channels)),
-            new RebuildsFirst(new JetcdMembership(process.channels), rebuilds, process.clock),
+            new JetcdMembership(process.channels),
             new Fabric8Restoration(client, image, backups.source(), this::taskPods),
             new Fabric8RecoveryRecords(client),
             new Fabric8Announcer(client, process.config.lease().identity()),

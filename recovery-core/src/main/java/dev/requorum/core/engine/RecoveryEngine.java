@@ -17,6 +17,7 @@ import dev.requorum.core.internal.incident.WorkloadQueries;
 import dev.requorum.core.internal.quorum.QuorumAssessor;
 import dev.requorum.core.internal.rebuild.Rehearsals;
 import dev.requorum.core.internal.recovery.Recovery;
+import dev.requorum.core.pace.LearnerQueue;
 import dev.requorum.core.pace.RebuildQueue;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.core.rebuild.SurvivorHealth;
@@ -193,13 +194,17 @@ public final class RecoveryEngine {
     return Optional.of(new Turn(seen, recovery.assessment(), decision, any, recheck));
   }
 
-  /** Decides, and lets a rebuild go on behind the fence only if the cluster gets a place. */
+  /** Decides, and lets a new directory or a learner wait if other clusters go first. */
   private Decision inOrder(Recovery recovery, RecoveryRecord before) {
     Decision decision = recovery.decide();
+    ClusterRef cluster = recovery.seen().goal().cluster();
+    if (decision.action() instanceof Action.AddLearner) {
+      boolean may = ports.rebuildPlaces().map(all -> all.mayAddLearner(cluster)).orElse(true);
+      return may ? decision : LearnerQueue.postponed(decision);
+    }
     if (!RebuildQueue.needsPlace(before, decision)) {
       return decision;
     }
-    ClusterRef cluster = recovery.seen().goal().cluster();
     Instant lostAt = decision.next().incident().orElseThrow().detectedAt();
     OptionalInt ahead =
         ports.rebuildPlaces().map(all -> all.take(cluster, lostAt)).orElse(OptionalInt.empty());

@@ -16,4 +16,12 @@ public interface RebuildPlaces {
    * @return how many other clusters wait before this one; empty if its rebuild may go on
    */
   OptionalInt take(ClusterRef cluster, Instant lostAt);
+
+  /**
+   * Whether a cluster may add a learner in this turn, as a {@link LearnerQueue} decides. A cluster
+   * that may not asks again after {@link RebuildQueue#ASK_AGAIN}.
+   */
+  default boolean mayAddLearner(ClusterRef cluster) {
+    return true;
+  }
 }

@@ -38,8 +38,6 @@ public final class RebuildQueue {
   /** After this, a cluster has probably been deleted. */
   private static final Duration FORGOTTEN_AFTER = Duration.ofSeconds(30);
 
-  private static final Duration LONGEST_WAIT_OF_LEARNER = Duration.ofSeconds(30);
-
   /** A cluster that is rebuilt, and since when it is at its step. */
   private record Rebuild(Instant since, boolean hasPlace) {}
 
@@ -119,11 +117,6 @@ public final class RebuildQueue {
   /** Whether no cluster is rebuilt, or waits for a place. */
   public boolean isIdle(Instant now) {
     return rebuildsAt(now).isEmpty() && waiting.recent(FORGOTTEN_AFTER, now).entries().isEmpty();
-  }
-
-  /** Whether a learner that has waited since then to be added still lets rebuilds go first. */
-  public static boolean learnerGivesWay(Instant since, Instant now) {
-    return !Elapsed.atLeast(LONGEST_WAIT_OF_LEARNER, since, now);
   }
 
   private int free(Map<ClusterRef, Rebuild> all) {

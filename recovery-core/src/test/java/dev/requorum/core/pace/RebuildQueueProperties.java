@@ -130,6 +130,51 @@ class RebuildQueueProperties {
     assertThat(world.record().attempts()).isOne();
   }
 
+  @Property(tries = 119)
+  @Tag("O05")
+  @Label("A learner waits while another cluster is rebuilt, but for no longer than 30 s")
+  void learnerGivesWay(@ForAll @IntRange(min = -59, max = 59) int secondsLater) {
+    Instant later = NOW.plusSeconds(secondsLater);
+    LearnerQueue learners = LearnerQueue.EMPTY.asking(cluster(0), NOW).asking(cluster(0), later);
+
+    assertThat(learners.due(RebuildQueue.empty(1), later)).containsExactly(cluster(0));
+    assertThat(learners.due(full(1), later).isEmpty()).isEqualTo(Math.abs(secondsLater) < 30);
+  }
+
+  @Example
+  @Tag("O05")
+  @Label("A cluster whose learner has to wait does not poll, and grows as soon as it may")
+  void learnerIsPostponed() {
+    Operator operator = Operator.ofSteady(1);
+    Sandbox world = operator.world();
+    RebuildPlaces busy =
+        new RebuildPlaces() {
+          @Override
+          public OptionalInt take(ClusterRef cluster, Instant lostAt) {
+            return OptionalInt.empty();
+          }
+
+          @Override
+          public boolean mayAddLearner(ClusterRef cluster) {
+            return false;
+          }
+        };
+    var engine = new RecoveryEngine(world.ports().pacedBy(busy), TurnListener.none());
+    world.askForSize(3);
+
+    Decision waits = new Operator(world, operator.policy(), engine).step().decision();
+    Decision adds = operator.step().decision();
+    Decision starts = operator.step().decision();
+
+    assertThat(waits.action()).isEqualTo(Action.none());
+    assertThat(waits.recheckAfter()).isEqualTo(RebuildQueue.ASK_AGAIN);
+    assertThat(adds.action()).isInstanceOf(Action.AddLearner.class);
+    LearnerQueue asked = LearnerQueue.EMPTY.asking(cluster(0), NOW);
+    RebuildQueue idle = RebuildQueue.empty(1);
+    assertThat(asked.after(cluster(0), waits).due(idle, NOW)).containsExactly(cluster(0));
+    assertThat(asked.after(cluster(0), starts).due(idle, NOW)).isEmpty();
+  }
+
   @Example
   @Tag("O05")
   @Label("An operator that watches pods does not poll while the restore pod works")
