@@ -39,6 +39,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -55,7 +56,8 @@ public final class WorkloadLook {
   private static final Duration LIMIT_WHILE_ANSWERED = Duration.ofMinutes(1);
 
   private Duration limit = LIMIT_WHILE_ANSWERED;
-  private final long startedNanos = System.nanoTime();
+  private final LongSupplier nanoTime;
+  private final long startedNanos;
   private final ClusterReader objects;
   private final Fact<Optional<StatefulSet>> statefulSet;
   private final Set<String> wanted = new HashSet<>();
@@ -66,6 +68,12 @@ public final class WorkloadLook {
 
   /** Reads the objects that several parts of the view need. */
   public WorkloadLook(ApiServer api, ClusterRef cluster) {
+    this(api, cluster, System::nanoTime);
+  }
+
+  WorkloadLook(ApiServer api, ClusterRef cluster, LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
+    startedNanos = nanoTime.getAsLong();
     objects = new ClusterReader(api, cluster);
     statefulSet = read("the StatefulSet", objects::statefulSet);
     Optional<StatefulSet> set = found(statefulSet);
@@ -207,7 +215,7 @@ public final class WorkloadLook {
   }
 
   private <T> Fact<T> read(String what, Supplier<T> request) {
-    if (System.nanoTime() - startedNanos > limit.toNanos()) {
+    if (nanoTime.getAsLong() - startedNanos > limit.toNanos()) {
       return Fact.unknown(
           what + " was not asked for: the look had taken " + limit.toSeconds() + " s by then");
     }
