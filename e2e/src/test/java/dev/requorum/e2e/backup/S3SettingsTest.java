@@ -7,7 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.requorum.e2e.backup.MockServer.Answer;
 import dev.requorum.e2e.backup.MockServer.Request;
 import dev.requorum.e2e.world.S3Server;
+import dev.requorum.programs.bucket.Bucket;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
@@ -121,6 +123,17 @@ class S3SettingsTest {
       Path original = Files.move(snapshot, directory.resolve("original"));
       assertThat(backups.fetch()).isEmpty();
       assertThat(snapshot).hasSameBinaryContentAs(original);
+    }
+  }
+
+  @Test
+  @DisplayName("with Object Lock takes a small file as the first write, as a log begins with one")
+  void objectLockForText() throws IOException {
+    try (MockServer locked = new MockServer(S3SettingsTest::demandChecksum);
+        Bucket bucket = new Bucket(LocalBackups.bucket(URI.create(locked.url().toString())))) {
+      bucket.write("locked/start.json", "{}");
+
+      assertThat(bucket.read("locked/start.json")).contains("{}");
     }
   }
 

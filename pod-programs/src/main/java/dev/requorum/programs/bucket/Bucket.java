@@ -133,7 +133,7 @@ public final class Bucket implements AutoCloseable {
     boolean renames = client.repeating().info.fullCapability.rename;
     String written = renames ? path + ".unfinished" : path;
     try {
-      run("write " + path, limit, () -> client.repeating().write(written, text.getBytes(UTF_8)));
+      put(written, text.getBytes(UTF_8));
       if (renames) {
         run("write " + path, limit, () -> client.repeating().rename(written, path));
       }
@@ -148,25 +148,13 @@ public final class Bucket implements AutoCloseable {
     T writeTo(OutputStream out) throws IOException;
   }
 
-  /**
-   * Writes a file of unknown length. If that fails, no file is left. S3 with Object Lock demands
-   * checksums, which other servers refuse, so they are sent once an upload was refused without.
-   */
+  /** Writes a file of unknown length. If that fails, no file is left. */
   public <T> T upload(String path, Content<T> content) throws IOException {
     try {
-      return sendAsDemanded(path, content);
+      return asDemanded(() -> send(path, content));
     } catch (IOException | RuntimeException e) {
       deleteAfter(e, path);
       throw e;
-    }
-  }
-
-  private <T> T sendAsDemanded(String path, Content<T> content) throws IOException {
-    try {
-      return send(path, content);
-    } catch (BackupFailure e) {
-      addChecksumsAfter(e);
-      return send(path, content);
     }
   }
 
@@ -175,13 +163,12 @@ public final class Bucket implements AutoCloseable {
    * already, so it is not deleted.
    */
   public void put(String path, byte[] content) {
-    Request write = () -> client.repeating().write(path, content);
-    try {
-      run("write " + path, limit, write);
-    } catch (BackupFailure e) {
-      addChecksumsAfter(e);
-      run("write " + path, limit, write);
-    }
+    asDemanded(() -> call("write " + path, limit, () -> writeOnce(path, content)));
+  }
+
+  private boolean writeOnce(String path, byte[] content) {
+    client.repeating().write(path, content);
+    return true;
   }
 
   /** The same for a local file. A large one is sent in parts. */
@@ -189,19 +176,31 @@ public final class Bucket implements AutoCloseable {
     if (Files.size(file) <= PART_BYTES) {
       put(path, Files.readAllBytes(file));
     } else {
-      sendAsDemanded(path, out -> Files.copy(file, out));
+      asDemanded(() -> send(path, out -> Files.copy(file, out)));
     }
   }
 
-  /** Throws the failure again, unless it demands them. */
-  private void addChecksumsAfter(BackupFailure failure) {
-    if (abandoned || !BucketErrors.demandsChecksum(failure)) {
-      throw failure;
+  private interface Write<T, E extends Exception> {
+    T send() throws E;
+  }
+
+  /**
+   * Every write goes through here. S3 with Object Lock demands checksums, which other servers
+   * refuse, so they are sent once a write was refused without.
+   */
+  private <T, E extends Exception> T asDemanded(Write<T, E> write) throws E {
+    try {
+      return write.send();
+    } catch (BackupFailure failure) {
+      if (abandoned || !BucketErrors.demandsChecksum(failure)) {
+        throw failure;
+      }
+      options.put("checksum_algorithm", "crc32c");
+      BucketClient refused = client;
+      client = connect();
+      refused.close();
+      return write.send();
     }
-    options.put("checksum_algorithm", "crc32c");
-    BucketClient refused = client;
-    client = connect();
-    refused.close();
   }
 
   private <T> T send(String path, Content<T> content) throws IOException {
