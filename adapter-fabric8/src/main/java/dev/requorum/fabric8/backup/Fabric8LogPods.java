@@ -2,6 +2,7 @@ package dev.requorum.fabric8.backup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.base.Joiner;
 import com.google.common.base.Splitter;
 import com.google.common.hash.Hashing;
 import dev.requorum.fabric8.objects.ApiServer;
@@ -34,6 +35,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
+import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -53,6 +55,7 @@ import java.util.function.UnaryOperator;
 public final class Fabric8LogPods implements LogPods {
   private static final String TIMELINE = "operator.etcd.io/timeline";
   private static final String MEMBERS = "operator.etcd.io/members";
+  private static final String URLS = "operator.etcd.io/client-urls";
   private static final String MADE_FOR = "operator.etcd.io/log-hash";
   private static final Duration LIMIT = Duration.ofSeconds(2);
 
@@ -136,6 +139,8 @@ public final class Fabric8LogPods implements LogPods {
             !hash().equals(notes.get(MADE_FOR)) || !displaced.isEmpty(),
             state,
             report.map(LogReportWithGap::progress))
+        .withClientUrls(
+            Splitter.on(',').splitToStream(notes.getOrDefault(URLS, "")).map(URI::create).toList())
         .withGap(report.value().flatMap(LogReportWithGap::gap));
   }
 
@@ -170,8 +175,9 @@ public final class Fabric8LogPods implements LogPods {
   }
 
   /**
-   * Of all that a pod is made from. The token is another one each time, but its header names the
-   * key.
+   * Of all that a pod is made from, but for its order, which the core compares, and for what it
+   * takes from the pod of a member, which can wait for the next pod. The token is another one each
+   * time, but its header names the key.
    */
   private String hash() {
     var certificates =
@@ -185,6 +191,7 @@ public final class Fabric8LogPods implements LogPods {
             every,
             TaskJson.write(settings.destination()),
             settings.files(),
+            settings.affinity().map(TaskJson::write),
             new TreeMap<>(settings.metadata().labels()),
             new TreeMap<>(settings.metadata().annotations()),
             certificates,
@@ -204,6 +211,8 @@ public final class Fabric8LogPods implements LogPods {
             order.timeline(),
             MEMBERS,
             String.join(",", order.members().keySet()),
+            URLS,
+            Joiner.on(',').join(order.members().values()),
             MADE_FOR,
             hash());
     return owned(cluster).create(annotations, spec(cluster, order, member.getSpec()), settings);

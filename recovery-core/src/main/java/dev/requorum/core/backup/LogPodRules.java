@@ -130,9 +130,19 @@ record LogPodRules(LogObservation seen, Optional<Chain> chain, boolean awaitsBac
                 turn ->
                     pod.outdated()
                         || isSilent(pod)
+                        || hasFormerUrls(pod, turn)
                         || needsOtherMembers(pod, turn)
                         || hasLasted(pod.createdAt(), LONGEST_POD))
             .isPresent();
+  }
+
+  /** For example, the members have moved to TLS since the pod got its order. */
+  private static boolean hasFormerUrls(LogPod pod, Turn turn) {
+    Set<URI> urls =
+        pod.members().stream()
+            .map(turn.observation().goal()::clientUrl)
+            .collect(Collectors.toSet());
+    return pod.clientUrls().filter(ordered -> !ordered.equals(urls)).isPresent();
   }
 
   /**

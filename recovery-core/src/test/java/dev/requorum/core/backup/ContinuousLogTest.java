@@ -8,6 +8,7 @@ import dev.requorum.core.internal.rebuild.Rebuilds;
 import dev.requorum.core.model.Look;
 import dev.requorum.core.model.Recorded;
 import dev.requorum.core.model.Table;
+import dev.requorum.ports.ClusterGoal;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Copy;
 import dev.requorum.ports.Fact;
@@ -230,6 +231,21 @@ class ContinuousLogTest extends LogFixture {
     assertThat(next(decision).trouble()).contains("it begins again with a backup, because " + why);
     assertThat(decision.backups().nextAt()).contains(NOW);
     assertThat(decision.discard()).contains("pod");
+  }
+
+  @Test
+  @DisplayName("replaces a pod whose members have other URLs now, as after a move to TLS")
+  void formerUrls() {
+    Turn turn = Look.of("3 voters").turn();
+    ClusterGoal plain = turn.observation().goal();
+    ClusterGoal tls = plain.with(ClusterGoal.Scheme.HTTPS);
+    cluster = Optional.of(turn);
+
+    pod = Optional.of(POD.withClientUrls(POD.members().stream().map(plain::clientUrl).toList()));
+    assertThat(decide(RUNNING).discard()).isEmpty();
+
+    pod = Optional.of(POD.withClientUrls(POD.members().stream().map(tls::clientUrl).toList()));
+    assertThat(decide(RUNNING).discard()).contains("pod");
   }
 
   @Test

@@ -103,6 +103,7 @@ final class LogShippers implements LogPods {
                     answers(one)
                         ? Fact.known(one.beforeGap.orElse(progress(one)))
                         : Fact.unknown(one.why))
+                .withClientUrls(one.order.members().values())
                 .withGap(
                     one.whyGap
                         .filter(any -> answers(one))

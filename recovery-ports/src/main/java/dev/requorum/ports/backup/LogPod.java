@@ -2,7 +2,9 @@ package dev.requorum.ports.backup;
 
 import dev.requorum.ports.Additions;
 import dev.requorum.ports.Fact;
+import java.net.URI;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.Optional;
 import java.util.Set;
 
@@ -25,6 +27,10 @@ public record LogPod(
     Additions additions) {
 
   private static final Additions.Key<LogGap> GAP = new Additions.Key<>("gap", LogGap.class);
+  private static final Additions.Key<ClientUrls> CLIENT_URLS =
+      new Additions.Key<>("clientUrls", ClientUrls.class);
+
+  private record ClientUrls(Set<URI> all) {}
 
   public enum State {
     /** It runs, or has yet to start. */
@@ -57,7 +63,19 @@ public record LogPod(
   }
 
   public LogPod withGap(Optional<LogGap> gap) {
-    return new LogPod(
-        uid, createdAt, timeline, members, outdated, state, progress, additions.with(GAP, gap));
+    return with(additions.with(GAP, gap));
+  }
+
+  /** At which URLs its order has the members; empty if the adapter does not say. */
+  public Optional<Set<URI>> clientUrls() {
+    return additions.get(CLIENT_URLS).map(ClientUrls::all);
+  }
+
+  public LogPod withClientUrls(Collection<URI> urls) {
+    return with(additions.with(CLIENT_URLS, Optional.of(new ClientUrls(Set.copyOf(urls)))));
+  }
+
+  private LogPod with(Additions next) {
+    return new LogPod(uid, createdAt, timeline, members, outdated, state, progress, next);
   }
 }

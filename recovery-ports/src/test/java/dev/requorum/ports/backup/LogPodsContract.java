@@ -10,6 +10,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -40,6 +41,7 @@ public abstract class LogPodsContract {
 
     assertThat(started.timeline()).isEqualTo(TIMELINE);
     assertThat(started.members()).containsExactlyInAnyOrder("demo-0", "demo-1");
+    assertThat(started.clientUrls()).contains(Set.copyOf(order().members().values()));
     assertThat(started.state()).isEqualTo(LogPod.State.UNDER_WAY);
     assertThat(started.progress().isKnown()).isFalse();
   }
