@@ -269,7 +269,7 @@ mutation: tools
 	@scripts/maven target/mutation.log process-test-classes -Pmutation -pl recovery-core -am $(if $(CLASSES),'-Dmutated.classes=$(CLASSES)')
 	@$(if $(CLASSES),scripts/mutants --list,scripts/mutants)
 
-API_OF ?= 20269f0 264cc784
+API_OF ?= 20269f0 264cc784 f62bfdcd
 
 api: tools package
 	@for release in $(API_OF); do scripts/api-check $$release || exit; done
