@@ -55,8 +55,9 @@ public record PodReplay(ApiServer api, String namespace) {
         watches.add(
             api.client().pods().inNamespace(namespace).withName(pod).watch(since(from), replay));
       }
-      return pods.stream()
-          .filter(pod -> Futures.getUnchecked(replays.get(pod).unchanged))
+      return replays.entrySet().stream()
+          .filter(one -> Futures.getUnchecked(one.getValue().unchanged))
+          .map(Map.Entry::getKey)
           .collect(Collectors.toUnmodifiableSet());
     } catch (KubernetesClientException e) {
       LOG.warn("Cannot watch the pods {} in {}: {}", pods, namespace, e.getMessage());
