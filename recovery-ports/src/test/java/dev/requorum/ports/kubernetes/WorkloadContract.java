@@ -101,13 +101,13 @@ public abstract class WorkloadContract extends WorkloadFixture {
     world.settle(cluster);
     String never = cluster.memberName(5);
     Set<String> members = Set.of(first, last, never);
-    String earlier = view().podsVersion().orElseThrow();
+    String earlier = workload.observe(cluster).podsVersion().orElseThrow();
 
     resize(0, 2);
     world.settle(cluster);
     resize(0, 1);
     world.settle(cluster);
-    String later = view().podsVersion().orElseThrow();
+    String later = workload.observe(cluster).podsVersion().orElseThrow();
 
     assertThat(pods()).extracting(PodView::name).containsExactly(first);
     assertThat(workload.unchangedPods(cluster, members, earlier, later))

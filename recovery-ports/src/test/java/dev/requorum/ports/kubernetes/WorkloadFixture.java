@@ -32,8 +32,9 @@ abstract class WorkloadFixture {
     last = cluster.memberName(size - 1);
   }
 
+  /** Without the version of the pods, which a write to any object of Kubernetes can change. */
   WorkloadView view() {
-    return workload.observe(cluster);
+    return workload.observe(cluster).withPodsVersion(Optional.empty());
   }
 
   StatefulSetView set() {
