@@ -204,8 +204,8 @@ public record Observation(
   }
 
   /**
-   * The members of which it is known that no pod was created or deleted since the last look that
-   * the incident has recorded.
+   * The members whose pods are known not to have been created or deleted since the incident's last
+   * recorded look.
    */
   public Set<String> unchangedPods() {
     return additions.get(UNCHANGED_PODS).map(UnchangedPods::names).orElse(Set.of());

@@ -17,9 +17,9 @@ import java.util.Set;
 
 /**
  * The clusters whose last round found nothing to do. As long as no watch reports a change, only
- * their members are asked. Their revisions are kept in memory. Those of one calm cluster are stored
- * each second, and those of a cluster that is no longer calm at once. If the operator dies, the
- * stored ones are all that is known.
+ * their members are asked. The revisions of the members are kept in memory. Each second, the
+ * operator stores the revisions of one calm cluster. When a cluster is no longer calm, its
+ * revisions are stored at once. Revisions that were not stored are lost if the operator dies.
  */
 final class CalmClusters {
 

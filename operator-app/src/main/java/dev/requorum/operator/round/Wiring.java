@@ -51,7 +51,7 @@ import java.util.function.Predicate;
 
 /**
  * Creates what the rounds share: the recovery engine, and the door of each subject. It is made anew
- * after another operator may have led, so that nothing in memory contradicts what that one did.
+ * after another operator may have led, because what it has in memory may be out of date then.
  */
 final class Wiring implements AutoCloseable {
 
@@ -147,7 +147,7 @@ final class Wiring implements AutoCloseable {
     moves.close();
   }
 
-  /** What a look found while this process stood still is not logged, counted or stored. */
+  /** Ends a turn before it logs, counts or stores anything, if this operator no longer leads. */
   private record WhileLeading(Predicate<String> gate) implements TurnListener {
 
     @Override

@@ -5,13 +5,13 @@ import dev.requorum.ports.record.Uptime;
 import java.util.Optional;
 
 /**
- * Remembers the version of the pods at the last look that an incident has recorded. After a long
- * gap, the engine asks Kubernetes what has happened to the pods since. A bookmark is needed only by
- * the process that has kept it, and may be forgotten at any time.
+ * Remembers the version of a cluster's pods at the last recorded look of an incident. After a long
+ * gap, the engine asks Kubernetes what has happened to the pods since that version. Only this
+ * process needs a bookmark, and it is safe to forget one.
  */
 public interface PodBookmarks {
 
-  /** The version of the pods that was seen by the look which ended at that uptime. */
+  /** A look, named by the uptime at its end, and the version of the pods that it read. */
   record Bookmark(Uptime look, String podsVersion) {}
 
   /** The bookmark that was kept last for the cluster. */

@@ -10,7 +10,9 @@ import dev.requorum.ports.record.Uptime;
 import java.util.Optional;
 import java.util.Set;
 
-/** Finds out which pods did not change in a long gap between two looks, if that matters. */
+/**
+ * Asks which pods did not change during a long gap, before {@link ReplacedPods} assumes they did.
+ */
 record PodHistory(Ports ports) {
 
   /** The observation of this situation, with the pods that are known not to have changed. */
@@ -42,7 +44,7 @@ record PodHistory(Ports ports) {
                 ports.podBookmarks().ifPresent(all -> all.keep(seen.goal().cluster(), bookmark)));
   }
 
-  /** After the point of no return, no decision asks for the pods between two looks. */
+  /** Empty after the point of no return, when no decision needs the history of pods. */
   private static Optional<Uptime> lastLook(RecoveryRecord record) {
     return record
         .ongoing()

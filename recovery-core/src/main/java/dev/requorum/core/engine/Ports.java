@@ -18,7 +18,7 @@ import java.util.Optional;
  *
  * @param disks without it, no member is found damaged, only members that run are ranked, and a
  *     rebuild keeps only the survivor's database
- * @param additions holds {@link #uptimeClock} and {@link #rebuildPlaces}
+ * @param additions holds {@link #uptimeClock}, {@link #rebuildPlaces} and {@link #podBookmarks}
  */
 public record Ports(
     Workload workload,
