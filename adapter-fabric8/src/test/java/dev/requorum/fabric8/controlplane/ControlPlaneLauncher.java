@@ -7,8 +7,6 @@ import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -45,13 +43,8 @@ public final class ControlPlaneLauncher {
       throws IOException {
     this.wrapper = wrapper;
     this.logs = logs.orElse(directory);
-    int port;
-    String etcdUrl;
-    try (ServerSocket one = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-        ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      port = one.getLocalPort();
-      etcdUrl = "http://127.0.0.1:" + other.getLocalPort();
-    }
+    int port = FreePorts.next();
+    String etcdUrl = "http://127.0.0.1:" + FreePorts.next();
     this.url = "https://%s:%d".formatted(isIpv6(address) ? "[" + address + "]" : address, port);
     Daemon etcd = start("etcd", etcdFlags(etcdUrl));
     Daemon server = start("kube-apiserver", serverFlags(address, port, etcdUrl), flags);

@@ -4,8 +4,8 @@ import com.google.common.collect.Lists;
 import com.google.common.net.HostAndPort;
 import dev.requorum.fabric8.controlplane.Await;
 import dev.requorum.fabric8.controlplane.Binaries;
+import dev.requorum.fabric8.controlplane.FreePorts;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Path;
@@ -38,16 +38,10 @@ public final class S3Server implements AutoCloseable {
 
   /** Starts a server at a free port. Pods reach it only at {@link World#address}. */
   public static S3Server start(String address, Path directory, Access access) {
-    int port = Unchecked.call(S3Server::freePort);
+    int port = Unchecked.call(FreePorts::next);
     String scheme = access.certificate().isPresent() ? "https" : "http";
     return new S3Server(
         URI.create(scheme + "://" + HostAndPort.fromParts(address, port)), directory, access);
-  }
-
-  private static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0)) {
-      return socket.getLocalPort();
-    }
   }
 
   /** Starts it after it has ended, and returns when it listens. */

@@ -8,6 +8,7 @@ import dev.requorum.e2e.world.Command;
 import dev.requorum.fabric8.controlplane.Await;
 import dev.requorum.fabric8.controlplane.Binaries;
 import dev.requorum.fabric8.controlplane.Daemon;
+import dev.requorum.fabric8.controlplane.FreePorts;
 import io.etcd.jetcd.api.CompactionRequest;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.LeaseGrpc;
@@ -16,8 +17,6 @@ import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.RangeResponse;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -133,9 +132,7 @@ class ApplicationTest {
     private final Connection connection;
 
     private LoneEtcd() throws IOException {
-      try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-        url = URI.create("http://127.0.0.1:" + free.getLocalPort());
-      }
+      url = URI.create("http://127.0.0.1:" + FreePorts.next());
       Path directory = Files.createTempDirectory("lone-etcd");
       List<String> arguments =
           List.of(

@@ -9,10 +9,9 @@ import dev.requorum.fabric8.controlplane.Await;
 import dev.requorum.fabric8.controlplane.Binaries;
 import dev.requorum.fabric8.controlplane.ControlPlaneLauncher;
 import dev.requorum.fabric8.controlplane.Daemon;
+import dev.requorum.fabric8.controlplane.FreePorts;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -50,7 +49,7 @@ class ChartRegistryTest {
   void pushAndInstall(int helm) throws Exception {
     terminal = Terminal.with(home, "kubectl", "docker-registry");
     terminal.useHelm(helm);
-    String address = freeAddress();
+    String address = "127.0.0.1:" + FreePorts.next();
     ServerCertificate tls = ServerCertificate.make(home, "registry", List.of("127.0.0.1"));
     var server = new ControlPlaneLauncher("127.0.0.1", List.of(), Optional.empty());
     String variables =
@@ -96,12 +95,6 @@ class ChartRegistryTest {
             REGISTRY.formatted(directory, address, tls.certificate(), tls.key()));
     return new Daemon(
         Binaries.path("docker-registry"), directory, List.of("serve", settings.toString()));
-  }
-
-  private static String freeAddress() throws IOException {
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return "127.0.0.1:" + free.getLocalPort();
-    }
   }
 
   /** The commands of a step that publishes. */

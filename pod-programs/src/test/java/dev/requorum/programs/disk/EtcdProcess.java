@@ -7,13 +7,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.requorum.fabric8.controlplane.Await;
 import dev.requorum.fabric8.controlplane.Binaries;
+import dev.requorum.fabric8.controlplane.FreePorts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
-import java.net.InetAddress;
 import java.net.Proxy;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,7 +51,7 @@ final class EtcdProcess implements AutoCloseable {
             Binaries.path("etcd-" + version).toString(),
             "--name=" + name,
             "--data-dir=" + directory,
-            "--listen-client-urls=http://" + freeAddress(),
+            "--listen-client-urls=http://127.0.0.1:" + FreePorts.next(),
             "--advertise-client-urls=unix://client:0",
             "--listen-peer-urls=" + peerUrl(name),
             "--initial-advertise-peer-urls=" + peerUrl(name),
@@ -68,13 +67,6 @@ final class EtcdProcess implements AutoCloseable {
             .redirectErrorStream(true)
             .redirectOutput(log.toFile())
             .start();
-  }
-
-  private static String freeAddress() throws IOException {
-    String host = "127.%d.77.1".formatted(1 + ProcessHandle.current().pid() % 254);
-    try (var socket = new ServerSocket(0, 1, InetAddress.getByName(host))) {
-      return host + ":" + socket.getLocalPort();
-    }
   }
 
   static String peerUrl(String name) {

@@ -9,6 +9,7 @@ import com.google.protobuf.ByteString;
 import dev.requorum.core.backup.BackupName;
 import dev.requorum.fabric8.controlplane.Await;
 import dev.requorum.fabric8.controlplane.Binaries;
+import dev.requorum.fabric8.controlplane.FreePorts;
 import dev.requorum.jetcd.EtcdChannels;
 import dev.requorum.jetcd.MemberContent;
 import dev.requorum.jetcd.MemberRevisions;
@@ -30,8 +31,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -100,15 +99,24 @@ public final class LoneEtcd implements AutoCloseable {
   }
 
   public static URI freeUrl() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return URI.create("http://127.0.0.1:" + socket.getLocalPort());
-    }
+    return URI.create("http://127.0.0.1:" + FreePorts.next());
   }
 
   public void start() throws IOException {
     process = launch.start();
-    Await.until("etcd serves", Duration.ofMinutes(1), this::serves, process::toString);
+    Await.until("etcd serves", Duration.ofMinutes(1), this::serves, this::lastWords);
     channel.resetConnectBackoff();
+  }
+
+  private String lastWords() {
+    try {
+      List<String> lines = Files.readAllLines(launch.redirectError().file().toPath());
+      return process
+          + "\n"
+          + String.join("\n", lines.subList(Math.max(0, lines.size() - 5), lines.size()));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private boolean serves() {
