@@ -38,7 +38,10 @@ record ChainStart(Chain former, BackupRecord backups, RecoveryRecord recovery, B
           case OWN_DISK -> sameAsSurvivor(rebuild);
           case LAST_BACKUP -> rebuild.restored().filter(this::isInPlace);
           case REQUEST ->
-              rebuild.restored().filter(any -> former.location().equals(place.location()));
+              rebuild
+                  .restored()
+                  .filter(this::isInPlace)
+                  .filter(any -> former.location().equals(place.location()));
         };
     Optional<Backup> before =
         link.or(rebuild::restored)
@@ -51,6 +54,7 @@ record ChainStart(Chain former, BackupRecord backups, RecoveryRecord recovery, B
         .withStart(Optional.of(new LogRecord.Start(rebuild.at(), before, link.isPresent())));
   }
 
+  /** A later rebuild looks for the log only where the record has the backup. */
   private boolean isInPlace(Backup backup) {
     return backups
         .source(backup.name())

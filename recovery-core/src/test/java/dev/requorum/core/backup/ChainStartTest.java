@@ -30,6 +30,8 @@ import java.util.OptionalLong;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 @Tag("L02")
 @DisplayName("A continuous log after a rebuild that has raised the revision by 1,000")
@@ -151,6 +153,19 @@ class ChainStartTest extends LogFixture {
     assertThat(link()).isEqualTo(linkTo("10.db.gz", revision));
 
     goal = Copy.with(HOURLY, "place", Fact.known(OTHER_BUCKET));
+    assertThat(link()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"LAST_BACKUP", "REQUEST"})
+  @DisplayName("has no link to a backup that is on record in a former bucket")
+  void backupInFormerBucket(Origin origin) {
+    plan = Copy.with(plan, "backup", Optional.of(END_OF_LOG));
+    plan =
+        Copy.with(
+            plan, "request", Optional.of(Recorded.REQUEST).filter(any -> origin == Origin.REQUEST));
+    backups = remembering(inTimeline(10, FIRST).at(OTHER_BUCKET));
+
     assertThat(link()).isEmpty();
   }
 

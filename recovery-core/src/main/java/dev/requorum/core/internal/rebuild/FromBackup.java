@@ -187,7 +187,14 @@ record FromBackup(RebuildContext context) implements Source {
 
   @Override
   public RestoreTry result(RestoreView pod, RestoreTry tried) {
-    return tried.ending(pod.endedSessions()).replaying(pod.replayed().flatMap(this::besidePlan));
+    Replayed reached = pod.replayed().orElseGet(this::fileAlone);
+    return tried.ending(pod.endedSessions()).replaying(besidePlan(reached));
+  }
+
+  /** A pod that reports no replay has found no log, whatever the plan has counted on. */
+  private Replayed fileAlone() {
+    long revision = context.plan.backup().orElseThrow().withoutLog().revision();
+    return new Replayed(revision, Optional.empty(), Optional.empty());
   }
 
   /** Empty for a backup that is restored as planned, and that no log continues. */

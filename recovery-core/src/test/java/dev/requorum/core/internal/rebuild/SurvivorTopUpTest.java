@@ -15,6 +15,7 @@ import dev.requorum.core.model.Operator;
 import dev.requorum.core.model.Recorded;
 import dev.requorum.core.model.Table;
 import dev.requorum.ports.Reason;
+import dev.requorum.ports.record.Backup;
 import dev.requorum.ports.record.DataLoss;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.Kept;
@@ -255,6 +256,28 @@ class SurvivorTopUpTest {
         .isEqualTo(
             Optional.of(with(said, "stoppedBy", Optional.ofNullable(stoppedBy)))
                 .filter(any -> recorded));
+  }
+
+  @Test
+  @DisplayName("of a backup counts as missing if the plan has counted on it and the pod found none")
+  void noLogFound() {
+    Look look = reporting("restored", Optional.empty());
+    var withLog = new Backup("demo/20260131T120000Z-33.db.gz", Look.AT, 40);
+    RecoveryPlan plan = with(PLAN, "backup", Optional.of(withLog));
+    RebuildContext context =
+        Rebuilds.context(look, Recorded.rebuilding(look, Step.RESTORE, plan, 1));
+
+    RestoreTry result =
+        context
+            .source()
+            .result(context.restorePod().orElseThrow(), context.incident.restore().orElseThrow());
+
+    assertThat(result.replayed())
+        .contains(
+            new Replayed(
+                33,
+                Optional.empty(),
+                Optional.of("the revisions 34 to 40 are missing in the log")));
   }
 
   /**
