@@ -37,6 +37,8 @@ public enum Reason implements Worded {
   LOCKED_OUT,
   /** The loss is certain; the grace window is not over. */
   WAITING_GRACE_PERIOD,
+  /** The grace period stands still, because Kubernetes gives voters with volumes no pods. */
+  PODS_MISSING,
   /**
    * The members are stopped for a rebuild, and clusters that lost their quorum earlier go first.
    */
@@ -182,6 +184,8 @@ public enum Reason implements Worded {
   REPLACING_VOLUME,
   /** The data of a member that was passed over keeps its place until the loss is acknowledged. */
   VOLUME_KEPT,
+  /** The claim of a member that runs is deleted, and goes when its pod ends. */
+  CLAIM_DELETED,
   /** A directory that was kept until its incident was acknowledged is being removed. */
   REMOVING_DIRECTORY,
   /** A directory that was kept until its incident was acknowledged could not be removed. */

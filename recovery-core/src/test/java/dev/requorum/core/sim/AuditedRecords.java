@@ -213,7 +213,9 @@ final class AuditedRecords implements Announcer {
   public void announce(ClusterRef cluster, Announcement one) {
     String key = one.key();
     boolean recorded =
-        key.startsWith("member-") || incidents.stream().anyMatch(id -> key.startsWith(id + "-"));
+        key.startsWith("member-")
+            || one.reason() == Reason.CLAIM_DELETED
+            || incidents.stream().anyMatch(id -> key.startsWith(id + "-"));
     world.forbid(!recorded, "announced something of an incident that no record has: %s", key);
     Announcement first = announced.computeIfAbsent(key, any -> one);
     if (one.reason() == Reason.POSSIBLE_DATA_LOSS && !first.message().equals(one.message())) {

@@ -81,8 +81,14 @@ record GrowthChecks(World world) {
   private boolean isNeeded(Member member, DataDir led, OperatorProcess operator) {
     return !member.learner()
         && !seemedALostLearner(member, operator)
+        && !(losesItsClaim(member) && led.voters() > 1)
         && World.ordinal(member.podName()) < Math.min(world.size, operator.sizeOfTurn)
         && world.dataOf(member).filter(data -> data.cluster.equals(led.cluster)).isPresent();
+  }
+
+  /** Nothing can take the deletion of a claim back, so such a member has to leave its volume. */
+  private boolean losesItsClaim(Member member) {
+    return world.member(member.podName()).claim().filter(claim -> claim.terminating).isPresent();
   }
 
   /**

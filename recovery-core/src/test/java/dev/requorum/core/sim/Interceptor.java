@@ -32,8 +32,9 @@ public interface Interceptor {
       return method.getReturnType() == type;
     }
 
+    /** Readings, and a reminder to Kubernetes, change nothing of the cluster. */
     public boolean isAct() {
-      return returns(Outcome.class) && port != DiskReader.class;
+      return returns(Outcome.class) && port != DiskReader.class && !name().equals("retryPods");
     }
 
     /** An act as a word or two. */
