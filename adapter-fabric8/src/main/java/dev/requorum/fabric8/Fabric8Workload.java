@@ -1,5 +1,6 @@
 package dev.requorum.fabric8;
 
+import dev.requorum.fabric8.internal.DryRun;
 import dev.requorum.fabric8.internal.InitialClusterWriter;
 import dev.requorum.fabric8.internal.PodReplay;
 import dev.requorum.fabric8.internal.StatefulSetWriter;
@@ -27,6 +28,7 @@ import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -231,6 +233,28 @@ public final class Fabric8Workload implements Workload {
     }
     return takeAway(
         claim, Volumes.boundTo(claim).flatMap(objects::persistentVolume), pod, api.nodes());
+  }
+
+  @Override
+  public Outcome keepVolume(ClusterRef cluster, String claim, String uid) {
+    ClusterReader objects = new ClusterReader(api, cluster);
+    Optional<PersistentVolume> volume =
+        objects
+            .claim(claim)
+            .filter(live -> live.getMetadata().getUid().equals(uid))
+            .flatMap(Volumes::boundTo)
+            .flatMap(objects::persistentVolume);
+    if (volume.isEmpty()) {
+      return Outcome.refused("claim %s of uid %s is gone or has no volume".formatted(claim, uid));
+    }
+    return !Volumes.isRetained(volume.get()) && DryRun.isNamespaceEnding(api, cluster)
+        ? Outcome.refused("namespace %s is being deleted".formatted(cluster.namespace()))
+        : Volumes.retain(api, volume);
+  }
+
+  @Override
+  public Outcome retryPods(ClusterRef cluster, StatefulSetView seen, Instant due) {
+    return new StatefulSetWriter(api, cluster, seen).retryPods(due);
   }
 
   private Outcome takeAway(

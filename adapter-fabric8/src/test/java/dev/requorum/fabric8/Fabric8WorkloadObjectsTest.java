@@ -8,6 +8,8 @@ import dev.requorum.fabric8.controlplane.Await;
 import dev.requorum.fabric8.controlplane.ControlPlane;
 import dev.requorum.fabric8.controlplane.ControlPlaneWorld;
 import dev.requorum.fabric8.controlplane.Kubectl;
+import dev.requorum.fabric8.internal.DryRun;
+import dev.requorum.fabric8.objects.ApiServer;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Outcome;
 import dev.requorum.ports.kubernetes.InitialCluster;
@@ -23,6 +25,7 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.client.dsl.Resource;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
@@ -58,6 +61,23 @@ class Fabric8WorkloadObjectsTest {
     assertThat(workload.restartPod(cluster, "demo-7", uid).isDone()).isFalse();
     assertThat(workload.evictPod(cluster, "demo-7", uid).isDone()).isFalse();
     assertThat(kubectl.pod("demo-7").require().isMarkedForDeletion()).isFalse();
+  }
+
+  @Test
+  @DisplayName("No volume is kept while its whole namespace is being deleted")
+  void namespaceEnds() {
+    VolumeView claim = workload.observe(cluster).volume("demo-0").orElseThrow();
+    ControlPlane.shared().pauseControllers();
+    ControlPlane.shared().admin().namespaces().withName(cluster.namespace()).delete();
+
+    Await.until(
+        "new objects are refused",
+        Duration.ofMinutes(1),
+        () -> DryRun.isNamespaceEnding(new ApiServer(ControlPlane.shared().operator()), cluster),
+        () -> "they are accepted");
+
+    assertThat(workload.keepVolume(cluster, claim.claim(), claim.uid()).isDone()).isFalse();
+    assertThat(world.keeps(claim.persistentVolume().orElseThrow().name())).isFalse();
   }
 
   @Test

@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.anyOf;
 
 import com.google.common.collect.Maps;
 import dev.requorum.ports.Fact;
+import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.etcd.DataHash;
 import dev.requorum.ports.etcd.EtcdView;
 import dev.requorum.ports.etcd.History;
@@ -84,6 +85,15 @@ public final class JetcdMemberProbe implements MemberProbe {
   @Override
   public Optional<Map<MemberId, DataHash>> hashes(List<MemberEndpoint> members) {
     return compared.of(members);
+  }
+
+  @Override
+  public Fact<DataHash> hash(MemberEndpoint member, long revision) {
+    try {
+      return Fact.known(new MemberContent(channels).hash(member, revision));
+    } catch (PortFailure e) {
+      return Fact.unknown(String.valueOf(e.getMessage()));
+    }
   }
 
   /** etcd tells its last compaction only in its metrics. */

@@ -32,8 +32,11 @@ public record JetcdSourceEtcd(EtcdChannels channels) implements SourceEtcd {
   private static final Duration BOUND = Duration.ofSeconds(3);
   private static final Pattern QUOTA =
       Pattern.compile("(?m)^etcd_server_quota_backend_bytes (-?[0-9]+(\\.[0-9]+)?(e\\+[0-9]+)?)$");
+
+  /** etcd can count a peer twice after a member was replaced. */
   private static final Pattern PEER =
-      Pattern.compile("(?m)^etcd_network_active_peers\\{.*Remote=\"([0-9a-f]{1,16})\"} 1$");
+      Pattern.compile(
+          "(?m)^etcd_network_active_peers\\{.*Remote=\"([0-9a-f]{1,16})\"} [1-9][0-9]*$");
 
   @Override
   public Fact<MemberEndpoint> pinned(MemberEndpoint member) {
@@ -87,7 +90,7 @@ public record JetcdSourceEtcd(EtcdChannels channels) implements SourceEtcd {
         .flatMap(JetcdSourceEtcd::metrics);
   }
 
-  private static Fact<Metrics> metrics(String page) {
+  static Fact<Metrics> metrics(String page) {
     Matcher quota = QUOTA.matcher(page);
     if (!quota.find()) {
       return Fact.unknown("its port for clients serves no /metrics with a quota");

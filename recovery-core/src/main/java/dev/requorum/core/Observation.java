@@ -30,7 +30,7 @@ import java.util.Set;
  * @param disks the readings of the members' disks, including those that are out of date
  * @param hashes the voters' hashes at one revision, if a comparison has ended with this observation
  * @param log the continuous log. It is looked for only when a restore is about to be ordered
- * @param additions holds {@link #uptime} and {@link #unchangedPods}
+ * @param additions holds {@link #uptime}, {@link #unchangedPods} and {@link #keptVolumes}
  */
 public record Observation(
     Instant at,
@@ -48,6 +48,11 @@ public record Observation(
   private static final Additions.Key<Uptime> UPTIME = new Additions.Key<>("uptime", Uptime.class);
   private static final Additions.Key<UnchangedPods> UNCHANGED_PODS =
       new Additions.Key<>("unchangedPods", UnchangedPods.class);
+
+  private static final Additions.Key<KeptVolumes> KEPT_VOLUMES =
+      new Additions.Key<>("keptVolumes", KeptVolumes.class);
+
+  private record KeptVolumes(Set<String> claimUids) {}
 
   private record UnchangedPods(Set<String> names) {}
 
@@ -213,6 +218,17 @@ public record Observation(
 
   public Observation withUnchangedPods(Set<String> names) {
     return with(additions.with(UNCHANGED_PODS, Optional.of(new UnchangedPods(Set.copyOf(names)))));
+  }
+
+  /** The uids of the deleted claims whose volumes are known to outlive them. */
+  public Set<String> keptVolumes() {
+    return additions.get(KEPT_VOLUMES).map(KeptVolumes::claimUids).orElse(Set.of());
+  }
+
+  public Observation withKeptVolumes(Set<String> claimUids) {
+    KeptVolumes all = new KeptVolumes(Set.copyOf(claimUids));
+    return with(
+        additions.with(KEPT_VOLUMES, claimUids.isEmpty() ? Optional.empty() : Optional.of(all)));
   }
 
   private Observation with(Additions next) {

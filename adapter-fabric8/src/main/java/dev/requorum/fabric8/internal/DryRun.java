@@ -5,6 +5,7 @@ import dev.requorum.fabric8.TaskPodMetadata;
 import dev.requorum.fabric8.objects.ApiFailure;
 import dev.requorum.fabric8.objects.ApiServer;
 import dev.requorum.fabric8.objects.ClusterReader;
+import dev.requorum.fabric8.objects.DataPlace;
 import dev.requorum.fabric8.objects.JsonPatch;
 import dev.requorum.fabric8.objects.StatefulSets;
 import dev.requorum.fabric8.task.RestorePod;
@@ -12,6 +13,7 @@ import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.kubernetes.RestoreOrder;
 import dev.requorum.ports.record.Strategy;
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -52,9 +54,15 @@ public record DryRun(ApiServer api, ClusterRef cluster, StatefulSet set) {
   private static final PatchContext DRY_RUN =
       new PatchContext.Builder().withPatchType(PatchType.JSON).withDryRun(List.of("All")).build();
 
-  /** Returns the first refusal of the API server; empty if it accepts everything. */
+  /**
+   * Returns the first refusal of the API server, or why members would not use the new directory.
+   */
   public Optional<String> refusal(
       Strategy strategy, String operatorImage, TaskPodMetadata metadata) {
+    Optional<String> elsewhere = new DataPlace(cluster, set).ofTemplate();
+    if (elsewhere.isPresent()) {
+      return elsewhere;
+    }
     ClusterReader objects = new ClusterReader(api, cluster);
     Collection<Pod> members = objects.pods(StatefulSets.podLabels(set), Set.of()).values();
     String name = cluster.name() + "-" + NAME;
@@ -104,6 +112,23 @@ public record DryRun(ApiServer api, ClusterRef cluster, StatefulSet set) {
     String patch = new JsonPatch().set("/data", Map.of(NAME, "")).lockedTo(live);
     return InitialClusterWriter.whyNotWritable(cluster, live, () -> Optional.of(set))
         .or(() -> answer(what, () -> ApiServer.resource(api.client(), live).patch(DRY_RUN, patch)));
+  }
+
+  /** Whether the namespace is being deleted. The operator has no right to read namespaces. */
+  public static boolean isNamespaceEnding(ApiServer api, ClusterRef cluster) {
+    ConfigMap any =
+        new ConfigMapBuilder()
+            .withNewMetadata()
+            .withNamespace(cluster.namespace())
+            .withName(NAME)
+            .endMetadata()
+            .build();
+    try {
+      ApiServer.resource(api.client(), any).dryRun().create();
+      return false;
+    } catch (KubernetesClientException e) {
+      return ApiFailure.isNamespaceEnding(e);
+    }
   }
 
   Optional<String> creation(HasMetadata object) {

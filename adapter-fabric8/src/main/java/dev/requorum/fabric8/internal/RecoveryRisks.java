@@ -1,12 +1,11 @@
 package dev.requorum.fabric8.internal;
 
-import dev.requorum.fabric8.InitialClusterData;
+import dev.requorum.fabric8.objects.DataPlace;
 import dev.requorum.fabric8.objects.EtcdContainer;
 import dev.requorum.fabric8.objects.StatefulSets;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.kubernetes.OrdinalWindow;
 import io.fabric8.kubernetes.api.model.ConfigMap;
-import io.fabric8.kubernetes.api.model.EnvFromSource;
 import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.ArrayList;
@@ -20,21 +19,27 @@ final class RecoveryRisks {
 
   private RecoveryRisks() {}
 
-  /** Returns a message for each risk. The state is empty if it is missing or cannot be read. */
-  static List<String> of(ClusterRef cluster, StatefulSet set, Optional<ConfigMap> state) {
+  /**
+   * Returns a message for each risk.
+   *
+   * @param state empty if it is missing or cannot be read
+   * @param elsewhere what {@link DataPlace} has found in pods, by their names
+   */
+  static List<String> of(
+      ClusterRef cluster,
+      StatefulSet set,
+      Optional<ConfigMap> state,
+      Map<String, String> elsewhere) {
     List<String> risks = new ArrayList<>();
     state
         .flatMap(live -> InitialClusterWriter.whyNotWritable(cluster, live, () -> Optional.of(set)))
         .ifPresent(risks::add);
     EtcdContainer etcd = EtcdContainer.of(set);
-    String name = InitialClusterData.configMapName(cluster);
-    if (etcd.container().getEnvFrom().stream()
-        .map(EnvFromSource::getConfigMapRef)
-        .noneMatch(ref -> ref != null && name.equals(ref.getName()))) {
-      risks.add(
-          "etcd does not take its environment from ConfigMap %s, so it would not start in a restored directory. Add the ConfigMap to envFrom"
-              .formatted(name));
-    }
+    new DataPlace(cluster, set)
+        .ofTemplate()
+        .map("A rebuild would not find the data: "::concat)
+        .or(() -> ofAnyPod(elsewhere))
+        .ifPresent(risks::add);
     // Pods that start in order cannot have a probe: the first would wait for a quorum for ever.
     if (etcd.container().getReadinessProbe() == null
         && !"OrderedReady".equals(set.getSpec().getPodManagementPolicy())) {
@@ -58,6 +63,15 @@ final class RecoveryRisks {
       }
     }
     return risks;
+  }
+
+  private static Optional<String> ofAnyPod(Map<String, String> elsewhere) {
+    return elsewhere.entrySet().stream()
+        .min(Map.Entry.comparingByKey())
+        .map(
+            pod ->
+                "A rebuild would not find the data of pod %s, which differs from the pod template: %s"
+                    .formatted(pod.getKey(), pod.getValue()));
   }
 
   /**

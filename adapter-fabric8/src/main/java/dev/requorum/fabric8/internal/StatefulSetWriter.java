@@ -13,6 +13,7 @@ import dev.requorum.ports.kubernetes.InitialCluster;
 import dev.requorum.ports.kubernetes.OrdinalWindow;
 import dev.requorum.ports.kubernetes.StatefulSetView;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -56,6 +57,13 @@ public record StatefulSetWriter(ApiServer api, ClusterRef cluster, StatefulSetVi
     String text = mark.map(StatefulSets::downgrading).orElse(null);
     return edit(
         change -> change.tag(imageTag).annotate(StatefulSets.DOWNGRADE, text),
+        live -> Optional.empty());
+  }
+
+  /** Each change of a StatefulSet ends the pause of its controller. */
+  public Outcome retryPods(Instant due) {
+    return edit(
+        change -> change.annotate(StatefulSets.PODS_RETRIED, due.toString()),
         live -> Optional.empty());
   }
 

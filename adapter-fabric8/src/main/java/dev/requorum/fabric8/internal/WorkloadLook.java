@@ -7,6 +7,7 @@ import dev.requorum.fabric8.objects.ApiServer;
 import dev.requorum.fabric8.objects.Causes;
 import dev.requorum.fabric8.objects.ClusterReader;
 import dev.requorum.fabric8.objects.ClusterReader.ListedPods;
+import dev.requorum.fabric8.objects.DataPlace;
 import dev.requorum.fabric8.objects.Nodes;
 import dev.requorum.fabric8.objects.Pods;
 import dev.requorum.fabric8.objects.StatefulSets;
@@ -92,6 +93,7 @@ public final class WorkloadLook {
     Fact<Optional<ConfigMap>> state = read("the initial cluster", objects::initialCluster);
     Optional<StatefulSet> set = found(statefulSet);
     Set<String> revisions = set.map(StatefulSets::goodRevisions).orElse(Set.of());
+    Map<String, String> elsewhere = set.map(this::dataElsewhere).orElse(Map.of());
     return new WorkloadView(
             statefulSet.map(live -> live.map(StatefulSets::view)),
             pods.map(all -> all.values().stream().map(pod -> Pods.view(pod, revisions)).toList()),
@@ -101,12 +103,19 @@ public final class WorkloadLook {
             nodes.map(Nodes::views),
             state.map(live -> live.map(InitialClusterData::parse)),
             set.flatMap(this::causes).orElse(Map.of()),
-            set.map(live -> RecoveryRisks.of(objects.cluster(), live, found(state)))
+            set.map(live -> RecoveryRisks.of(objects.cluster(), live, found(state), elsewhere))
                 .orElse(List.of()),
             versions(found(state)))
         .withPodsVersion(podsVersion)
+        .withDataElsewhere(elsewhere)
         .withNodesMayBeReadLater(
             nodes.why().filter(why -> !ApiFailure.lacksRight(why)).isPresent());
+  }
+
+  private Map<String, String> dataElsewhere(StatefulSet set) {
+    Map<String, Pod> all = pods.value().orElse(Map.of());
+    DataPlace place = new DataPlace(objects.cluster(), set);
+    return answers(all.keySet(), name -> Optional.ofNullable(all.get(name)).flatMap(place::ofPod));
   }
 
   /** Costs one more request for each claim that is gone, and for each node. */

@@ -55,11 +55,20 @@ public final class ApiFailure {
     return cause.getMessage() == null ? cause.toString() : cause.getMessage();
   }
 
+  /** Whether an object was refused because its namespace is being deleted. */
+  public static boolean isNamespaceEnding(KubernetesClientException e) {
+    return !causes(e, "NamespaceTerminating").isEmpty();
+  }
+
   /** The words of each PodDisruptionBudget that has refused an eviction. */
   static List<String> refusingBudgets(KubernetesClientException e) {
+    return causes(e, "DisruptionBudget");
+  }
+
+  private static List<String> causes(KubernetesClientException e, String reason) {
     return Optional.ofNullable(e.getStatus()).map(status -> status.getDetails()).stream()
         .flatMap(details -> details.getCauses().stream())
-        .filter(cause -> "DisruptionBudget".equals(cause.getReason()))
+        .filter(cause -> reason.equals(cause.getReason()))
         .map(cause -> cause.getMessage())
         .toList();
   }

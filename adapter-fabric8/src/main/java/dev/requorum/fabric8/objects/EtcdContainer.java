@@ -79,12 +79,17 @@ public record EtcdContainer(int index, Container container) {
    */
   public String option(String name) {
     String line = String.join(" ", Iterables.concat(container.getCommand(), args()));
-    String variable = "ETCD_" + name.toUpperCase(Locale.ROOT).replace('-', '_');
+    String variable = variable(name);
     Pattern option = Pattern.compile("(?:^|[\\s\"'])--?" + name + "(?:=|\\s+)[\"']?([^\\s\"']*)");
     var variables = container.getEnv().stream().filter(one -> variable.equals(one.getName()));
     return Streams.findLast(option.matcher(line).results())
         .map(found -> found.group(1))
         .orElseGet(() -> Streams.findLast(variables).map(EnvVar::getValue).orElse(""));
+  }
+
+  /** The variable of the environment that stands for an option. */
+  static String variable(String option) {
+    return "ETCD_" + option.toUpperCase(Locale.ROOT).replace('-', '_');
   }
 
   /** The DNS domain in the member's name; empty if its peer URL has none. */

@@ -56,6 +56,11 @@ public final class StatefulSets {
    */
   public static final String DOWNGRADE = "operator.etcd.io/downgrade";
 
+  /**
+   * The annotation with the last time at which the controller was made to try missing pods again.
+   */
+  public static final String PODS_RETRIED = "operator.etcd.io/pods-retried-at";
+
   private StatefulSets() {}
 
   public static StatefulSetView view(StatefulSet set) {

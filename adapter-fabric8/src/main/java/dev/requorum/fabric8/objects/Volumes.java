@@ -93,10 +93,14 @@ public final class Volumes {
         .withReleasedDuringLog(releasedDuringLog);
   }
 
+  public static boolean isRetained(PersistentVolume volume) {
+    return "Retain".equals(volume.getSpec().getPersistentVolumeReclaimPolicy());
+  }
+
   /** Lets the PersistentVolume outlive its claim. Succeeds if there is none. */
   public static Outcome retain(ApiServer api, Optional<PersistentVolume> volume) {
     PersistentVolume live = volume.orElse(null);
-    if (live == null || "Retain".equals(live.getSpec().getPersistentVolumeReclaimPolicy())) {
+    if (live == null || isRetained(live)) {
       return Outcome.done();
     }
     String name = "PersistentVolume " + live.getMetadata().getName();

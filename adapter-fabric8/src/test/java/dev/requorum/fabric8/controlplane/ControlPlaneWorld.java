@@ -111,6 +111,11 @@ public final class ControlPlaneWorld implements WorkloadWorld, EvictionWorld {
   }
 
   @Override
+  public void deleteClaim(ClusterRef cluster, String member) {
+    new Kubectl(cluster).claim(member).delete();
+  }
+
+  @Override
   public void crash(ClusterRef cluster, String pod, String reason) {
     new Kubelets(new Kubectl(cluster)).report(pod, "Running", "waiting: {reason: " + reason + "}");
   }

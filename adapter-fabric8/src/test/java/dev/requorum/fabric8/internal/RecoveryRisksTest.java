@@ -1,6 +1,7 @@
 package dev.requorum.fabric8.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.requorum.fabric8.Fabric8Restoration;
 import dev.requorum.fabric8.controlplane.ControlPlane;
@@ -20,11 +21,14 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 @DisplayName("The objects of another operator")
 class RecoveryRisksTest {
@@ -60,6 +64,45 @@ class RecoveryRisksTest {
     change(new JsonPatch().set(path, null));
 
     assertThat(risks()).singleElement().asString().contains(words);
+  }
+
+  static Stream<Arguments> elsewhere() {
+    return Stream.of(
+        arguments("volumeMounts/0/mountPath", "/data", "Set its mountPath to /var/lib/etcd"),
+        arguments("env/-", Map.of("name", "ETCD_DATA_DIR", "value", "/data"), "ETCD_DATA_DIR"),
+        arguments("args/-", "--wal-dir=/wal", "--wal-dir"),
+        arguments("args/-", "--config-file=/etc/etcd.yaml", "--config-file"),
+        arguments(
+            "volumeMounts/-",
+            Map.of("name", "etcd-data", "mountPath", "/var/lib//etcd/member"),
+            "is mounted at /var/lib//etcd/member"));
+  }
+
+  @ParameterizedTest(name = "{2}")
+  @MethodSource("elsewhere")
+  @DisplayName("are at risk, and are not rebuilt, if etcd keeps its files where no restore looks")
+  void dataElsewhere(String path, Object value, String words) {
+    change(new JsonPatch().set(ETCD + path, value));
+
+    assertThat(risks()).singleElement().asString().contains(words);
+    var restoration = new Fabric8Restoration(ControlPlane.shared().admin(), "any");
+    assertThat(restoration.rehearse(cluster, Strategy.RESTORE).value().orElseThrow())
+        .hasValueSatisfying(why -> assertThat(why).contains(words));
+  }
+
+  @Test
+  @DisplayName(
+      "are at risk for as long as a pod keeps its files elsewhere, whatever the template says")
+  void podElsewhere() {
+    String mountPath = ETCD + "volumeMounts/0/mountPath";
+    change(new JsonPatch().set(mountPath, "/data"));
+    workload.resize(cluster, StatefulSets.view(kubectl.set().get()), new OrdinalWindow(0, 1));
+    world.settle(cluster);
+
+    change(new JsonPatch().set(mountPath, "/var/lib/etcd"));
+
+    assertThat(workload.observe(cluster).dataElsewhere("demo-0")).isPresent();
+    assertThat(risks()).singleElement().asString().contains("pod demo-0", "mountPath");
   }
 
   @Test

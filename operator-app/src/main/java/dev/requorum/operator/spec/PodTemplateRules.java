@@ -4,7 +4,7 @@ import static com.google.common.base.Strings.isNullOrEmpty;
 import static com.google.common.base.Strings.nullToEmpty;
 import static java.util.Objects.requireNonNullElse;
 
-import dev.requorum.fabric8.InitialClusterData;
+import dev.requorum.fabric8.objects.DataPlace;
 import dev.requorum.fabric8.objects.EtcdContainer;
 import dev.requorum.operator.api.PodTemplate;
 import io.fabric8.kubernetes.api.model.Container;
@@ -38,10 +38,7 @@ record PodTemplateRules(Objections objections) {
         PodTemplate.INVALID_VOLUMES);
     objections.require(
         names("volumeMounts", given.volumeMounts, VolumeMount::getMountPath).stream()
-            .allMatch(
-                path ->
-                    path.startsWith("/")
-                        && !(path + "/").startsWith(InitialClusterData.MOUNT + "/")),
+            .allMatch(path -> path.startsWith("/") && !DataPlace.isInData(path)),
         PodTemplate.INVALID_MOUNTS);
     mountsOnly(volumes, "volumeMounts", given.volumeMounts);
     List<String> names = names("sidecars", given.sidecars, Container::getName);

@@ -58,6 +58,7 @@ record TurnConditions(
           Reason.MEMBER_LIST_UNUSABLE,
           Reason.EVIDENCE_INCOMPLETE,
           Reason.VOLUME_KEPT,
+          Reason.CLAIM_DELETED,
           Reason.PAUSED,
           Reason.WORKLOAD_MISSING);
 
@@ -131,6 +132,10 @@ record TurnConditions(
   }
 
   private Finding degraded(Finding available) {
+    Optional<String> deletedClaims = turn.deletedClaims();
+    if (deletedClaims.isPresent() && assessment.verdict() == Verdict.QUORATE) {
+      return DEGRADED.is(TRUE, Reason.CLAIM_DELETED, deletedClaims.get());
+    }
     if (!assessment.missing().isEmpty()) {
       String who =
           restarts()

@@ -252,6 +252,23 @@ public record MemberDisks(Observation seen, RecoveryRecord record) {
                     .orElseGet(() -> planned.contains(claim)));
   }
 
+  /**
+   * Whether the voter's etcd runs, and a reading has found none of its files on its claim. Then
+   * only that pod has its data.
+   */
+  public boolean runsOnOtherFiles(Voter voter) {
+    return voter.runs()
+        && newDirectory(voter.name()).isEmpty()
+        && reading(voter.name())
+            .flatMap(DiskReading::result)
+            .flatMap(Fact::value)
+            .filter(
+                disk ->
+                    disk.state() == DiskContent.State.EMPTY
+                        || (disk.state() == DiskContent.State.WHOLE && !isOwn(disk, voter.id())))
+            .isPresent();
+  }
+
   /** Whether the member's disk is shown to have no database of its own. */
   public boolean lacksItsDatabase(MemberId id) {
     return record

@@ -21,6 +21,7 @@ import dev.requorum.ports.record.RecoveryRecords.Versioned;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -86,7 +87,12 @@ public record MoveEngine(Ports ports, MovePorts source, TurnListener listener) {
   private Optional<MoveTurn> step(
       SourceObserver observer, MoveLook look, Versioned stored, RecoveryPolicy policy) {
     ClusterRef cluster = look.goal().ref();
-    Move.Next next = new Move(look, stored.record(), policy).decide();
+    Move move = new Move(look, stored.record(), policy);
+    Move.Next next = move.decide();
+    OptionalLong toCompare = move.revisionToCompare(next);
+    if (toCompare.isPresent()) {
+      next = move.compared(next, observer.hashes(ports, look, toCompare.getAsLong()));
+    }
     Decision decision = next.decision();
     listener.decided(look.seen(), stored.record(), decision);
     boolean current =

@@ -59,6 +59,7 @@ public final class RecoveryEngine {
   private final Ports ports;
   private final Effects effects;
   private final Readers readers;
+  private final Precautions precautions;
   private final PodHistory history;
   private final TurnListener listener;
   private final SurvivorHealth health;
@@ -71,6 +72,7 @@ public final class RecoveryEngine {
     this.ports = ports;
     this.effects = new Effects(ports);
     this.readers = new Readers(ports.disks());
+    this.precautions = new Precautions(ports.workload());
     this.history = new PodHistory(ports);
     this.listener = listener;
     this.health = health;
@@ -152,7 +154,8 @@ public final class RecoveryEngine {
     RecoveryRecord before = stored.record();
     RecoveryRecord record = basis.record();
     Assessment assessment = QuorumAssessor.assess(look, record.lastKnown());
-    Observation followed = history.addedTo(new Situation(look, assessment, record, policy));
+    Observation safe = precautions.keepVolumes(look, record);
+    Observation followed = history.addedTo(new Situation(safe, assessment, record, policy));
     Observation seen = withRemains(withEvidence(followed, assessment, record), assessment, record);
     Recovery recovery = new Recovery(seen, assessment, record, policy, health);
     Decision decision = inOrder(recovery, before);
@@ -172,6 +175,7 @@ public final class RecoveryEngine {
     history.recorded(seen, decision.next());
     listener.recorded(seen, before, decision);
     Effects.Result result = effects.act(seen, recovery.assessment(), decision.action());
+    precautions.retryPods(seen, decision);
     listener.acted(seen, before, decision);
     if (decision.action() instanceof Action.Restore restore
         && result.refusedByServer()

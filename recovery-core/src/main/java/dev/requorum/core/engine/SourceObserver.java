@@ -10,11 +10,15 @@ import dev.requorum.core.internal.move.Survey;
 import dev.requorum.core.internal.quorum.QuorumAssessor;
 import dev.requorum.core.move.MoveGoal;
 import dev.requorum.core.quorum.Assessment;
+import dev.requorum.core.quorum.Voter;
 import dev.requorum.ports.Fact;
+import dev.requorum.ports.etcd.DataHash;
 import dev.requorum.ports.etcd.EtcdView;
 import dev.requorum.ports.etcd.Member;
 import dev.requorum.ports.etcd.MemberAnswer;
 import dev.requorum.ports.etcd.MemberEndpoint;
+import dev.requorum.ports.etcd.MemberId;
+import dev.requorum.ports.etcd.MemberProbe;
 import dev.requorum.ports.etcd.ProbeLimits;
 import dev.requorum.ports.kubernetes.WorkloadView;
 import dev.requorum.ports.move.MoveRecord;
@@ -22,6 +26,7 @@ import dev.requorum.ports.move.OldMember;
 import dev.requorum.ports.move.SourceEtcd;
 import dev.requorum.ports.move.SourceObjects;
 import dev.requorum.ports.record.LastKnown;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -84,6 +89,20 @@ record SourceObserver(MovePorts source, MoveGoal goal, ProbeLimits limits) {
         move.plan().services().isEmpty()
             ? Fact.known(Map.of())
             : source.objects().selectors(goal.ref().namespace()));
+  }
+
+  /** Old and new members take different logins, so each is asked through its own probe. */
+  Map<MemberId, DataHash> hashes(Ports ports, MoveLook look, long revision) {
+    Map<MemberId, DataHash> hashes = new HashMap<>();
+    for (Voter voter : look.assessment().up()) {
+      MemberProbe probe = look.isOurs(voter.name()) ? ports.probe() : source.probe();
+      look.seen()
+          .etcd()
+          .answer(voter.name())
+          .flatMap(answer -> probe.hash(answer.endpoint(), revision).value())
+          .ifPresent(hash -> hashes.put(voter.id(), hash));
+    }
+    return hashes;
   }
 
   /**

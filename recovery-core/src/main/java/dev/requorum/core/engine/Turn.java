@@ -3,6 +3,7 @@ package dev.requorum.core.engine;
 import dev.requorum.core.Decision;
 import dev.requorum.core.Observation;
 import dev.requorum.core.disk.MemberDisks;
+import dev.requorum.core.internal.DeletedClaims;
 import dev.requorum.core.internal.incident.LastKnownUpdate;
 import dev.requorum.core.internal.quorum.DisruptionBudget;
 import dev.requorum.core.quorum.Assessment;
@@ -51,8 +52,15 @@ public record Turn(
 
   /** How many members evictions must leave running, for a PodDisruptionBudget. */
   public int minAvailable() {
-    return DisruptionBudget.minAvailable(
-        observation.goal().size(), assessment, record().ongoing().isPresent());
+    int size = observation.goal().size();
+    return deletedClaims().isPresent()
+        ? DisruptionBudget.all(size, assessment)
+        : DisruptionBudget.minAvailable(size, assessment, record().ongoing().isPresent());
+  }
+
+  /** A warning if members run on claims that somebody has deleted. Their pods must not end. */
+  public Optional<String> deletedClaims() {
+    return new DeletedClaims(observation, record().lastKnown()).warning();
   }
 
   /** Whether its record differs from a stored one at most in the members' revisions and times. */

@@ -1,5 +1,6 @@
 package dev.requorum.core.internal;
 
+import dev.requorum.core.Observation;
 import dev.requorum.ports.kubernetes.PersistentVolumeView;
 import dev.requorum.ports.kubernetes.PersistentVolumeView.Reach;
 import dev.requorum.ports.kubernetes.PodView;
@@ -8,6 +9,7 @@ import dev.requorum.ports.kubernetes.VolumeView;
 import dev.requorum.ports.kubernetes.WorkloadView;
 import dev.requorum.ports.record.KnownMember;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /** Whether a member still has the volume that it was last seen with. */
 public final class MemberVolume {
@@ -95,6 +97,15 @@ public final class MemberVolume {
     return persistent(podName, workload).flatMap(PersistentVolumeView::attachedTo);
   }
 
+  /** Whether the StatefulSet runs the member's ordinal, and a pod could mount its volume. */
+  public static boolean canHavePod(String member, Observation seen) {
+    OptionalInt ordinal = seen.goal().cluster().ordinalOf(member);
+    return ordinal.isPresent()
+        && seen.workload().statefulSet().value().flatMap(set -> set).stream()
+            .anyMatch(set -> set.window().contains(ordinal.getAsInt()))
+        && seen.workload().volume(member).filter(volume -> !volume.isStranded()).isPresent();
+  }
+
   /** Whether a new pod in the place of this one is known to get its data. */
   public static boolean outlastsRestart(PodView pod, WorkloadView workload) {
     return workload
@@ -103,6 +114,7 @@ public final class MemberVolume {
             .flatMap(set -> set)
             .filter(set -> set.storage() != Storage.EPHEMERAL)
             .isPresent()
+        && workload.dataElsewhere(pod.name()).isEmpty()
         && workload.nodeReports(pod)
         && workload.cordonedNode(pod.name()).isEmpty()
         && workload

@@ -78,6 +78,8 @@ public final class Look {
   final Map<Integer, VolumeView> volumes = new TreeMap<>();
   final Map<Integer, NodeView> nodes = new TreeMap<>();
   final Map<String, String> causes = new TreeMap<>();
+  final Map<String, String> dataElsewhere = new TreeMap<>();
+  final Set<String> keptVolumes = new HashSet<>();
   final Map<Integer, Optional<Fact<DiskContent>>> readings = new TreeMap<>();
   final Map<MemberId, DataHash> hashes = new TreeMap<>();
   final Set<WorkloadPart> unreadable = EnumSet.noneOf(WorkloadPart.class);
@@ -216,6 +218,7 @@ public final class Look {
         new Observation(at, goal, workload(), etcd(), restore, refusal, remains)
             .withDisks(disks)
             .withLog(log)
+            .withKeptVolumes(keptVolumes)
             .withHashes(hashes.isEmpty() ? Optional.empty() : Optional.of(Map.copyOf(hashes)));
     return readings.isEmpty()
         ? seen
@@ -301,6 +304,7 @@ public final class Look {
             causes)
         .withNodesMayBeReadLater(mayListNodes && unreadable.contains(WorkloadPart.NODES))
         .withNodesOfFormerVolumes(nodesOfFormerVolumes)
+        .withDataElsewhere(dataElsewhere)
         .withHeartbeats(heartbeats());
   }
 

@@ -168,6 +168,8 @@ record MemberPhrases(Look look, int member, Phrases.Phrase phrase) {
       case "new volume" -> look.claim(member, "new");
       case "claim:" -> look.claim(member, phrase.text());
       case "claim doomed" -> look.volume(member, "terminating", true);
+      case "volume kept" -> look.keptVolumes.add(look.volumes.get(member).uid());
+      case "data elsewhere" -> look.dataElsewhere.put(Look.name(member), "etcd has --data-dir");
       case "claim younger" -> look.volume(member, "youngerThanSet", true);
       case "claim made # s ago" ->
           look.volumes.put(

@@ -98,7 +98,7 @@ record EtcdPorts(World world, OperatorProcess operator)
             data.raftIndex(),
             data.revision,
             !data.isVoter(),
-            ClusterVersions.release(process.minor()),
+            world.etcd.reportedRelease.orElseGet(() -> ClusterVersions.release(process.minor())),
             BYTES_IN_USE + data.freeBytes,
             errors,
             BYTES_IN_USE,
@@ -116,6 +116,14 @@ record EtcdPorts(World world, OperatorProcess operator)
         ? Optional.of(
             answering(members).collect(Collectors.toMap(one -> one.data.id, one -> hash(one.data))))
         : Optional.empty();
+  }
+
+  @Override
+  public Fact<DataHash> hash(MemberEndpoint member, long revision) {
+    return answering(List.of(member))
+        .findAny()
+        .map(one -> Fact.known(hash(one.data)))
+        .orElse(Fact.unknown("no answer"));
   }
 
   @Override

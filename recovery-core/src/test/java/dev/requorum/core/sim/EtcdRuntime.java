@@ -40,6 +40,9 @@ final class EtcdRuntime {
   /** Whether their certificates have expired, so that nobody can connect. */
   boolean expired;
 
+  /** In the place of the latest patch release of a member's minor version. */
+  Optional<String> reportedRelease = Optional.empty();
+
   /** A copy, so that a process can end while the list is read. */
   List<Etcd> running = List.of();
 

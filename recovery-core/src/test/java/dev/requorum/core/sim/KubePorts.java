@@ -247,6 +247,14 @@ record KubePorts(World world, ControlPlane kube, OperatorProcess operator)
   }
 
   @Override
+  public Outcome keepVolume(ClusterRef cluster, String claim, String uid) {
+    Optional<Claim> found =
+        kube.claims.values().stream().filter(one -> one.uid.equals(uid)).findAny();
+    found.ifPresent(one -> one.volume.kept = true);
+    return found.isPresent() ? done() : refused("claim " + claim + " is gone");
+  }
+
+  @Override
   public Fact<Optional<RestoreView>> find(ClusterRef cluster) {
     return kube.fact(WorkloadPart.PODS, kube.restore.map(RestorePod::view));
   }

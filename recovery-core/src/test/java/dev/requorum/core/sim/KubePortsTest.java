@@ -230,6 +230,11 @@ class KubePortsTest {
     }
 
     @Override
+    public void deleteClaim(ClusterRef cluster, String member) {
+      doomVolume(cluster, member);
+    }
+
+    @Override
     public void doomVolume(ClusterRef cluster, String member) {
       kube().claims.get(member).terminating = true;
     }

@@ -40,7 +40,9 @@ class MoveEngineTest {
   void stages() {
     begin();
     story.turn();
-    assertThat(story.stages).containsExactly("decided", "store", "recorded", "addLearner", "acted");
+    story.turn();
+    assertThat(story.stages)
+        .containsExactly("decided", "store", "recorded", "writeInitialCluster", "acted");
     assertThat(lastTurn().trouble()).isEmpty();
     assertThat(lastTurn().recheckAfter()).isEqualTo(lastTurn().decision().recheckAfter());
   }
@@ -269,7 +271,7 @@ class MoveEngineTest {
   }
 
   private void begin() {
-    assertThat(story.followUntil(() -> story.moves.stored.isPresent())).isTrue();
+    assertThat(story.followUntil(() -> story.world.record().hashCheck().isPresent())).isTrue();
   }
 
   private void goBackWithLearner() {

@@ -43,6 +43,11 @@ class MovePlanTest {
             members("certificateUser", Optional.of("requorum"))
                 .andThen(it -> it.answers.authentication = true)),
         row("Add auth: {}", it -> it.answers.authentication = true),
+        row(
+            "Set spec.version to v3.6.10",
+            members("authentication", true)
+                .andThen(it -> it.answers.authentication = true)
+                .andThen(it -> it.world.etcd.reportedRelease = Optional.of("3.6.10"))),
         row("the password of root", it -> it.world.etcd.denies = true),
         row("--quota-backend-bytes=4294967296", it -> it.answers.quota = 4L << 30),
         row("spec.size of 3", it -> it.cluster = Copy.with(it.cluster, "size", 1)),
@@ -95,6 +100,20 @@ class MovePlanTest {
     approveAnd(change);
     assertThat(story.last.reason()).isEqualTo(Reason.MOVE_PLANNED);
     assertThat(story.last.plan()).anyMatch(line -> line.contains(words));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3+0", "3+1", "2+2", "1+3"})
+  @DisplayName("lets no member join or stop after the data of one has begun to differ")
+  void differentData(String voters) {
+    story.followUntil(() -> story.voters().equals(voters));
+    story.old.pods.get(0).claim.data(Optional.empty()).orElseThrow().corrupt = true;
+
+    story.followUntil(() -> story.last.reason() == Reason.MOVE_REFUSED);
+
+    assertThat(story.last.message()).contains("Not all members have the same data: see old-0");
+    assertThat(story.last.commands()).isEmpty();
+    assertThat(story.voters()).isEqualTo(voters);
   }
 
   @Test

@@ -91,7 +91,8 @@ class ForceProperties extends OperatedCluster {
     }
 
     assertThat(incident().phase()).isEqualTo(Phase.DETECTING);
-    assertThat(incident().reason()).isIn(Reason.NO_SURVIVOR, Reason.SURVIVOR_POD_MISSING);
+    assertThat(incident().reason())
+        .isIn(Reason.NO_SURVIVOR, Reason.SURVIVOR_POD_MISSING, Reason.PODS_MISSING);
   }
 
   @Property

@@ -44,6 +44,14 @@ public interface MemberProbe {
     return Optional.empty();
   }
 
+  /**
+   * Gets the hash of one member at a revision, and waits for it. The member applies no writes
+   * meanwhile. That is unknown in the default implementation.
+   */
+  default Fact<DataHash> hash(MemberEndpoint member, long revision) {
+    return Fact.unknown("this adapter gets no hashes");
+  }
+
   /** Asks a member how much history it keeps. That is unknown in the default implementation. */
   default Fact<History> history(MemberEndpoint member) {
     return Fact.unknown("this adapter does not count revisions");

@@ -2,6 +2,7 @@ package dev.requorum.ports.kubernetes;
 
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.Outcome;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 
@@ -162,6 +163,29 @@ public interface Workload {
    */
   default Outcome setAside(ClusterRef cluster, PodView seen, String uid) {
     return Outcome.refused("this adapter cannot set the volume of %s aside".formatted(seen.name()));
+  }
+
+  /**
+   * Lets the PersistentVolume of a claim outlive it: sets its reclaim policy to {@code Retain}.
+   * Succeeds only if the volume is kept then.
+   *
+   * <p>Refused if the claim with {@code uid} is gone or has no volume. Also refused if the whole
+   * namespace is being deleted, which is meant to delete the data.
+   */
+  default Outcome keepVolume(ClusterRef cluster, String claim, String uid) {
+    return Outcome.refused("this adapter cannot keep the volume of claim " + claim);
+  }
+
+  /**
+   * Makes the StatefulSet controller try again now to create the missing pods, once for each value
+   * of {@code due}. The StatefulSet {@linkplain StatefulSetView#isStill is still} as it was seen
+   * afterwards.
+   *
+   * <p>The default implementation does nothing. With it, members can take up to 16 minutes to come
+   * back after their pods were refused.
+   */
+  default Outcome retryPods(ClusterRef cluster, StatefulSetView seen, Instant due) {
+    return Outcome.done();
   }
 
   /**

@@ -24,7 +24,7 @@ import java.util.function.Predicate;
  *     Restoration#rehearse} must refuse anything that is certain to block a rebuild
  * @param versions for the writes that are decided on this view
  * @param additions holds {@link #nodesMayBeReadLater}, {@link #nodeOfFormerVolume}, {@link
- *     #heartbeat} and {@link #podsVersion}
+ *     #heartbeat}, {@link #podsVersion} and {@link #dataElsewhere}
  */
 public record WorkloadView(
     Fact<Optional<StatefulSetView>> statefulSet,
@@ -47,6 +47,11 @@ public record WorkloadView(
       new Additions.Key<>("heartbeats", Heartbeats.class);
   private static final Additions.Key<String> PODS_VERSION =
       new Additions.Key<>("podsVersion", String.class);
+
+  private static final Additions.Key<DataElsewhere> DATA_ELSEWHERE =
+      new Additions.Key<>("dataElsewhere", DataElsewhere.class);
+
+  private record DataElsewhere(Map<String, String> byPod) {}
 
   private record FormerVolumes(Map<String, String> nodesByClaimUid) {}
 
@@ -260,6 +265,20 @@ public record WorkloadView(
 
   public WorkloadView withPodsVersion(Optional<String> version) {
     return with(additions.with(PODS_VERSION, version));
+  }
+
+  /**
+   * Why the etcd in this pod keeps its files where no rebuild finds them, and how to correct that.
+   * Its data may then end with the pod. Empty if the pod shows nothing of the kind.
+   */
+  public Optional<String> dataElsewhere(String pod) {
+    return additions.get(DATA_ELSEWHERE).map(all -> all.byPod().get(pod));
+  }
+
+  public WorkloadView withDataElsewhere(Map<String, String> byPod) {
+    DataElsewhere all = new DataElsewhere(Map.copyOf(byPod));
+    return with(
+        additions.with(DATA_ELSEWHERE, byPod.isEmpty() ? Optional.empty() : Optional.of(all)));
   }
 
   private WorkloadView with(Additions next) {

@@ -172,8 +172,13 @@ public abstract class MemberProbeContract extends EtcdFixture {
     assertThat(all).containsOnlyKeys(confirmedMembers().stream().map(Member::id).toList());
     assertThat(Set.copyOf(all.values())).hasSize(1);
 
+    DataHash common = all.values().iterator().next();
+    assertThat(probe.hash(asked.get(0), common.revision()).value()).contains(common);
+
     MemberId down = statusOf("m0").id();
+    MemberEndpoint dead = cluster.endpoint("m0");
     cluster.kill("m0");
+    assertThat(probe.hash(dead, common.revision()).isKnown()).isFalse();
     assertThat(compare.get()).hasSize(2).doesNotContainKey(down);
   }
 }

@@ -107,6 +107,23 @@ public abstract class VolumeReplacementContract extends WorkloadFixture {
     assertThat(view().volume(last)).isEmpty();
   }
 
+  @Test
+  @DisplayName("The volume of a deleted claim is kept on request, and its pod goes on running")
+  void kept() {
+    VolumeView claim = volume(last);
+    String volume = claim.persistentVolume().orElseThrow().name();
+    PodView pod = pod(last);
+    world.deleteClaim(cluster, last);
+
+    assertRefused(workload.keepVolume(cluster, claim.claim(), "another-uid"));
+    assertThat(world.keeps(volume)).isFalse();
+    assertDone(workload.keepVolume(cluster, claim.claim(), claim.uid()));
+    assertDone(workload.keepVolume(cluster, claim.claim(), claim.uid()));
+
+    assertThat(world.keeps(volume)).isTrue();
+    assertThat(pod(last)).isEqualTo(pod);
+  }
+
   private Fact<Reach> reachOf(String member) {
     return volume(member).persistentVolume().orElseThrow().reach();
   }

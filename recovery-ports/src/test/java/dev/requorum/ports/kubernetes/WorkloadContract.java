@@ -309,6 +309,17 @@ public abstract class WorkloadContract extends WorkloadFixture {
     assertThat(state()).contains(ticket);
   }
 
+  @Test
+  @DisplayName("To have the missing pods tried again voids no decision on the StatefulSet")
+  void podsRetried() {
+    givenCluster(world(), 1);
+    StatefulSetView seen = set();
+
+    assertDone(workload.retryPods(cluster, seen, Instant.EPOCH));
+
+    assertThat(set()).isEqualTo(seen);
+  }
+
   private Outcome writeAsOf(WorkloadView seen, InitialCluster content) {
     return workload.writeInitialCluster(cluster, seen.told(), content, seen.versions());
   }

@@ -38,6 +38,11 @@ public interface WorkloadWorld {
   /** Deletes a claim, with the pod that uses it, so that {@link #settle} makes both anew. */
   void deletePodAndVolume(ClusterRef cluster, String member);
 
+  /** Deletes only the claim, which stays for as long as its pod uses it. */
+  default void deleteClaim(ClusterRef cluster, String member) {
+    abort("deleteClaim is not implemented");
+  }
+
   /** From now on only the node of the member's pod can mount its volume. */
   void bindVolumeToNode(ClusterRef cluster, String member);
 

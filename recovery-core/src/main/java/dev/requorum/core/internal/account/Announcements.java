@@ -3,10 +3,12 @@ package dev.requorum.core.internal.account;
 import dev.requorum.core.Action;
 import dev.requorum.core.Decision;
 import dev.requorum.core.Observation;
+import dev.requorum.core.internal.DeletedClaims;
 import dev.requorum.core.internal.NextStep;
 import dev.requorum.core.internal.Origin;
 import dev.requorum.ports.Announcement;
 import dev.requorum.ports.Reason;
+import dev.requorum.ports.kubernetes.VolumeView;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.Phase;
 import dev.requorum.ports.record.RecoveryPlan;
@@ -99,8 +101,8 @@ public final class Announcements {
   }
 
   /**
-   * Returns the decision's announcements, a warning for each thing that could block a recovery, and
-   * one if a member was removed to be added again.
+   * Returns the decision's announcements, a warning for each thing that could block a recovery and
+   * for each deleted claim, and one if a member was removed to be added again.
    *
    * @param done whether the decision's action succeeded
    */
@@ -109,6 +111,12 @@ public final class Announcements {
     for (String risk : seen.workload().risks()) {
       String key = "risk-" + Integer.toHexString(risk.hashCode());
       all.add(new Announcement(key, true, Reason.RECOVERY_AT_RISK, risk, seen.at()));
+    }
+    DeletedClaims deleted = new DeletedClaims(seen, decision.next().lastKnown());
+    for (VolumeView claim : deleted.held()) {
+      String warning = deleted.warning(claim);
+      String key = "claim-%s-%x".formatted(claim.uid(), warning.hashCode());
+      all.add(new Announcement(key, true, Reason.CLAIM_DELETED, warning, seen.at()));
     }
     boolean replaced = done && decision.reason() == Reason.MEMBER_REPLACED;
     if (replaced && decision.action() instanceof Action.Remove removal) {

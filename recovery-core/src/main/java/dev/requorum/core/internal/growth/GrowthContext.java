@@ -17,6 +17,7 @@ import dev.requorum.ports.kubernetes.OrdinalWindow;
 import dev.requorum.ports.kubernetes.PodView;
 import dev.requorum.ports.kubernetes.Serving;
 import dev.requorum.ports.kubernetes.StatefulSetView;
+import dev.requorum.ports.kubernetes.Storage;
 import dev.requorum.ports.kubernetes.WorkloadView;
 import dev.requorum.ports.record.KnownMember;
 import dev.requorum.ports.record.LastKnown;
@@ -37,6 +38,8 @@ final class GrowthContext {
   final List<Member> members;
   final StatefulSetView statefulSet;
   final ClusterRef cluster;
+
+  /** That of the goal. A single member gets a second one for as long as its claim is deleted. */
   final int size;
 
   /** The members that run in this cluster's pods. */
@@ -53,9 +56,15 @@ final class GrowthContext {
     this.statefulSet = workload.statefulSet().value().orElseThrow().orElseThrow();
     this.members = assessment.members().orElseThrow();
     this.cluster = seen.goal().cluster();
-    this.size = seen.goal().size();
     this.ours =
         members.stream().filter(one -> cluster.ordinalOf(one.podName()).isPresent()).toList();
+    boolean moves =
+        statefulSet.storage() == Storage.CLAIM_PER_MEMBER
+            && ours.stream()
+                .anyMatch(
+                    one ->
+                        !one.learner() && seen.workload().doomedClaim(one.podName()).isPresent());
+    this.size = Math.max(seen.goal().size(), moves ? 2 : 1);
   }
 
   /** Scales the StatefulSet to these ordinals; empty if it already runs them. */

@@ -1,10 +1,12 @@
 package dev.requorum.core.internal.growth;
 
 import dev.requorum.core.Observation;
+import dev.requorum.core.internal.ApplyChecks;
 import dev.requorum.core.internal.Elapsed;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.core.quorum.DataComparison;
 import dev.requorum.core.quorum.Voter;
+import dev.requorum.core.release.EtcdRelease;
 import dev.requorum.ports.etcd.DataHash;
 import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.ports.kubernetes.InitialCluster;
@@ -17,11 +19,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Decides when the voters' hashes are compared, and records the result. They are compared when the
- * goal asks for it, after a start on former data, when the alarm CORRUPT shows a minority, and
- * again and again while they differ.
+ * goal asks for it, after a start on former data, after an upgrade across {@link ApplyChecks}, when
+ * the alarm CORRUPT shows a minority, and again and again while they differ.
  */
 public record HashChecks(Observation seen, Assessment assessment, RecoveryRecord record) {
   /** So many comparisons in a row must have the same result before anything is done. */
@@ -78,7 +81,31 @@ public record HashChecks(Observation seen, Assessment assessment, RecoveryRecord
             && voters().size() > 1
             && record.differing().isEmpty()
             && assessment.up().stream().anyMatch(this::startedOnFormerData);
-    return owed ? record.with(new HashCheck(seen.at(), true, List.of(), List.of(), 0)) : record;
+    return owed
+        ? record.with(new HashCheck(seen.at(), true, List.of(), List.of(), 0))
+        : repeatingAfterUpgrade();
+  }
+
+  /** A comparison that is not complete is repeated later, and holds nothing up. */
+  private RecoveryRecord repeatingAfterUpgrade() {
+    Stream<EtcdRelease> releases =
+        assessment.up().stream()
+            .flatMap(voter -> EtcdRelease.parse(voter.status().orElseThrow().version()).stream());
+    boolean pending =
+        isOwed()
+            || !record.differing().isEmpty()
+            || record.hashCheck().filter(check -> !check.complete()).isPresent();
+    return !pending && ApplyChecks.differ(releases) ? record.with(incomplete()) : record;
+  }
+
+  /** It keeps the last result. */
+  private HashCheck incomplete() {
+    HashCheck last = last();
+    return new HashCheck(seen.at(), false, last.voters(), last.differing(), last.times());
+  }
+
+  private HashCheck last() {
+    return record.hashCheck().orElse(new HashCheck(seen.at(), false, List.of(), List.of(), 0));
   }
 
   /**
@@ -116,11 +143,10 @@ public record HashChecks(Observation seen, Assessment assessment, RecoveryRecord
     hashes.forEach((id, hash) -> byId.put(id.toString(), hash));
     DataComparison found =
         DataComparison.ofSameRevisions(voters().stream().map(MemberId::toString).toList(), byId);
-    HashCheck last =
-        record.hashCheck().orElse(new HashCheck(seen.at(), false, List.of(), List.of(), 0));
     if (!found.notCompared().isEmpty()) {
-      return new HashCheck(seen.at(), false, last.voters(), last.differing(), last.times());
+      return incomplete();
     }
+    HashCheck last = last();
     List<MemberId> differing =
         voters().stream().filter(id -> !found.agreeing().contains(id.toString())).toList();
     boolean again = last.voters().equals(voters()) && last.differing().equals(differing);

@@ -222,8 +222,27 @@ record Learners(GrowthContext context, Seal seal, LostVolumes lostVolumes) {
     return new FormerNamesakes(context)
         .holdUp(pod)
         .or(() -> lostVolumes.replaceClaim(pod))
-        .or(() -> runs ? restartRefused(pod) : new FormerVolume(context, pod).clear())
+        .or(
+            () ->
+                runs
+                    ? releaseDeletedClaim(pod).or(() -> restartRefused(pod))
+                    : new FormerVolume(context, pod).clear())
         .orElse(act(add, Reason.ADDING_LEARNER, "Adding %s as a learner".formatted(pod)));
+  }
+
+  /** The pod of a removed member in the middle of the window would keep its old data for ever. */
+  private Optional<NextStep> releaseDeletedClaim(String name) {
+    return context
+        .workload
+        .pod(name)
+        .filter(pod -> !pod.terminating() && pod.node().isPresent())
+        .filter(pod -> context.workload.doomedClaim(name).isPresent())
+        .map(
+            pod ->
+                act(
+                    new Action.RestartPod(name, pod.uid()),
+                    Reason.DISCARDING_VOLUME,
+                    "Ending pod %s, which is no member and holds a deleted claim".formatted(name)));
   }
 
   /**

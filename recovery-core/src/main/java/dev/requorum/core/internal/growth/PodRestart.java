@@ -2,6 +2,7 @@ package dev.requorum.core.internal.growth;
 
 import dev.requorum.core.Messages;
 import dev.requorum.core.Observation;
+import dev.requorum.core.internal.MemberVolume;
 import dev.requorum.core.internal.NextStep;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.core.quorum.Voter;
@@ -38,7 +39,17 @@ public final class PodRestart {
 
   private static boolean restarts(Voter voter, Observation seen) {
     return !voter.isMissing(Missing.GONE)
-        && seen.workload().pod(voter.name()).filter(pod -> isReplaced(pod, seen)).isPresent();
+        && seen.workload()
+            .pod(voter.name())
+            .map(pod -> isReplaced(pod, seen))
+            .orElseGet(() -> isBetweenPods(voter, seen));
+  }
+
+  /** The StatefulSet creates the next pod when the last one is gone, unless that is refused. */
+  private static boolean isBetweenPods(Voter voter, Observation seen) {
+    return voter.isMissing(Missing.DOWN)
+        && MemberVolume.canHavePod(voter.name(), seen)
+        && seen.workload().whyDown(voter.name()).isEmpty();
   }
 
   private static boolean isReplaced(PodView pod, Observation seen) {

@@ -10,15 +10,14 @@ import dev.requorum.core.internal.quorum.DisruptionBudget;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.core.quorum.Voter;
 import dev.requorum.ports.Reason;
-import dev.requorum.ports.etcd.MemberEndpoint;
 import dev.requorum.ports.etcd.MemberStatus;
 import dev.requorum.ports.kubernetes.PodView;
-import dev.requorum.ports.kubernetes.StatefulSetView;
 import dev.requorum.ports.kubernetes.Storage;
 import dev.requorum.ports.kubernetes.VolumeView;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Restarts the pods that were made of another template than today's, or whose restart was asked
@@ -73,17 +72,24 @@ public record Rollout(Observation seen, Assessment assessment) {
    * members have it.
    */
   private Optional<PodView> outdated() {
-    Optional<StatefulSetView> statefulSet = seen.workload().statefulSet().value().flatMap(s -> s);
-    boolean risky = statefulSet.filter(set -> set.storage() == Storage.EPHEMERAL).isPresent();
-    if (risky && assessment.voters().size() < 3) {
-      return Optional.empty();
-    }
-    return seen.workload().pods().value().orElse(List.of()).stream()
-        .filter(pod -> isDue(pod) && seen.workload().doomedClaim(pod.name()).isEmpty())
-        .min(
-            Comparator.comparing(PodView::ready)
-                .thenComparing(this::leads)
-                .thenComparing(this::ordinal, Comparator.reverseOrder()));
+    return first(
+        seen.workload().pods().value().orElse(List.of()).stream()
+            .filter(pod -> isDue(pod) && seen.workload().doomedClaim(pod.name()).isEmpty())
+            .filter(pod -> assessment.voters().size() >= 3 || !mayLoseItsData(pod)));
+  }
+
+  private boolean mayLoseItsData(PodView pod) {
+    return seen.workload().dataElsewhere(pod.name()).isPresent()
+        || seen.workload().statefulSet().value().flatMap(set -> set).stream()
+            .anyMatch(set -> set.storage() == Storage.EPHEMERAL);
+  }
+
+  /** A pod that is not Ready comes first, and the leader's last. */
+  Optional<PodView> first(Stream<PodView> pods) {
+    return pods.min(
+        Comparator.comparing(PodView::ready)
+            .thenComparing(this::leads)
+            .thenComparing(this::ordinal, Comparator.reverseOrder()));
   }
 
   private int ordinal(PodView pod) {
@@ -94,15 +100,16 @@ public record Rollout(Observation seen, Assessment assessment) {
     return seen.workload().isToRestart(pod) || unwanted(pod).isPresent();
   }
 
-  /**
-   * The volume of this pod, if it is to be replaced and can be: two other members have its data,
-   * and nothing of a former cluster is kept on it.
-   */
+  /** The volume of this pod, if it is to be replaced and can be. */
   private Optional<VolumeView> unwanted(PodView pod) {
     return seen.workload()
         .volume(pod.name())
-        .filter(volume -> volume.unwanted() && volume.marks().kept().isEmpty())
-        .filter(volume -> assessment.voters().size() >= 3 && voter(volume).isPresent());
+        .filter(volume -> volume.unwanted() && canDoWithout(volume) && voter(volume).isPresent());
+  }
+
+  /** Whether two other members have its data, and nothing of a former cluster is kept on it. */
+  boolean canDoWithout(VolumeView volume) {
+    return assessment.voters().size() >= 3 && volume.marks().kept().isEmpty();
   }
 
   private Optional<Voter> leader() {
@@ -139,19 +146,24 @@ public record Rollout(Observation seen, Assessment assessment) {
   }
 
   private NextStep restart(PodView pod) {
-    Optional<Voter> successor = successor();
-    if (leads(pod) && successor.isPresent()) {
-      MemberEndpoint leader = seen.etcd().answer(pod.name()).orElseThrow().endpoint();
-      return act(
-          new Action.MoveLeader(leader, successor.get().id()),
-          Reason.ROLLING_OUT,
-          "Moving the leadership from %s to %s before a restart"
-              .formatted(pod.name(), successor.get().name()));
-    }
     String message = "Restarting %s with the new template".formatted(pod.name());
-    return unwanted(pod)
-        .map(this::replace)
+    return handOver(pod, Reason.ROLLING_OUT, "a restart")
+        .or(() -> unwanted(pod).map(this::replace))
         .orElse(act(restarted(pod), Reason.ROLLING_OUT, message));
+  }
+
+  /** Moves the leadership away; empty if the member does not lead, or is the only voter. */
+  Optional<NextStep> handOver(PodView pod, Reason reason, String before) {
+    return successor()
+        .filter(any -> leads(pod))
+        .map(
+            successor ->
+                act(
+                    new Action.MoveLeader(
+                        seen.etcd().answer(pod.name()).orElseThrow().endpoint(), successor.id()),
+                    reason,
+                    "Moving the leadership from %s to %s before %s"
+                        .formatted(pod.name(), successor.name(), before)));
   }
 
   private Optional<Voter> voter(VolumeView volume) {
@@ -186,6 +198,7 @@ public record Rollout(Observation seen, Assessment assessment) {
   }
 
   private boolean isUpToDate(Voter voter) {
-    return seen.workload().pod(voter.name()).filter(pod -> !isDue(pod)).isPresent();
+    return seen.workload().pod(voter.name()).filter(pod -> !isDue(pod)).isPresent()
+        && seen.workload().doomedClaim(voter.name()).isEmpty();
   }
 }

@@ -1,10 +1,13 @@
 package dev.requorum.core.internal.move;
 
+import dev.requorum.core.Action;
 import dev.requorum.core.Decision;
 import dev.requorum.core.Messages;
+import dev.requorum.core.Observation;
 import dev.requorum.core.RecoveryPolicy;
 import dev.requorum.core.internal.NextStep;
 import dev.requorum.core.internal.account.Words;
+import dev.requorum.core.internal.growth.HashChecks;
 import dev.requorum.core.internal.growth.OwnMembers;
 import dev.requorum.core.internal.growth.StoppedVoters;
 import dev.requorum.core.internal.growth.UnstartedPod;
@@ -12,6 +15,7 @@ import dev.requorum.core.internal.incident.Incidents;
 import dev.requorum.core.internal.incident.LastKnownUpdate;
 import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.ports.Reason;
+import dev.requorum.ports.etcd.DataHash;
 import dev.requorum.ports.etcd.Member;
 import dev.requorum.ports.etcd.MemberId;
 import dev.requorum.ports.kubernetes.WorkloadView;
@@ -22,7 +26,9 @@ import dev.requorum.ports.record.LastKnown;
 import dev.requorum.ports.record.RecoveryRecord;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /** Decides one turn of a move that is under way. A pure function of its arguments. */
@@ -53,6 +59,23 @@ public record Move(MoveLook look, RecoveryRecord stored, RecoveryPolicy policy) 
             ? step(record)
             : MoveStep.waiting("An old member has joined");
     return next(step, record, move.withMembers(old));
+  }
+
+  /** The revision at which all voters are to be compared in this turn; empty if that is not due. */
+  public OptionalLong revisionToCompare(Next decided) {
+    return decided.decision().action() instanceof Action.None
+        ? new EqualData(look, stored).due()
+        : OptionalLong.empty();
+  }
+
+  /** Adds the result of that comparison to the record. The next turn decides on it. */
+  public Next compared(Next decided, Map<MemberId, DataHash> hashes) {
+    Decision wait = decided.decision();
+    Observation seen = look.seen().withHashes(Optional.of(hashes));
+    RecoveryRecord record = new HashChecks(seen, look.assessment(), wait.next()).noted();
+    NextStep step = new NextStep(wait.action(), wait.reason(), wait.message(), wait.blocked());
+    return new Next(
+        step.decided(record, Situation.AT_ONCE, List.of()), decided.move(), decided.commands());
   }
 
   private Next next(MoveStep wanted, RecoveryRecord record, MoveRecord before) {
@@ -96,7 +119,7 @@ public record Move(MoveLook look, RecoveryRecord stored, RecoveryPolicy policy) 
     Departures departures = new Departures(look);
     return look.goal().goesBack()
         ? new WayBack(look, own, departures).next()
-        : new WayIn(look, own, departures).next();
+        : new WayIn(look, own, departures, new EqualData(look, record)).next();
   }
 
   private Optional<MoveStep> stranger() {

@@ -99,7 +99,9 @@ public record MovePlan(
                     : "Service " + String.join(", ", services(seen).keySet())),
         "The old members must reach %s and its siblings. A new member votes only when all are connected to it"
             .formatted(seen.goal().cluster().peerUrl(0)),
-        "Options of the source, such as its compaction, are not copied. Put them into the manifest");
+        "No member joins or stops before all voters are found to have the same data",
+        "Options of the source, such as its compaction, are not copied. Put them into the manifest. If the source sets --heartbeat-interval or --election-timeout, new members need the same, or they keep losing their leader",
+        "A NetworkPolicy that selects the old pods does not protect the new ones, which serve the same data. Write one for them that also admits the old members. spec.networkPolicy can follow after the move");
   }
 
   private static Stream<String> warnings(Survey seen) {
@@ -111,6 +113,7 @@ public record MovePlan(
     if (seen.hasAuthentication()) {
       lines.add(
           "Users and passwords stay, but tokens of the old members may not work at the new ones. Clients then log in again, and may have to open their watches again");
+      lines.add(guessableTokens(seen.goal().members()));
     }
     if (seen.hasTls()) {
       lines.add(
@@ -132,6 +135,15 @@ public record MovePlan(
             .flatMap(set -> set.traits().stream())
             .sorted()
             .flatMap(MovePlan::warning));
+  }
+
+  /**
+   * See {@link dev.requorum.core.access.GuessableTokens}. etcd does not tell its kind of tokens.
+   */
+  private static String guessableTokens(MoveGoal.NewMembers members) {
+    return members.certificateUser().isPresent()
+        ? "If the source has --auth-token=jwt, each login with a password there makes a token that a client with a certificate can guess at the new members. They restart after the move, which ends these tokens"
+        : "Unless the source has --auth-token=jwt, as Bitnami's chart does, each login with a password at a new member makes a token that anybody can guess at the old members. Give them that option first, or keep strangers away until they have stopped";
   }
 
   private static Stream<String> warning(SourceObjects.Trait trait) {

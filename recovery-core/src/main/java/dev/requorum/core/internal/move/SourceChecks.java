@@ -3,6 +3,7 @@ package dev.requorum.core.internal.move;
 import static dev.requorum.core.internal.move.Obstacle.unread;
 import static dev.requorum.core.internal.move.Obstacle.when;
 
+import dev.requorum.core.internal.ApplyChecks;
 import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.move.MoveGoal;
 import dev.requorum.core.release.EtcdRelease;
@@ -32,6 +33,7 @@ record SourceChecks(Survey seen, MoveGoal goal) {
                         manifest(),
                         confirmed().stream().flatMap(this::member),
                         versions(),
+                        checksOfRights(),
                         room(),
                         users(),
                         Obstacle.inSource(seen.set(), seen.etcd()),
@@ -171,7 +173,15 @@ record SourceChecks(Survey seen, MoveGoal goal) {
                         Obstacle.of(
                             Words.around(
                                 member.name() + " does not answer a new peer: ", why, remedy))),
-            unread("The metrics of " + member.name(), details.metrics()),
+            details.metrics().why().stream()
+                .map(
+                    why ->
+                        Obstacle.of(
+                            Words.around(
+                                "The metrics of %s cannot be read at its client URL: "
+                                    .formatted(member.name()),
+                                why,
+                                ". If it has --listen-client-http-urls, restart it without"))),
             cut)
         .flatMap(some -> some);
   }
@@ -199,6 +209,18 @@ record SourceChecks(Survey seen, MoveGoal goal) {
                               ? "Upgrade the source to 3.5 first"
                               : "Take the same version or a later patch of it, and upgrade after the move"));
             });
+  }
+
+  private Stream<Obstacle> checksOfRights() {
+    EtcdRelease wanted = goal.members().version();
+    return seen.statuses()
+        .flatMap(status -> EtcdRelease.parse(status.version()).stream())
+        .flatMap(
+            old ->
+                when(
+                    seen.hasAuthentication() && ApplyChecks.differ(Stream.of(old, wanted)),
+                    "The source runs etcd %s with authentication, and %s checks rights differently, so it could leave writes out. Set spec.version to v%1$s, and upgrade after the move"
+                        .formatted(old, wanted)));
   }
 
   private Stream<Obstacle> room() {

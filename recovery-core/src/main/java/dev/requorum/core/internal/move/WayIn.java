@@ -14,7 +14,7 @@ import java.util.Optional;
  * stops, and clients keep two old members until all new ones vote. For three members, the old and
  * new voters are 3+1, 3+2, 2+2, 2+3, 1+3 and 0+3.
  */
-record WayIn(MoveLook look, OwnMembers own, Departures departures) {
+record WayIn(MoveLook look, OwnMembers own, Departures departures, EqualData data) {
   private static final int AHEAD = 2;
   private static final String CLIENTS = "clients";
 
@@ -34,6 +34,7 @@ record WayIn(MoveLook look, OwnMembers own, Departures departures) {
             () -> joining.map(step -> awaitConnections(step).orElse(MoveStep.of(step))),
             departures::awaitAll,
             this::awaitBackup,
+            data::await,
             () -> own.runMembersOnly().map(MoveStep::of),
             () -> isAhead() ? Optional.empty() : own.add().map(MoveStep::of),
             this::moveClients)

@@ -130,7 +130,18 @@ public record Plan(Optional<RecoveryPlan> plan, Optional<NextStep> hold) {
   }
 
   /** Why the survivor would not start again with its data; empty if its pod may be stopped. */
-  public static Optional<NextStep> whyNotStopped(String survivor, WorkloadView workload) {
+  public static Optional<NextStep> whyNotStopped(String survivor, Situation now) {
+    WorkloadView workload = now.workload();
+    Optional<String> elsewhere =
+        workload.dataElsewhere(survivor).or(() -> notOnClaim(survivor, now));
+    if (elsewhere.isPresent()) {
+      return blocked(
+          Reason.STORAGE_NOT_RECOVERABLE,
+          Words.around(
+              "%s is not stopped, since a restore would not find its data: ".formatted(survivor),
+              elsewhere.get(),
+              ""));
+    }
     Optional<String> doomed = workload.doomedClaim(survivor);
     if (doomed.isPresent()) {
       return blocked(
@@ -148,9 +159,16 @@ public record Plan(Optional<RecoveryPlan> plan, Optional<NextStep> hold) {
     return Optional.empty();
   }
 
+  private static Optional<String> notOnClaim(String member, Situation now) {
+    return now.assessment().voters().stream()
+        .filter(voter -> voter.name().equals(member) && now.disks().runsOnOtherFiles(voter))
+        .findAny()
+        .map(any -> "its etcd runs, but its claim has none of its files");
+  }
+
   /** Why no plan can be made for this survivor. */
   private static Optional<NextStep> unfit(String survivor, Situation now) {
-    Optional<NextStep> notStopped = whyNotStopped(survivor, now.workload());
+    Optional<NextStep> notStopped = whyNotStopped(survivor, now);
     if (notStopped.isPresent()) {
       return notStopped;
     }

@@ -100,7 +100,7 @@ public record RestorePlan(Situation now, RestorePoint point) {
             () -> new SilentNodes(now).ofAllBut(Optional.empty()),
             () ->
                 now.assessment().up().stream()
-                    .flatMap(voter -> Plan.whyNotStopped(voter.name(), workload).stream())
+                    .flatMap(voter -> Plan.whyNotStopped(voter.name(), now).stream())
                     .findFirst())
         .map(NextStep::message)
         .or(this::rollout)

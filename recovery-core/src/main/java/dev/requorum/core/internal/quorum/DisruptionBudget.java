@@ -19,9 +19,8 @@ public final class DisruptionBudget {
    * @param incident whether an incident is open
    */
   public static int minAvailable(int size, Assessment seen, boolean incident) {
-    int listed = seen.members().map(List::size).orElse(0);
     int voters = seen.voters().size();
-    int members = Math.max(size, Math.max(voters, listed));
+    int members = all(size, seen);
     if (members == 1) {
       return 0;
     }
@@ -30,5 +29,11 @@ public final class DisruptionBudget {
     }
     int missing = seen.missing().size();
     return missing == 0 ? QuorumRule.majority(members) : members - missing;
+  }
+
+  /** Allows no eviction, not even of a single member. */
+  public static int all(int size, Assessment seen) {
+    int listed = seen.members().map(List::size).orElse(0);
+    return Math.max(size, Math.max(seen.voters().size(), listed));
   }
 }

@@ -221,7 +221,7 @@ final class RebuildContext {
 
   /** Requires that the survivor can start again with its data when its pod stops. */
   Optional<Decision> mustStartAgain() {
-    return Plan.whyNotStopped(survivor.name(), workload).map(now::within);
+    return Plan.whyNotStopped(survivor.name(), now).map(now::within);
   }
 
   /** Requires an approval for each doubt that came up after the rebuild began. */

@@ -109,11 +109,11 @@ record RequestedRestore(RebuildContext context) {
   private Optional<String> memberWouldNotReturn() {
     return context.assessment.up().stream()
         .filter(voter -> context.statefulSet.window().replicas() > 0)
-        .filter(voter -> Plan.whyNotStopped(voter.name(), context.workload).isPresent())
+        .filter(voter -> Plan.whyNotStopped(voter.name(), context.now).isPresent())
         .findFirst()
         .map(
             voter ->
-                "%s could not start again: its claim is marked for deletion, or its node is cordoned"
+                "%s could not start again: its claim is marked for deletion or lacks its data, or its node is cordoned"
                     .formatted(voter.name()));
   }
 

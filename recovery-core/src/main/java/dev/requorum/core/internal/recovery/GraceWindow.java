@@ -36,7 +36,8 @@ import java.util.Optional;
  * <p>The window advances while the verdict is {@link Verdict#LOST}, by the time since the last
  * observation, but by no more than {@link RecoveryPolicy#longestCredit}: a clock jump, operator
  * downtime or an API server outage cannot end it. It pauses while the verdict is undetermined, or a
- * missing voter may be alive.
+ * missing voter may be alive. It also pauses while the voters that it waits for cannot come back,
+ * because they get no pods ({@link MissingPods}).
  *
  * <p>It starts again if there was, or may have been, a quorum since the last observation:
  *
@@ -77,10 +78,24 @@ record GraceWindow(Duration observed, Duration length) {
   }
 
   private static Duration gracePeriod(Situation now) {
-    if (now.chosenSurvivor().isPresent() || now.known().diverged()) {
+    if (isSkipped(now)) {
       return Duration.ZERO;
     }
     return mayGain(now) ? now.policy().downGracePeriod() : now.policy().gracePeriod();
+  }
+
+  private static boolean isSkipped(Situation now) {
+    return now.chosenSurvivor().isPresent() || now.known().diverged();
+  }
+
+  private static boolean lacksPods(Situation now) {
+    return !new MissingPods(now).members().isEmpty() && !isSkipped(now) && mayGain(now);
+  }
+
+  Optional<NextStep> waitingForPods(Situation now) {
+    return !isOver() && lacksPods(now)
+        ? Optional.of(new MissingPods(now).waiting())
+        : Optional.empty();
   }
 
   /**
@@ -172,7 +187,7 @@ record GraceWindow(Duration observed, Duration length) {
   }
 
   private static Duration credit(Situation now) {
-    return isPaused(now.assessment()) ? Duration.ZERO : new LookGap(now).credit();
+    return isPaused(now.assessment()) || lacksPods(now) ? Duration.ZERO : new LookGap(now).credit();
   }
 
   private static boolean startsAnew(LossEvidence before, Situation situation) {

@@ -11,6 +11,7 @@ import dev.requorum.core.internal.NextStep;
 import dev.requorum.core.internal.account.Words;
 import dev.requorum.core.internal.growth.Growth;
 import dev.requorum.core.internal.growth.HashChecks;
+import dev.requorum.core.internal.growth.NewClaims;
 import dev.requorum.core.internal.growth.PodRestart;
 import dev.requorum.core.internal.growth.Rollout;
 import dev.requorum.core.internal.growth.SilentPods;
@@ -187,6 +188,7 @@ public final class Recovery {
   private Decision tend() {
     Situation next = withMembersOfNow();
     return Growth.next(seen, assessment, next.record(), policy)
+        .or(() -> NewClaims.next(seen, assessment))
         .or(() -> Rollout.next(seen, assessment))
         .map(step -> before(step, next).decide(step))
         .orElseGet(() -> next.decide(hold(Reason.AS_DESIRED, asDesired()), policy.calmInterval()));
@@ -238,7 +240,7 @@ public final class Recovery {
     String why =
         "a container still runs although its pod is being deleted. Find out why it does not end";
     return terminating.isEmpty()
-        ? Optional.empty()
+        ? window.waitingForPods(now)
         : Optional.of(
             hold(Reason.MEMBER_UNREACHABLE, Plan.mayBeAlive(Messages.names(terminating), why)));
   }

@@ -57,7 +57,7 @@ class GrowthTest {
       1 not a member; 1 crashed once        | AddLearner demo-1        | ADDING_LEARNER
       # its pod may wait for minutes by now, but a claim that is marked for deletion would go with it
       1 not a member; 1 crashed twice                 | RestartPod demo-1 | STARTING_LEARNER
-      1 not a member; 1 crashed twice; 1 claim doomed | AddLearner demo-1 | ADDING_LEARNER
+      1 not a member; 1 crashed twice; 1 claim doomed | RestartPod demo-1 | DISCARDING_VOLUME
       # a learner that never answered: a ticket, then its pod
       2 alone; 1 a new learner               | WriteInitialCluster demo-1 | STARTING_LEARNER
       2 alone; 1 a new learner; 1 new volume | Remove 201                 | MEMBER_REPLACED

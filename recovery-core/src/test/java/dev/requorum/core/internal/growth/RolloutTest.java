@@ -33,6 +33,7 @@ class RolloutTest {
       # data is only risked if two other members have it
       1 pod outdated; data in the pods                        | EvictPod demo-1
       2 voters; 0 1 pod outdated; data in the pods
+      2 voters; 1 pod outdated; 1 data elsewhere
       1 pod outdated; 1 claim doomed
       1 2 unwanted                                            | Remove 102 and demo-2 claim-2
       0 1 unwanted                                            | Remove 101 and demo-1 claim-1
@@ -78,12 +79,13 @@ class RolloutTest {
       1 voter; 0 down; 0 pod Ready; 0 pod ends            | true
       1 voter; 0 down; 0 pod 59 s old                     | true
       1 voter; 0 down; 0 pod runs; 0 pod 59 s old         | true
+      3 voters; 1 leads; 0 no pod                         | true
       # it crashed, hangs, or does not start
       1 voter; 0 down                                     | false
       1 voter; 0 down; 0 pod 60 s old                     | false
       1 voter; 0 down; 0 pod runs                         | false
       1 voter; 0 down; 0 pod 59 s old; 0 ImagePullBackOff | false
-      1 voter; 0 no pod                                   | false
+      1 voter; 0 no pod; 0 because: exceeded quota        | false
       # more is wrong than its pod
       1 voter; 0 gone                                     | false
       1 voter; 0 down; 0 pod ends; 0 node silent          | false

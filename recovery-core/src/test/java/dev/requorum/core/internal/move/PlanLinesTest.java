@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 @Tag("M01")
 @DisplayName("A plan without obstacles")
 class PlanLinesTest {
-  private static final int STEPS = 5;
+  private static final int STEPS = 7;
 
   @Table(
       """
@@ -25,7 +25,9 @@ class PlanLinesTest {
       3+0; key written; in another namespace | 2 | You will be asked to scale StatefulSet shop/old down, and to point the clients at the new members
       3+0; key written; on machines          | 2 | You will be asked to stop each old member, and to point the clients at the new members
       3+0                                    | 3 | The old members must reach http://demo-0.demo.etcd.svc...:2380 and its siblings...
-      3+0                                    | 4 | Options of the source, such as its compaction, are not copied...
+      3+0                                    | 4 | No member joins or stops before all voters are found to have the same data
+      3+0                                    | 5 | Options of the source, such as its compaction, are not copied...--heartbeat-interval...
+      3+0                                    | 6 | A NetworkPolicy that selects the old pods does not protect the new ones...
       """)
   @DisplayName("says what will happen, and what the owner has to do")
   void steps(String scene, int line, String text) {
@@ -37,7 +39,6 @@ class PlanLinesTest {
   @Table(
       """
       1+0                                   | Until the second new member votes, the cluster needs both...
-      3+0; authentication on; spec.auth     | Users and passwords stay, but tokens of the old members may not work...
       3+0; all over TLS                     | The names that clients use must be among the altNames of spec.tls
       3+0; all over TLS; certificate of: op | ...altNames of spec.tls, and each client needs a certificate
       3+0; peers over TLS                   | The old peers use TLS without checking each other. The new ones listen in plain text...
@@ -52,6 +53,21 @@ class PlanLinesTest {
     List<String> lines = Scene.of(scene).plan().lines();
     assertThat(lines).hasSize(STEPS + 1);
     assertSays(lines.get(STEPS), warning);
+  }
+
+  @Table(
+      """
+      spec.auth                                          | ...anybody can guess at the old members...
+      all over TLS; certificate of: op; operator is root | ...can guess at the new members. They restart after the move...
+      """)
+  @DisplayName("says what happens to tokens, and where they can be guessed")
+  void tokens(String scene, String guessable) {
+    List<String> lines = Scene.of("3+0; authentication on; " + scene).plan().lines();
+
+    assertSays(
+        lines.get(STEPS),
+        "Users and passwords stay, but tokens of the old members may not work...");
+    assertSays(lines.get(STEPS + 1), guessable);
   }
 
   @Test

@@ -10,6 +10,7 @@ import dev.requorum.core.RecoveryPolicy;
 import dev.requorum.core.internal.quorum.QuorumAssessor;
 import dev.requorum.core.model.Look;
 import dev.requorum.core.move.MoveGoal;
+import dev.requorum.core.quorum.Voter;
 import dev.requorum.ports.Fact;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.etcd.EtcdView;
@@ -20,6 +21,7 @@ import dev.requorum.ports.kubernetes.OrdinalWindow;
 import dev.requorum.ports.move.MoveRecord;
 import dev.requorum.ports.move.OldMember;
 import dev.requorum.ports.move.SourceObjects;
+import dev.requorum.ports.record.HashCheck;
 import dev.requorum.ports.record.KnownMember;
 import dev.requorum.ports.record.LastKnown;
 import dev.requorum.ports.record.RecoveryRecord;
@@ -40,7 +42,8 @@ import java.util.stream.Stream;
 
 /**
  * One look at a move, and what is on record of it. It begins with the old and the new voters, such
- * as {@code 3+2}. All are healthy, old-0 leads, and the old ones run in StatefulSet {@code old}.
+ * as {@code 3+2}. All are healthy and have the same data, old-0 leads, and the old ones run in
+ * StatefulSet {@code old}.
  *
  * <p>Each further phrase makes one thing different. {@link SceneMember} has those that begin with
  * old members, {@link SceneGoal} those for the manifest, and {@link Look} those for the new
@@ -117,6 +120,7 @@ final class Scene {
           failures.put(phrase, "timed out");
       case "endpoints fail", "users fail" -> failures.put(phrase, text);
       case "clients moved",
+          "not compared",
           "an old peer port answers",
           "authentication on",
           "key written",
@@ -154,7 +158,12 @@ final class Scene {
   // The outcome.
 
   Move.Next decide() {
-    return new Move(look(), record, RecoveryPolicy.defaults()).decide();
+    MoveLook look = look();
+    List<MemberId> voters = look.assessment().voters().stream().map(Voter::id).toList();
+    if (!facts.contains("not compared")) {
+      record = record.with(new HashCheck(Look.AT, true, voters, List.of(), 1));
+    }
+    return new Move(look, record, RecoveryPolicy.defaults()).decide();
   }
 
   /**

@@ -14,6 +14,8 @@ class WayInTest {
   @Table(
       """
       3+0                   | AddLearner demo-0 | ADDING_LEARNER
+      3+0; not compared | wait | MOVING | Comparing the data of all members...
+      3+2; not compared | wait | MOVING | Comparing the data of all members...
       3+1                   | AddLearner demo-1 | ADDING_LEARNER
       4+1                   | AddLearner demo-1 | ADDING_LEARNER
       2+2                   | AddLearner demo-2 | ADDING_LEARNER

@@ -54,6 +54,11 @@ class PlanTest {
       lost; 2 claim doomed         | SURVIVOR_VOLUME_DOOMED
       lost; 2 cordoned             | SURVIVOR_CORDONED
       lost; 2 pod outdated         | TEMPLATE_CHANGED
+      # the restore would not find the data of a survivor that runs
+      lost; 2 data elsewhere            | STORAGE_NOT_RECOVERABLE | demo-2 is not stopped...etcd has --data-dir
+      lost; 2 disk empty                | STORAGE_NOT_RECOVERABLE | demo-2 is not stopped...its claim has none of its files
+      lost; 2 disk of 1                 | STORAGE_NOT_RECOVERABLE
+      lost; 2 restarted; 2 disk empty   | STORAGE_NOT_RECOVERABLE
       # a voter that was added by hand has no disk that a pod could read
       7 votes elsewhere; on record; lost; 2 new volume | NO_SURVIVOR | No member is known to have data...
       # all that may be alive are named, and a silent node explains only the member that was on it

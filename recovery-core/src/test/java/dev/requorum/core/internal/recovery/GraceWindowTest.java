@@ -113,6 +113,27 @@ class GraceWindowTest {
 
   @Table(
       """
+      # Kubernetes has not created the pod, or no scheduler has answered for it
+      1 no pod                                      | 30 | The grace period stands still until Kubernetes creates and schedules the pods of demo-1
+      1 no pod; 1 because: failed calling webhook   | 30 | ...the pods of demo-1: failed calling webhook
+      1 down; 1 pod unbound                         | 30 | The grace period stands still...
+      # it has had its chance, or could not use one
+      1 down; 1 pod unbound; 1 Unschedulable        | 31 | The quorum has been lost for 31 of 600 s...
+      1 down; 1 crashed once                        | 31 | The quorum has been lost for 31 of 600 s...
+      1 no pod; 1 volume NO_NODE                    | 31 | The quorum has been lost for 31 of 600 s...
+      1 no pod; survivor 2                          | 31 | The quorum has been lost for 31 of 55 s...
+      """)
+  @DisplayName("counts only while the voters that are down get pods")
+  void withoutPods(String down, long seconds, String message) {
+    Look look = Look.of("no leader; 0 gone; " + down);
+    RecoveryRecord record = Recorded.detecting(look, Duration.ofSeconds(30), 50);
+
+    assertThat(GraceWindow.after(look.situation().with(record)).observed()).hasSeconds(seconds);
+    assertSays(look.decide(record).message(), message);
+  }
+
+  @Table(
+      """
       lost             | The quorum has been lost for 11 of 60 s: 2 of 3 voters are gone or down...
       lost; survivor 2 | The quorum has been lost for 11 of 55 s: pods that were deleted by force may run...
       """)
