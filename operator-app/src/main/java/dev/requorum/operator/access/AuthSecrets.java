@@ -17,6 +17,8 @@ import dev.requorum.operator.objects.EtcdTokens;
 import dev.requorum.operator.objects.NotWrittenException;
 import dev.requorum.operator.objects.Ownership;
 import dev.requorum.operator.objects.SecretText;
+import dev.requorum.operator.objects.SecretVersions;
+import dev.requorum.operator.objects.SecretsOfData;
 import dev.requorum.operator.objects.ShortHash;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.PortFailure;
@@ -74,10 +76,14 @@ public final class AuthSecrets implements Tokens {
   private final InstantSource clock;
   private final Cache<ClusterRef, Keys> known =
       CacheBuilder.newBuilder().expireAfterAccess(Duration.ofDays(1)).build();
+  private final Cache<ClusterRef, Secret> stored =
+      CacheBuilder.newBuilder().expireAfterAccess(Duration.ofDays(1)).build();
+  private final SecretVersions versions;
 
   public AuthSecrets(KubernetesClient client, InstantSource clock) {
     this.server = new ApiServer(client);
     this.clock = clock;
+    this.versions = new SecretVersions(server, clock);
   }
 
   /** Empty before the first {@link #ensure} of the cluster. */
@@ -130,6 +136,18 @@ public final class AuthSecrets implements Tokens {
     return known(cluster).map(Keys::administrator);
   }
 
+  /** The Secret as {@link #ensure} has left it, without its data. */
+  Optional<Secret> secret(ClusterRef cluster) {
+    return Optional.ofNullable(stored.getIfPresent(cluster));
+  }
+
+  /** Whether somebody has edited or deleted it since. Reads it if that is due. */
+  boolean hasChanged(ClusterRef cluster) {
+    return !versions
+        .changed(secret(cluster).map(SecretVersions.Seen::of).stream().toList())
+        .isEmpty();
+  }
+
   /**
    * Reads the Secret, and writes what is missing or due. Deleting the Secret asks for a new key and
    * a new password.
@@ -139,6 +157,7 @@ public final class AuthSecrets implements Tokens {
         .asMap()
         .computeIfPresent(
             cluster.ref(), (ref, keys) -> keys.uid().equals(cluster.uid()) ? keys : null);
+    stored.invalidate(cluster.ref());
     if (!cluster.hasAuth()) {
       return new Ensured.Done();
     }
@@ -242,7 +261,7 @@ public final class AuthSecrets implements Tokens {
   }
 
   /** The same request stores the keys, and the rotation that they were made for. */
-  private static void write(ClusterApi api, Optional<Secret> live, Keys keys) {
+  private void write(ClusterApi api, Optional<Secret> live, Keys keys) {
     Map<String, String> texts = new TreeMap<>();
     texts.put(EtcdTokens.KEY, keys.signing().text());
     texts.put(EtcdTokens.USERNAME, Authentication.ADMINISTRATOR);
@@ -259,14 +278,17 @@ public final class AuthSecrets implements Tokens {
             .edit();
     askedAt(api.cluster())
         .ifPresent(at -> metadata.addToAnnotations(EtcdCluster.ROTATE_SECRETS, at));
-    if (live.isEmpty()) {
-      api.create(new SecretBuilder().withMetadata(metadata.build()).withData(data).build());
-    } else if (!data.equals(live.get().getData())) {
-      api.patch(
-          live.get(),
-          new JsonPatch()
-              .set("/data", data)
-              .set("/metadata/annotations", metadata.build().getAnnotations()));
-    }
+    JsonPatch patch =
+        new JsonPatch()
+            .set("/data", data)
+            .set("/metadata/annotations", metadata.build().getAnnotations());
+    Secret written =
+        live.map(found -> data.equals(found.getData()) ? found : api.patch(found, patch))
+            .orElseGet(
+                () ->
+                    api.create(
+                        new SecretBuilder().withMetadata(metadata.build()).withData(data).build()));
+    stored.put(api.cluster().ref(), SecretsOfData.withoutData(written));
+    versions.note(SecretVersions.Seen.of(written));
   }
 }

@@ -6,6 +6,7 @@ import com.google.common.collect.Comparators;
 import dev.requorum.core.access.AccessEngine;
 import dev.requorum.core.access.Authentication;
 import dev.requorum.core.access.Authorities;
+import dev.requorum.core.access.MemberOptions;
 import dev.requorum.core.access.SecretRotation;
 import dev.requorum.core.engine.Turn;
 import dev.requorum.fabric8.objects.ApiServer;
@@ -20,13 +21,14 @@ import dev.requorum.operator.objects.ClusterObjects;
 import dev.requorum.operator.objects.Ensured;
 import dev.requorum.operator.objects.EtcdTls;
 import dev.requorum.operator.objects.EtcdTokens;
+import dev.requorum.operator.objects.SecretVersions;
 import dev.requorum.operator.status.StatusReport;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.access.Accounts;
 import dev.requorum.ports.etcd.MemberAnswer;
 import dev.requorum.ports.etcd.MemberEndpoint;
-import dev.requorum.ports.kubernetes.Serving;
+import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
@@ -41,6 +43,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Connects the {@link AccessEngine} with {@code spec.auth} and the EtcdUsers of all clusters. It
@@ -51,7 +54,7 @@ import java.util.stream.Collectors;
  */
 public final class ClusterAccess {
 
-  /** Nothing tells of a change that somebody made by hand. */
+  /** Nothing tells of a change that somebody made by hand in etcd. */
   private static final Duration LOOK_AGAIN = Duration.ofHours(1);
 
   /**
@@ -59,8 +62,13 @@ public final class ClusterAccess {
    *
    * @param users their versions
    * @param administered what the administrators were last checked for
+   * @param logins the Secrets of the users that are Ready
    */
-  private record Known(Optional<Set<String>> users, Instant next, Administered administered) {}
+  private record Known(
+      Optional<Set<String>> users,
+      Instant next,
+      Administered administered,
+      List<SecretVersions.Seen> logins) {}
 
   /** To check the administrators costs a login, so that is done only when one of these changes. */
   private record Administered(
@@ -84,6 +92,7 @@ public final class ClusterAccess {
   private final ClusterCertificates certificates;
   private final Function<MemberEndpoint, Accounts> accounts;
   private final UserWatch users;
+  private final SecretVersions logins;
   private final Cache<String, Known> byUid =
       CacheBuilder.newBuilder().expireAfterAccess(LOOK_AGAIN).build();
 
@@ -102,6 +111,7 @@ public final class ClusterAccess {
     this.certificates = certificates;
     this.accounts = accounts;
     this.users = new UserWatch(api, clock);
+    this.logins = new SecretVersions(api, clock);
   }
 
   static boolean asksForAuthentication(EtcdCluster cluster) {
@@ -133,20 +143,27 @@ public final class ClusterAccess {
     return keys.ensure(cluster);
   }
 
+  /** {@code <name>-auth} as {@link #ensureKeys} has left it, without its data. */
+  public Optional<Secret> secret(EtcdCluster cluster) {
+    return keys.secret(cluster.ref());
+  }
+
   /** Identifies the key of tokens, and then the former ones. Makes no request. */
   public List<String> tokenKeys(EtcdCluster cluster) {
     return keys.ids(cluster.ref());
   }
 
   /**
-   * Whether {@link #reconcile} should be called, though no object of the cluster has changed. Makes
-   * no request.
+   * Whether {@link #reconcile} should be called, though no object of the cluster has changed. Reads
+   * the Secrets that are due.
    */
   public boolean isDue(EtcdCluster cluster) {
     Known known = byUid.getIfPresent(cluster.uid());
-    return known != null
-        && (!clock.instant().isBefore(known.next())
-            || !known.users().equals(versions(users.of(cluster.ref()))));
+    return keys.hasChanged(cluster.ref())
+        || (known != null
+            && (!clock.instant().isBefore(known.next())
+                || !known.users().equals(versions(users.of(cluster.ref())))
+                || !logins.changed(known.logins()).isEmpty()));
   }
 
   /**
@@ -197,32 +214,40 @@ public final class ClusterAccess {
     Optional<List<EtcdUser>> all = users.of(cluster.ref());
     Optional<UserCertificates> tls = certificates.ofUsers(cluster);
     AccessEngine engine = new AccessEngine(accounts.apply(leader.get()));
+    List<MemberOptions> members = tls.isPresent() ? options(cluster) : List.of();
     Administered administered =
         new Administered(
-            followed ? wanted(cluster, turn, tls) : Optional.empty(),
-            areGuarded(cluster, tls),
+            followed
+                ? wanted(cluster, MemberOptions.allowSharedUser(members), tls)
+                : Optional.empty(),
+            MemberOptions.areGuarded(
+                members,
+                cluster.getSpec().closesGateway(),
+                tls.filter(UserCertificates::areOfIssuer).isPresent()),
             turn.record().lastKnown().dataDirectory(),
             cluster.rotation(),
             clock.instant().truncatedTo(ChronoUnit.HOURS));
     boolean on = administer(cluster, engine, administered);
     new AccessFindings(cluster, turn, report).set(on, administered.guarded());
-    SecretRotation.Logins logins =
+    SecretRotation.Logins rotated =
         on || asksForAuthentication(cluster)
             ? SecretRotation.Logins.BEHIND
             : SecretRotation.Logins.NEW;
+    List<EtcdUser> kept = all.filter(any -> on && asksForAuthentication(cluster)).orElse(List.of());
     if (on && all.isPresent() && asksForAuthentication(cluster)) {
       URI url = ClientServices.url(cluster, turn, report);
-      UserRound round = new UserRound(api, engine, Offer.of(cluster, turn, url, tls), clock);
-      logins = cluster.rotation().map(last -> round.logins(all.get(), last)).orElse(logins);
+      UserRound round =
+          new UserRound(api, engine, Offer.of(cluster, turn, url, tls), clock, logins);
+      rotated = cluster.rotation().map(last -> round.logins(all.get(), last)).orElse(rotated);
       if (!round.run(all.get())) {
         report.busy();
       }
     }
     byUid.put(
         cluster.uid(),
-        new Known(versions(all), next(on ? all.orElse(List.of()) : List.of()), administered));
+        new Known(versions(all), next(kept), administered, UserRound.secretsOf(kept)));
     return new RotationRound.Users(
-        logins, administered.wanted().map(engine::madeByHand).orElse(List.of()));
+        rotated, administered.wanted().map(engine::madeByHand).orElse(List.of()));
   }
 
   /** Keeps the administrators, and returns whether authentication is on. */
@@ -245,34 +270,18 @@ public final class ClusterAccess {
     return engine.follow(wanted, () -> knowOperator(cluster));
   }
 
-  /** Whether all members have the options that keep foreign certificates out. */
-  private boolean areGuarded(EtcdCluster cluster, Optional<UserCertificates> tls) {
-    boolean gateway = cluster.getSpec().closesGateway();
-    boolean peers = tls.filter(UserCertificates::areOfIssuer).isPresent();
-    return !(gateway || peers)
-        || new ClusterApi(api, cluster)
-            .members()
-            .allMatch(
-                etcd ->
-                    !(gateway && EtcdTls.hasGateway(etcd))
-                        && !(peers && EtcdTls.peerName(etcd).isEmpty()));
+  /** Of the pods, and of the template from which the next ones are made. */
+  private List<MemberOptions> options(EtcdCluster cluster) {
+    ClusterApi objects = new ClusterApi(api, cluster);
+    return Stream.concat(objects.members(), objects.statefulSet().map(EtcdContainer::of).stream())
+        .map(EtcdTls::options)
+        .toList();
   }
 
-  /**
-   * A member calls itself with the shared name for requests to its HTTP gateway. So that user is
-   * made only when no stranger can reach the gateway in plain text.
-   */
   private Optional<Authentication> wanted(
-      EtcdCluster cluster, Turn turn, Optional<UserCertificates> tls) {
-    boolean onlyTls =
-        turn.observation()
-            .workload()
-            .pods()
-            .value()
-            .filter(pods -> pods.stream().allMatch(pod -> pod.serving() == Serving.TLS))
-            .isPresent();
+      EtcdCluster cluster, boolean allowsShared, Optional<UserCertificates> tls) {
     Optional<String> shared =
-        tls.filter(any -> onlyTls && cluster.getSpec().demandsCertificates())
+        tls.filter(any -> allowsShared && cluster.getSpec().demandsCertificates())
             .map(UserCertificates::shared);
     // also in plain text, because a cluster with TLS may start from one of its backups
     Set<String> operators =

@@ -5,6 +5,7 @@ import dev.requorum.core.access.User;
 import dev.requorum.core.access.UserLogin;
 import dev.requorum.fabric8.objects.ApiServer;
 import dev.requorum.operator.api.EtcdUser;
+import dev.requorum.operator.objects.SecretVersions;
 import dev.requorum.ports.Fact;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.Reason;
@@ -16,8 +17,13 @@ import java.util.Optional;
 
 /** Makes one user and its Secret as the resource says, and writes its status. */
 record UserLook(
-    ApiServer api, AccessEngine engine, Offer offer, InstantSource clock, EtcdUser user) {
-  /** Nothing tells of a Secret that was deleted, or of a user that was changed by hand. */
+    ApiServer api,
+    AccessEngine engine,
+    Offer offer,
+    InstantSource clock,
+    SecretVersions secrets,
+    EtcdUser user) {
+  /** Nothing tells of a user that was changed by hand in etcd. */
   private static final Duration LOOK_AGAIN = Duration.ofDays(1);
 
   private static final Duration AFTER_TROUBLE = Duration.ofMinutes(1);
@@ -39,12 +45,14 @@ record UserLook(
     if (login.number() != stored.number()) {
       renew(stored, login);
     } else {
-      report(
-          login,
+      UserSecret.Written written =
           secret
               .value()
               .map(read -> write(read, login))
-              .orElseGet(() -> failed(secret.why().orElseThrow())));
+              .orElseGet(() -> failed(secret.why().orElseThrow()));
+      Optional<SecretVersions.Seen> seen = secret.value().map(UserSecret::seen);
+      seen.ifPresent(secrets::note);
+      report(login, written, seen);
     }
   }
 
@@ -93,14 +101,22 @@ record UserLook(
         Reason.PORT_FAILED, why, Optional.of(clock.instant().plus(AFTER_FAILURE)));
   }
 
-  private void report(UserLogin login, UserSecret.Written written) {
+  private void report(
+      UserLogin login, UserSecret.Written written, Optional<SecretVersions.Seen> secret) {
     Optional<UserSecret.Trouble> trouble = written.trouble();
     Instant latest = clock.instant().plus(trouble.isPresent() ? AFTER_TROUBLE : LOOK_AGAIN);
-    say(
-        trouble.map(UserSecret.Trouble::reason).orElse(Reason.USER_READY),
-        trouble.map(UserSecret.Trouble::why).orElse("The login is in Secret " + user.secretName()),
-        trouble.isEmpty() ? login.asIssued() : login,
-        written.due().filter(latest::isAfter).orElse(latest));
+    String version = offer.versionFor(user);
+    new UserStatus(user)
+        .looked(
+            api,
+            trouble.map(UserSecret.Trouble::reason).orElse(Reason.USER_READY),
+            trouble
+                .map(UserSecret.Trouble::why)
+                .orElse("The login is in Secret " + user.secretName()),
+            trouble.isEmpty() ? login.asIssued() : login,
+            secret.map(seen -> UserStatus.writtenFor(version, seen)).orElse(version),
+            clock.instant(),
+            written.due().filter(latest::isAfter).orElse(latest));
   }
 
   private void say(Reason reason, String message, UserLogin login, Instant nextLook) {

@@ -5,6 +5,7 @@ import dev.requorum.core.access.SecretRotation;
 import dev.requorum.fabric8.objects.ApiFailure;
 import dev.requorum.fabric8.objects.ApiServer;
 import dev.requorum.operator.api.EtcdUser;
+import dev.requorum.operator.objects.SecretVersions;
 import dev.requorum.ports.PortFailure;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
@@ -13,6 +14,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -22,7 +24,8 @@ import org.slf4j.LoggerFactory;
  * Makes the users of one cluster as their resources say. It stops after a while, so that many users
  * hold up no recovery; the next round goes on.
  */
-record UserRound(ApiServer api, AccessEngine engine, Offer offer, InstantSource clock) {
+record UserRound(
+    ApiServer api, AccessEngine engine, Offer offer, InstantSource clock, SecretVersions secrets) {
 
   private static final Logger LOG = LoggerFactory.getLogger(UserRound.class);
   private static final Duration LONGEST = Duration.ofSeconds(2);
@@ -38,10 +41,13 @@ record UserRound(ApiServer api, AccessEngine engine, Offer offer, InstantSource 
 
     List<Runnable> work = new ArrayList<>();
     surplus(users).forEach(name -> work.add(() -> remove(name)));
+    Set<SecretVersions.Seen> changed = Set.copyOf(secrets.changed(secretsOf(users)));
     users.stream()
-        .filter(this::isDue)
+        .filter(
+            user ->
+                isDue(user) || new UserStatus(user).secret().filter(changed::contains).isPresent())
         .sorted(Comparator.comparing(user -> new UserStatus(user).nextLook().orElse(Instant.MIN)))
-        .forEach(user -> work.add(new UserLook(api, engine, offer, clock, user)::run));
+        .forEach(user -> work.add(new UserLook(api, engine, offer, clock, secrets, user)::run));
     for (Runnable next : work) {
       if (clock.instant().isAfter(end)) {
         return false;
@@ -49,6 +55,11 @@ record UserRound(ApiServer api, AccessEngine engine, Offer offer, InstantSource 
       next.run();
     }
     return true;
+  }
+
+  /** The versions that the users were last found to be Ready with. */
+  static List<SecretVersions.Seen> secretsOf(List<EtcdUser> users) {
+    return users.stream().flatMap(user -> new UserStatus(user).secret().stream()).toList();
   }
 
   /** How the users were before this round, compared with what the rotation asks for. */

@@ -11,6 +11,7 @@ import dev.requorum.operator.certificates.UserCertificates;
 import dev.requorum.operator.objects.NotWrittenException;
 import dev.requorum.operator.objects.Ownership;
 import dev.requorum.operator.objects.SecretText;
+import dev.requorum.operator.objects.SecretVersions;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.access.Password;
@@ -60,6 +61,12 @@ final class UserSecret {
     this.api = api;
     this.user = user;
     this.live = api.find(Secret.class, user.namespace(), user.secretName());
+  }
+
+  /** As it was last read or written. */
+  SecretVersions.Seen seen() {
+    return live.map(SecretVersions.Seen::of)
+        .orElse(new SecretVersions.Seen(user.namespace(), user.secretName(), ""));
   }
 
   UserLogin.Found found() {

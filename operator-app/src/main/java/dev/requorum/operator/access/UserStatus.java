@@ -1,10 +1,13 @@
 package dev.requorum.operator.access;
 
+import com.google.common.base.Splitter;
+import com.google.common.collect.Iterables;
 import dev.requorum.core.access.UserLogin;
 import dev.requorum.fabric8.objects.ApiServer;
 import dev.requorum.fabric8.objects.JsonPatch;
 import dev.requorum.fabric8.objects.Owners;
 import dev.requorum.operator.api.EtcdUser;
+import dev.requorum.operator.objects.SecretVersions;
 import dev.requorum.operator.spec.Times;
 import dev.requorum.ports.Reason;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -17,8 +20,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * The status of one EtcdUser. It says what user and Secret were written for, so they cost no
- * request until that changes, even after a restart of the operator.
+ * The status of one EtcdUser. It says what user and Secret were written for, so etcd is not asked
+ * until that changes, even after a restart of the operator.
  */
 record UserStatus(EtcdUser user) {
 
@@ -30,7 +33,29 @@ record UserStatus(EtcdUser user) {
   }
 
   boolean isWrittenFor(String version) {
-    return stored().filter(status -> version.equals(status.writtenFor)).isPresent();
+    return writtenFor().stream().limit(1).anyMatch(version::equals);
+  }
+
+  /**
+   * Its Secret as it was found to work; empty unless it is Ready. An earlier release stored none.
+   */
+  Optional<SecretVersions.Seen> secret() {
+    String version = Iterables.get(writtenFor(), 1, "unknown");
+    return Optional.of(new SecretVersions.Seen(user.namespace(), user.secretName(), version))
+        .filter(any -> isReady());
+  }
+
+  /** The hash of the offer, and then the resource version of the Secret. */
+  private List<String> writtenFor() {
+    return stored()
+        .map(status -> status.writtenFor)
+        .map(Splitter.on('/').limit(2)::splitToList)
+        .orElse(List.of());
+  }
+
+  /** The value to store for these two. */
+  static String writtenFor(String offer, SecretVersions.Seen secret) {
+    return offer + "/" + secret.version();
   }
 
   /** An earlier release did not count the logins. */

@@ -17,12 +17,12 @@ import dev.requorum.operator.objects.Ensured;
 import dev.requorum.operator.objects.Ensured.Refusal;
 import dev.requorum.operator.objects.NotWrittenException;
 import dev.requorum.operator.objects.Ownership;
+import dev.requorum.operator.objects.SecretVersions;
 import dev.requorum.operator.spec.TlsAsked;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.kubernetes.Workload;
-import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -30,8 +30,10 @@ import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Gives each cluster with {@code spec.tls} the certificates of its members and clients, and renews
@@ -40,11 +42,8 @@ import java.util.function.Function;
  */
 public final class ClusterCertificates implements TlsIdentities {
 
-  /** How often to look for Secrets that were changed or deleted. There is no watch. */
+  /** How often to read all Secrets. {@link Known#polled} names those that are read more often. */
   private static final Duration LOOK_AGAIN = Duration.ofHours(1);
-
-  /** How often to read the one Secret that tells whether the cluster still has its CA. */
-  private static final Duration CHECK_CA = Duration.ofSeconds(45);
 
   /** How often to ask whether all members have their {@link PeerName} by now. */
   private static final Duration ASK_PEERS = Duration.ofSeconds(10);
@@ -53,21 +52,20 @@ public final class ClusterCertificates implements TlsIdentities {
    * The certificate of the operator, the next look, and the earliest end of a certificate.
    *
    * @param witness the Secret of the CA, or that of the peers if there is none
-   * @param checked when that was last read
+   * @param polled the witness, and the Secret of the clients. A member with a broken Secret shows
+   *     by itself
+   * @param secrets all of them, without their data
    */
   private record Known(
       TlsIdentity identity,
       Instant next,
       Optional<Instant> end,
       Optional<Secret> witness,
-      Instant checked) {
+      List<SecretVersions.Seen> polled,
+      List<Secret> secrets) {
 
     Known dueBy(Instant latest) {
-      return new Known(identity, Comparators.min(next, latest), end, witness, checked);
-    }
-
-    Known checkedAt(Instant now) {
-      return new Known(identity, next, end, witness, now);
+      return new Known(identity, Comparators.min(next, latest), end, witness, polled, secrets);
     }
 
     Optional<Secret> ca(EtcdCluster cluster) {
@@ -84,6 +82,7 @@ public final class ClusterCertificates implements TlsIdentities {
   private final Function<EtcdCluster, String> domains;
   private final Workload workload;
   private final MemberTrust members;
+  private final SecretVersions versions;
   private final PresentedCertificates presented = new PresentedCertificates(this);
   private final Cache<ClusterRef, Known> clusters =
       CacheBuilder.newBuilder().expireAfterAccess(Duration.ofDays(1)).build();
@@ -103,6 +102,7 @@ public final class ClusterCertificates implements TlsIdentities {
     this.overlap = overlap;
     this.domains = domains;
     this.workload = new Fabric8Workload(client);
+    this.versions = new SecretVersions(api, clock);
     this.members = new MemberTrust(workload, clock);
   }
 
@@ -114,7 +114,7 @@ public final class ClusterCertificates implements TlsIdentities {
 
   /**
    * Whether {@link #ensure} should be called, though no object of the cluster has changed. Reads
-   * one Secret if {@link #CHECK_CA} has passed.
+   * the Secrets that are due.
    */
   public boolean areDue(ClusterRef cluster) {
     return known(cluster)
@@ -122,29 +122,16 @@ public final class ClusterCertificates implements TlsIdentities {
             known ->
                 !clock.instant().isBefore(known.next())
                     || members.isDue(cluster)
-                    || caHasChanged(cluster, known))
+                    || !versions.changed(known.polled()).isEmpty())
         .isPresent();
   }
 
-  private boolean caHasChanged(ClusterRef cluster, Known known) {
-    Instant now = clock.instant();
-    if (now.isBefore(known.checked().plus(CHECK_CA))) {
-      return false;
-    }
-    boolean changed = known.witness().filter(this::hasChanged).isPresent();
-    if (!changed) {
-      clusters.put(cluster, known.checkedAt(now));
-    }
-    return changed;
-  }
-
-  /** If it cannot be read, the round says why. */
-  private boolean hasChanged(Secret before) {
-    ObjectMeta its = before.getMetadata();
-    return !ApiServer.fact(() -> api.find(Secret.class, its.getNamespace(), its.getName()))
-        .value()
-        .flatMap(now -> now.map(secret -> secret.getMetadata().getResourceVersion()))
-        .equals(Optional.of(its.getResourceVersion()));
+  /** The Secrets as {@link #ensure} has left them, without their data. */
+  public List<Secret> secrets(EtcdCluster cluster) {
+    return known(cluster.ref())
+        .filter(any -> TlsAsked.by(cluster).isPresent())
+        .map(Known::secrets)
+        .orElse(List.of());
   }
 
   /** When the first certificate of the cluster ends; empty if it has none. */
@@ -215,13 +202,25 @@ public final class ClusterCertificates implements TlsIdentities {
             .secrets()
             .secret(CertificateUse.CA)
             .or(() -> result.secrets().secret(CertificateUse.PEER));
+    List<SecretVersions.Seen> polled =
+        Stream.concat(witness.stream(), result.secrets().secret(CertificateUse.CLIENT).stream())
+            .map(SecretVersions.Seen::of)
+            .toList();
+    polled.forEach(versions::note);
     Instant next = result.due().stream().reduce(round.now().plus(LOOK_AGAIN), Comparators::min);
     // the adapter keeps its TLS contexts as long as it gets the same object
     Optional<TlsIdentity> operator = result.operator().equals(before) ? before : result.operator();
     operator.ifPresent(
         own ->
             clusters.put(
-                cluster, new Known(own, next, result.state().end(), witness, round.now())));
+                cluster,
+                new Known(
+                    own,
+                    next,
+                    result.state().end(),
+                    witness,
+                    polled,
+                    result.secrets().ofTheData())));
     Optional<String> peerName = new PeerName(round, result.secrets()).admitted();
     if (PeerName.isWanted(round) && peerName.isEmpty()) {
       known(cluster)

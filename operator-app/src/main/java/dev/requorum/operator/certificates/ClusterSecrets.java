@@ -13,10 +13,12 @@ import dev.requorum.operator.objects.Ensured.Refusal;
 import dev.requorum.operator.objects.NotWrittenException;
 import dev.requorum.operator.objects.Ownership;
 import dev.requorum.operator.objects.SecretText;
+import dev.requorum.operator.objects.SecretsOfData;
 import dev.requorum.operator.objects.ShortHash;
 import dev.requorum.operator.spec.Times;
 import dev.requorum.operator.spec.TlsAsked;
 import dev.requorum.ports.Reason;
+import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.security.cert.X509Certificate;
@@ -28,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The Secrets of one cluster during one round. A write fails with 409 if another client was faster.
@@ -48,6 +51,8 @@ final class ClusterSecrets {
   private final EtcdCluster cluster;
   private final Map<CertificateUse, Secret> live = new EnumMap<>(CertificateUse.class);
   private final Map<String, String> notes = new TreeMap<>();
+
+  private Optional<Secret> issuedCa = Optional.empty();
 
   /** More CAs whose clients are accepted; empty if the manifest names a Secret that has none. */
   private final Optional<String> bundle;
@@ -83,6 +88,13 @@ final class ClusterSecrets {
 
   Optional<Secret> secret(CertificateUse use) {
     return Optional.ofNullable(live.get(use));
+  }
+
+  /** All that a cluster on the same data needs so that its clients go on, without their data. */
+  List<Secret> ofTheData() {
+    return Stream.concat(live.values().stream(), issuedCa.stream())
+        .map(SecretsOfData::withoutData)
+        .toList();
   }
 
   /** Creates the deleted Secret of the CA again as it was, and notes that it was deleted. */
@@ -179,10 +191,16 @@ final class ClusterSecrets {
         && !Ownership.isLeft(cluster, secret)) {
       throw new NotWrittenException(Ownership.nameRefused(secret));
     }
-    if (secret.getMetadata().getOwnerReferences().isEmpty()) {
-      new JsonPatch()
-          .set("/metadata/ownerReferences", List.of(Ownership.dependence(cluster)))
-          .applyTo(round.client(), secret);
+    List<OwnerReference> owners = secret.getMetadata().getOwnerReferences();
+    if (owners.stream().allMatch(SecretsOfData::isClaim)) {
+      var withCluster = Stream.concat(owners.stream(), Stream.of(Ownership.dependence(cluster)));
+      secret =
+          new JsonPatch()
+              .set("/metadata/ownerReferences", withCluster.toList())
+              .applyTo(round.client(), secret);
+    }
+    if (use == CertificateUse.CA) {
+      issuedCa = Optional.of(secret);
     }
     return Optional.of(read(secret, TLS));
   }

@@ -84,8 +84,8 @@ public record ClusterApi(ApiServer server, EtcdCluster cluster) {
     return Maps.filterValues(claims(), MemberClaims::mayHaveData);
   }
 
-  public void create(HasMetadata object) {
-    NotWrittenException.write(object, resource(object)::create);
+  public <T extends HasMetadata> T create(T object) {
+    return NotWrittenException.write(object, resource(object)::create);
   }
 
   void launch(Pod task) {

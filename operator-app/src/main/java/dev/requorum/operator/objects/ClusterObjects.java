@@ -25,6 +25,7 @@ import dev.requorum.ports.record.RecoveryRecord;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetStatus;
@@ -159,6 +160,11 @@ public final class ClusterObjects {
   public Optional<Refusal> growClaims(EtcdCluster cluster, Turn turn) {
     MemberClaims claims = new MemberClaims(api(cluster), turn);
     return claims.correctNewOnes(clock.instant()).or(claims::expand);
+  }
+
+  /** See {@link SecretsOfData#keep}. */
+  public Optional<Refusal> keepWithClaims(EtcdCluster cluster, Turn turn, List<Secret> secrets) {
+    return new SecretsOfData(api(cluster), turn.observation().workload()).keep(secrets);
   }
 
   /** Grows the volumes that are full if it may, and says what they need; empty if none is full. */

@@ -2,6 +2,7 @@ package dev.requorum.operator.objects;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.requorum.core.access.MemberOptions;
 import dev.requorum.fabric8.InitialClusterData;
 import dev.requorum.fabric8.objects.EtcdContainer;
 import dev.requorum.jetcd.HttpDiskMetrics;
@@ -200,7 +201,7 @@ public record EtcdPod(ClusterRequest request, boolean inOrder, Serving serving) 
       args.addAll(spec().compaction.options());
     }
     args.addAll(requireNonNullElse(spec().etcdOptions, List.of()));
-    if (serving == Serving.TLS && spec().closesGateway()) {
+    if (spec().closesGateway() && !MemberOptions.servesGateway(serving)) {
       args.add(EtcdTls.closedGatewayArg());
     }
     if (forceFlag) {

@@ -1,6 +1,7 @@
 package dev.requorum.operator.objects;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.requorum.core.access.GuessableTokens;
 import dev.requorum.fabric8.objects.EtcdContainer;
 import dev.requorum.fabric8.objects.JsonPatch;
 import dev.requorum.fabric8.objects.StatefulSets;
@@ -20,6 +21,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -33,6 +35,9 @@ public final class EtcdStatefulSet {
 
   /** Which CAs the members trust. They restart to trust others. */
   public static final String TRUST = "operator.etcd.io/trusted-cas";
+
+  /** Is there while members may have {@link GuessableTokens}. */
+  static final String GUESSABLE_TOKENS = "operator.etcd.io/guessable-tokens";
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -94,13 +99,33 @@ public final class EtcdStatefulSet {
     move.limitPlainText(next, now, overlap, annotations);
     RestartMarks marks = new RestartMarks(request, next);
     annotations.putAll(marks.wanted());
-    if (marks.differFrom(live)) {
+    boolean signed = EtcdTokens.areTakenBy(etcd);
+    GuessableTokens tokens =
+        new GuessableTokens(
+            annotations.remove(GUESSABLE_TOKENS) != null,
+            signed,
+            pod.hasTokenKey() && (changed || signed),
+            request.cluster().moving() && spec.auth != null,
+            !changed && isRolledOut(live));
+    if (tokens.mayExist()) {
+      annotations.put(GUESSABLE_TOKENS, "true");
+    }
+    if (marks.differFrom(live) || tokens.needRestart()) {
       annotations.put(StatefulSets.RESTART, StatefulSets.restarting(pods.get()));
     }
     if (!annotations.equals(live.getMetadata().getAnnotations())) {
       patch.set("/metadata/annotations", annotations);
     }
     return patch;
+  }
+
+  /** Whether all its pods are ready and have the current template. */
+  static boolean isRolledOut(StatefulSet live) {
+    Integer pods = live.getSpec().getReplicas();
+    return StatefulSets.currentStatus(live)
+        .filter(status -> Objects.equals(status.getUpdatedReplicas(), pods))
+        .filter(status -> Objects.equals(status.getReadyReplicas(), pods))
+        .isPresent();
   }
 
   /** Whether the template is for another manifest, or admits other peers. */

@@ -1,5 +1,6 @@
 package dev.requorum.operator.objects;
 
+import dev.requorum.core.access.MemberOptions;
 import dev.requorum.fabric8.objects.EtcdContainer;
 import dev.requorum.operator.api.EtcdCluster;
 import io.fabric8.kubernetes.api.model.EnvVar;
@@ -25,8 +26,9 @@ public final class EtcdTls {
     return "--" + GATEWAY + "=false";
   }
 
-  public static boolean hasGateway(EtcdContainer etcd) {
-    return !etcd.option(GATEWAY).equals("false");
+  public static MemberOptions options(EtcdContainer etcd) {
+    return new MemberOptions(
+        etcd.serving(), !etcd.option(GATEWAY).equals("false"), peerName(etcd).isPresent());
   }
 
   static String peerNameArg(String commonName) {

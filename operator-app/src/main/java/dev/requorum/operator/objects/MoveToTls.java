@@ -1,5 +1,6 @@
 package dev.requorum.operator.objects;
 
+import dev.requorum.core.trust.TlsSteps;
 import dev.requorum.fabric8.objects.EtcdContainer;
 import dev.requorum.fabric8.objects.StatefulSets;
 import dev.requorum.operator.spec.Times;
@@ -7,16 +8,11 @@ import dev.requorum.ports.kubernetes.Serving;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
- * How a cluster in plain text moves to TLS and keeps its quorum. First the members restart, one at
- * a time, to serve clients over both, so that the clients can move. Then they restart again to use
- * TLS alone. A member cannot serve its peers over both: the recovery engine lists it under its new
- * URL as soon as it has restarted.
+ * Reads what {@link TlsSteps} needs from the StatefulSet, and stores and explains its result.
  *
  * @param wanted whether the manifest asks for TLS
  */
@@ -25,27 +21,25 @@ record MoveToTls(StatefulSet live, boolean wanted) {
   /** The annotation of a StatefulSet that says how long clients can still use plain text. */
   static final String UNTIL = "operator.etcd.io/plain-text-until";
 
-  /** How members are to serve now: as the template says, or the next step. */
   Serving next(Instant now) {
-    Serving is = EtcdContainer.of(live).serving();
-    if (!wanted || !isRolledOut()) {
-      return is;
-    }
-    return switch (is) {
-      case PLAIN_TEXT -> Serving.BOTH;
-      case BOTH -> until().filter(end -> !now.isBefore(end)).isPresent() ? Serving.TLS : is;
-      case TLS -> is;
-    };
+    return steps().next(now);
   }
 
-  /** Gives clients this time as soon as all members serve over both. */
+  /** An end that somebody has written stays, even if it cannot be read. */
   void limitPlainText(
       Serving next, Instant now, Duration overlap, Map<String, String> annotations) {
-    if (next != Serving.BOTH) {
+    if (next == Serving.BOTH) {
+      steps()
+          .firstEnd(now, overlap)
+          .ifPresent(end -> annotations.putIfAbsent(UNTIL, end.toString()));
+    } else {
       annotations.remove(UNTIL);
-    } else if (EtcdContainer.of(live).serving() == Serving.BOTH && isRolledOut()) {
-      annotations.putIfAbsent(UNTIL, now.plus(overlap).truncatedTo(ChronoUnit.SECONDS).toString());
     }
+  }
+
+  private TlsSteps steps() {
+    return new TlsSteps(
+        EtcdContainer.of(live).serving(), wanted, EtcdStatefulSet.isRolledOut(live), until());
   }
 
   /** Which URLs clients can use on the way to TLS; empty if the cluster is not on it. */
@@ -65,14 +59,5 @@ record MoveToTls(StatefulSet live, boolean wanted) {
 
   private Optional<Instant> until() {
     return StatefulSets.annotation(live, UNTIL).flatMap(Times::instant);
-  }
-
-  /** Whether all its pods are ready and have the current template. */
-  private boolean isRolledOut() {
-    Integer pods = live.getSpec().getReplicas();
-    return StatefulSets.currentStatus(live)
-        .filter(status -> Objects.equals(status.getUpdatedReplicas(), pods))
-        .filter(status -> Objects.equals(status.getReadyReplicas(), pods))
-        .isPresent();
   }
 }

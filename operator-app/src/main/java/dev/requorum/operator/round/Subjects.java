@@ -12,9 +12,13 @@ import dev.requorum.operator.objects.Ensured.Refusal;
 import dev.requorum.operator.spec.ClusterRequest;
 import dev.requorum.operator.status.StatusReport;
 import dev.requorum.ports.PortFailure;
+import dev.requorum.ports.Reason;
 import dev.requorum.ports.kubernetes.WorkloadView;
+import io.fabric8.kubernetes.api.model.Secret;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /**
  * The subjects that a round takes care of after the turns of the recovery engine. Each adds its
@@ -39,6 +43,7 @@ record Subjects(Wiring wiring, EtcdCluster cluster, Turn turn, StatusReport repo
       networkPolicy();
     }
     access(writes, earlier.isEmpty() ? secrets(asked, certificates) : Optional.empty());
+    secretsOfData();
     disks(upkeepAllowed);
     fullVolumes(writes);
     events();
@@ -162,6 +167,27 @@ record Subjects(Wiring wiring, EtcdCluster cluster, Turn turn, StatusReport repo
         () -> TrustObservation.haveRestarted(workload) && wiring.objects.namesSecrets(asked);
     return (cluster.getSpec().tls == null ? Optional.of(Authorities.none()) : certificates.cas())
         .map(cas -> new ClusterAccess.Secrets(cas, restarted, wiring.overlap));
+  }
+
+  /** Lets the CA and the passwords stay as long as the claims do. */
+  private void secretsOfData() {
+    List<Secret> secrets =
+        Stream.concat(
+                wiring.certificates.secrets(cluster).stream(),
+                wiring.access.secret(cluster).stream())
+            .toList();
+    attempt(
+        () -> {
+          wiring
+              .objects
+              .keepWithClaims(cluster, turn, secrets)
+              .map(
+                  refusal ->
+                      "The Secrets would be deleted with the EtcdCluster, although its claims stay: "
+                          + refusal.why())
+              .ifPresent(why -> report.warn("secrets-not-kept", Reason.ACT_REFUSED, why));
+          return true;
+        });
   }
 
   /** Says how much space is left, and defragments if that may begin. */

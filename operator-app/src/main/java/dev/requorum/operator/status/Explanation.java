@@ -92,6 +92,7 @@ final class Explanation {
       alarms(degraded.orElse(""));
     }
     warning("TLS", "CertificatesValid", Reason.CERTIFICATES_VALID);
+    moveToTls();
     if (hasBackupToTell()) {
       warning("Backup", "BackedUp", Reason.BACKED_UP);
     }
@@ -115,6 +116,16 @@ final class Explanation {
     if (!open.isEmpty()) {
       loss(open.get(open.size() - 1), open.size() - 1);
     }
+  }
+
+  /** The condition names plain text only while the cluster moves away from it. */
+  private void moveToTls() {
+    cluster
+        .condition("CertificatesValid")
+        .filter(found -> Reason.CERTIFICATES_VALID.word().equals(found.getReason()))
+        .map(Condition::getMessage)
+        .filter(message -> message.contains("http://"))
+        .ifPresent(message -> line("TLS", "%s", message));
   }
 
   /** To wait for the first backup is no advice while no member has ever started. */

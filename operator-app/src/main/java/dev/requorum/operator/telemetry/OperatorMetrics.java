@@ -112,6 +112,11 @@ public final class OperatorMetrics implements TurnListener {
       }
 
       @Override
+      public Fact<DataHash> hash(MemberEndpoint member, long revision) {
+        return probe.hash(member, revision);
+      }
+
+      @Override
       public Fact<History> history(MemberEndpoint member) {
         return probe.history(member);
       }

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.requorum.fabric8.objects.EtcdContainer;
 import dev.requorum.fabric8.objects.JsonPatch;
 import dev.requorum.fabric8.objects.StatefulSets;
+import dev.requorum.operator.api.AuthSpec;
 import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.api.TlsSpec;
 import dev.requorum.operator.spec.SampleClusters;
@@ -75,6 +76,31 @@ class MoveToTlsTest {
         .containsEntry(StatefulSets.SAME_BUT_SERVING, "second")
         .doesNotContainKey(MoveToTls.UNTIL);
     assertThat(new MoveToTls(live, true).account()).isEmpty();
+  }
+
+  @Test
+  @DisplayName(
+      "with auth closes the gateway in the first step, and restarts all members after the last")
+  void withAuthentication() {
+    cluster.getSpec().auth = new AuthSpec();
+    change(NOW);
+    rolledOut("with tokens", 3);
+
+    change(NOW);
+    assertThat(EtcdContainer.of(live).serving()).isEqualTo(Serving.BOTH);
+    assertThat(options()).contains("--enable-grpc-gateway=false");
+    rolledOut("second", 3);
+    change(NOW);
+    change(NOW.plus(OVERLAP));
+    rolledOut("third", 2);
+    annotations().remove(StatefulSets.RESTART);
+    assertThat(changes(NOW.plus(OVERLAP)).isEmpty()).isTrue();
+    rolledOut("third", 3);
+    change(NOW.plus(OVERLAP));
+
+    assertThat(annotations())
+        .containsKey(StatefulSets.RESTART)
+        .doesNotContainKey(EtcdStatefulSet.GUESSABLE_TOKENS);
   }
 
   @Test

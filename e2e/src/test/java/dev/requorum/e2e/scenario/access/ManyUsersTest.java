@@ -20,14 +20,15 @@ import org.junit.jupiter.api.Test;
 @Tag("A04")
 @DisplayName("1,000 users of a calm cluster")
 class ManyUsersTest extends Scenario {
-  private static final String CA = "demo-ca-tls";
+  /** The CA, the certificate of the clients, and the key of tokens. */
+  private static final int OWN_SECRETS = 3;
 
   private static final Duration WATCHED = Duration.ofSeconds(40);
 
   @Test
   @DisplayName(
-      "cost no request to Kubernetes and no entry in etcd's log, and an operator that starts reads none of their Secrets")
-  void costNothing() {
+      "cost one read of each Secret in 45 s, and no other request and no entry in etcd's log")
+  void costLittle() {
     // Nobody else may add to the log.
     startUnused("auth: {}");
     int count = Site.setting("USERS").map(Integer::parseInt).orElse(1000);
@@ -39,20 +40,16 @@ class ManyUsersTest extends Scenario {
         "USERS %d were ready after %d s%n",
         count, Duration.between(start, Instant.now()).toSeconds());
 
-    long secretsRead = requests("/secrets");
     operator().replace();
-    cluster.await(
-        "the next operator has read the cluster's own Secrets",
-        () -> requests("/secrets") > secretsRead);
     assertNoRebuildFor(LONG_ENOUGH);
-    assertThat(requests("/secrets") - secretsRead).isLessThan(100);
-
-    long requests = requests("/secrets") + requests("etcdusers");
-    long readsOfTheCa = readsOfTheCa();
+    long ofSecrets = requests("/secrets");
+    long ofUsers = requests("etcdusers");
     String index = raftIndex();
+
     assertNoRebuildFor(WATCHED);
-    assertThat(requests("/secrets") + requests("etcdusers")).isEqualTo(requests);
-    assertThat(readsOfTheCa() - readsOfTheCa).as("one in 45 s").isLessThanOrEqualTo(2);
+
+    assertThat(requests("/secrets") - ofSecrets).isLessThanOrEqualTo(count + OWN_SECRETS);
+    assertThat(requests("etcdusers")).isEqualTo(ofUsers);
     assertThat(raftIndex()).isEqualTo(index);
   }
 
@@ -65,17 +62,9 @@ class ManyUsersTest extends Scenario {
         .count();
   }
 
-  /** The operator reads the CA at intervals, whether there are users or not. */
   private long requests(String resource) {
     return AuditLog.of(namespace, "requorum").stream()
-        .filter(request -> !request.name().equals(CA))
         .filter(request -> request.resource().contains(resource) && !request.verb().equals("watch"))
-        .count();
-  }
-
-  private long readsOfTheCa() {
-    return AuditLog.of(namespace, "requorum").stream()
-        .filter(request -> request.name().equals(CA))
         .count();
   }
 

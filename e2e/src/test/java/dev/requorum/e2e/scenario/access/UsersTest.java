@@ -135,7 +135,8 @@ class UsersTest extends Scenario {
 
   @Test
   @Order(5)
-  @DisplayName("writes a Secret again that was damaged or deleted, when the EtcdUser is annotated")
+  @DisplayName(
+      "writes a Secret again that was damaged or deleted: at once if the EtcdUser is annotated, and else by itself")
   void rewritten() {
     TestUser user = new TestUser(cluster, "careless").apply();
     UserClient before = new UserClient(user.awaitReady());
@@ -150,7 +151,6 @@ class UsersTest extends Scenario {
     assertThat(user.files()).containsEntry("password", before.files().get("password"));
 
     user.secret().delete();
-    Yaml.patch(user.resource(), "metadata: {annotations: {look: again}}");
 
     cluster.await("it has a new login", () -> new UserClient(user).mayRead("careless/key"));
     assertThat(before.mayRead("careless/key")).isFalse();
