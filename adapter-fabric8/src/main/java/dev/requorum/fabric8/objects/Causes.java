@@ -74,19 +74,36 @@ public record Causes(StatefulSet set, Function<HasMetadata, List<Event>> events)
   public Map<String, String> of(
       Set<String> wanted, Map<String, Pod> pods, Map<String, PersistentVolumeClaim> claims) {
     Map<String, String> causes = new TreeMap<>();
+    Instant since = lastCreation(Stream.concat(pods.values().stream(), claims.values().stream()));
     pods.forEach(
-        (name, pod) -> ofPod(pod, claims.get(name)).ifPresent(cause -> causes.put(name, cause)));
+        (name, pod) ->
+            ofPod(pod, claims.get(name), since).ifPresent(cause -> causes.put(name, cause)));
     List<String> missing = wanted.stream().filter(name -> !pods.containsKey(name)).toList();
     if (!missing.isEmpty()) {
-      refusal(missing).ifPresent(cause -> missing.forEach(name -> causes.put(name, cause)));
+      refusal(missing, since).ifPresent(cause -> missing.forEach(name -> causes.put(name, cause)));
     }
     causes.replaceAll((name, cause) -> quote(cause));
     return causes;
   }
 
-  /** Kubernetes tries one of them, and the others only once that one is created. */
-  private Optional<String> refusal(List<String> missing) {
+  private static Instant lastCreation(Stream<HasMetadata> objects) {
+    return objects
+        .flatMap(object -> Stream.ofNullable(object.getMetadata().getCreationTimestamp()))
+        .map(Instant::parse)
+        .max(Comparator.naturalOrder())
+        .orElse(Instant.EPOCH);
+  }
+
+  /**
+   * Kubernetes tries one of them, and the others only once that one is created.
+   *
+   * @param since when the StatefulSet last created something. It would have repeated a refusal that
+   *     still held then. The Event of a success can be missing, because Kubernetes drops Events of
+   *     an object that has many.
+   */
+  private Optional<String> refusal(List<String> missing, Instant since) {
     return events.apply(set).stream()
+        .filter(event -> !at(event).isBefore(since))
         .sorted(Comparator.comparing(Causes::at))
         .map(event -> CREATED_OR_NOT.matcher(String.valueOf(event.getMessage())))
         .filter(Matcher::find)
@@ -96,7 +113,7 @@ public record Causes(StatefulSet set, Function<HasMetadata, List<Event>> events)
         .map(why -> FORBIDDEN.matcher(why).replaceFirst(""));
   }
 
-  private Optional<String> ofPod(Pod pod, @Nullable PersistentVolumeClaim claim) {
+  private Optional<String> ofPod(Pod pod, @Nullable PersistentVolumeClaim claim, Instant since) {
     if (Pods.runs(pod) || pod.isMarkedForDeletion()) {
       return Optional.empty();
     }
@@ -106,7 +123,7 @@ public record Causes(StatefulSet set, Function<HasMetadata, List<Event>> events)
           : Pods.lastExit(pod).flatMap(Causes::lastWords);
     }
     if (claim == null) {
-      return refusal(List.of(pod.getMetadata().getName()));
+      return refusal(List.of(pod.getMetadata().getName()), since);
     }
     return Volumes.boundTo(claim).isEmpty() ? unbound(claim) : Optional.empty();
   }

@@ -58,6 +58,18 @@ class CausesTest {
   }
 
   @Test
+  @DisplayName("of a missing pod is no refusal from before its claim, although no Event says so")
+  void successWasDropped() {
+    event("Warning", "FailedCreate", 1, FAILED.formatted("demo-0", "pvc is being deleted"));
+    String made = "metadata: {creationTimestamp: '2026-01-31T12:00:02Z'}, spec: {}";
+    claims = Map.of("demo-0", parse(PersistentVolumeClaim.class, made));
+    assertThat(causes("demo-0")).isEmpty();
+
+    event("Warning", "FailedCreate", 2, FAILED.formatted("demo-0", "exceeded quota"));
+    assertThat(causes("demo-0")).containsEntry("demo-0", "exceeded quota");
+  }
+
+  @Test
   @DisplayName("of a pod without a claim is why the StatefulSet cannot create that")
   void refusedClaim() {
     pod(null, "");
@@ -72,7 +84,7 @@ class CausesTest {
   @DisplayName("of a pod that waits for its claim is why that is not bound")
   void unbound() {
     pod(null, "");
-    claims = Map.of("demo-0", parse(PersistentVolumeClaim.class, "spec: {}"));
+    claims = Map.of("demo-0", parse(PersistentVolumeClaim.class, "metadata: {}, spec: {}"));
     event("Normal", "WaitForFirstConsumer", 3, "waiting for first consumer");
     assertThat(causes("demo-0")).isEmpty();
 

@@ -137,14 +137,7 @@ record TurnConditions(
       return DEGRADED.is(TRUE, Reason.CLAIM_DELETED, deletedClaims.get());
     }
     if (!assessment.missing().isEmpty()) {
-      String who =
-          restarts()
-              ? "Restarting: "
-                  + Messages.names(assessment.missing().stream().map(Voter::name).toList())
-              : troubles.missing(available.message() + decision.message());
-      Reason reason =
-          assessment.verdict() == Verdict.LOST ? Reason.QUORUM_LOST : Reason.MEMBER_UNHEALTHY;
-      return DEGRADED.is(TRUE, restarts() ? Reason.ROLLING_OUT : reason, who);
+      return missing(available);
     }
     if (turn.record().ongoing().isPresent()) {
       int size = turn.observation().goal().size();
@@ -161,6 +154,19 @@ record TurnConditions(
       return DEGRADED.is(UNKNOWN, Reason.MEMBER_LIST_UNUSABLE, message);
     }
     return DEGRADED.is(FALSE, Reason.QUORATE, "No member is missing or reports an error.");
+  }
+
+  private Finding missing(Finding available) {
+    String names = Messages.names(assessment.missing().stream().map(Voter::name).toList());
+    if (restarts()) {
+      return DEGRADED.is(TRUE, Reason.ROLLING_OUT, "Restarting: " + names);
+    }
+    if (assessment.verdict() == Verdict.QUORATE && turn.onlyNewVotersAreMissing()) {
+      return DEGRADED.is(TRUE, Reason.STARTING_LEARNER, "Joining: " + names);
+    }
+    Reason reason =
+        assessment.verdict() == Verdict.LOST ? Reason.QUORUM_LOST : Reason.MEMBER_UNHEALTHY;
+    return DEGRADED.is(TRUE, reason, troubles.missing(available.message() + decision.message()));
   }
 
   private Finding recovering() {

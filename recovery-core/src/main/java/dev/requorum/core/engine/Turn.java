@@ -4,6 +4,7 @@ import dev.requorum.core.Decision;
 import dev.requorum.core.Observation;
 import dev.requorum.core.disk.MemberDisks;
 import dev.requorum.core.internal.DeletedClaims;
+import dev.requorum.core.internal.growth.NewVoters;
 import dev.requorum.core.internal.incident.LastKnownUpdate;
 import dev.requorum.core.internal.quorum.DisruptionBudget;
 import dev.requorum.core.quorum.Assessment;
@@ -61,6 +62,12 @@ public record Turn(
   /** A warning if members run on claims that somebody has deleted. Their pods must not end. */
   public Optional<String> deletedClaims() {
     return new DeletedClaims(observation, record().lastKnown()).warning();
+  }
+
+  /** Whether each voter that does not answer was just promoted, and is about to serve clients. */
+  public boolean onlyNewVotersAreMissing() {
+    return assessment.missing().stream()
+        .allMatch(new NewVoters(observation, record().lastKnown())::isJoining);
   }
 
   /** Whether its record differs from a stored one at most in the members' revisions and times. */

@@ -162,7 +162,7 @@ public final class Growth {
    * A member that was just promoted serves clients seconds later: the next one is added meanwhile.
    */
   private Optional<NextStep> awaitAllButJoining() {
-    return await(voter -> context.wasSeen(voter.id()) || !context.servesPeersOnly(voter.name()));
+    return await(voter -> !context.newVoters().isJoining(voter));
   }
 
   private Optional<NextStep> awaitAll() {
@@ -174,6 +174,11 @@ public final class Growth {
   }
 
   private NextStep waitFor(Voter voter) {
+    if (context.newVoters().isJoining(voter)) {
+      return hold(
+          Reason.STARTING_LEARNER,
+          "Waiting for new member %s to serve clients".formatted(voter.name()));
+    }
     String untilReplaced =
         lostVolumes
             .awaitedUntil(voter.id(), voter.name())

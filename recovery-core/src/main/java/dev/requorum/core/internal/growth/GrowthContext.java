@@ -130,10 +130,11 @@ final class GrowthContext {
 
   /** Whether it ever answered, in any role. */
   boolean wasSeen(MemberId member) {
-    return known
-        .member(member)
-        .filter(one -> one.seenAt().isPresent() || one.revision() > 0)
-        .isPresent();
+    return newVoters().wasSeen(member);
+  }
+
+  NewVoters newVoters() {
+    return new NewVoters(seen, known);
   }
 
   /** Whether the claim that it was last seen on exists. */

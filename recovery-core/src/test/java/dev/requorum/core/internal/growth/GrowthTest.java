@@ -79,7 +79,7 @@ class GrowthTest {
       1 gone; VOLUMES hidden | wait                          | MEMBER_UNHEALTHY
       1 new volume           | wait                          | AS_DESIRED
       # the end waits also for a voter that was just promoted
-      1 restarted; on record | wait | MEMBER_UNHEALTHY | Waiting for member demo-1: its etcd runs, but serves no clients yet
+      1 restarted; on record | wait | STARTING_LEARNER | Waiting for new member demo-1 to serve clients
       # the others find a member where its pod serves, and it keeps its host
       2 serves over TLS; 1 down                    | UpdatePeerUrl 102 https://...               | ROLLING_OUT
       2 serves over TLS; 2 listed at: demo-2.short | UpdatePeerUrl 102 https://demo-2.short:2380 | ROLLING_OUT
