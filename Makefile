@@ -41,7 +41,7 @@ many = EARLIER_CPU=50m scripts/bench many scripts/on-cluster scripts/beside-rele
 fleet = REQUORUM_BIN="$$(cat $(BIN_FILE))" scripts/bench fleet scripts/fleet $(FLEET) $(FLEET_NODES) $(FLEET_SECONDS)
 
 .PHONY: help demo picture check test bench bench-rebuild bench-fleet bench-log bench-keys bench-move binaries package ready image format lint clean tools world-tools cluster cluster-down cluster-tools e2e
-.PHONY: bench-many bench-backup release install-library assurance scenarios ipv6 recipes sim sim-faults sim-neighbors sim-guided sim-mutants disks histories chaos crashpoints upgrades smallest mutation coverage api
+.PHONY: bench-many bench-backup release install-library assurance scenarios ipv6 recipes year sim sim-faults sim-neighbors sim-guided sim-mutants disks histories chaos crashpoints upgrades smallest mutation coverage api
 
 help:
 	@echo 'make demo           a real cluster loses its quorum and comes back'
@@ -80,6 +80,7 @@ help:
 	@echo 'make smallest       starts each benchmark and hunt in its smallest form'
 	@echo 'make ipv6           a rebuild, a backup and a restore over TLS, on a network that has only IPv6'
 	@echo 'make recipes        Go clients, Patroni and a kube-apiserver through recoveries (docs/recipes.md). Needs what make cluster needs'
+	@echo 'make year           two clusters go through each change of the manual. SEED=n repeats an order, CHANGES=RESTART,GO_BACK names one. Needs what make cluster needs'
 	@echo 'make sim            10,000 simulated stories of failures. SEED=n tells one of them, SEEDS= and SEED_FROM= choose others'
 	@echo 'make sim-faults     simulates each fault and each pair of faults in a rebuild, in growth, in a replacement and in a downgrade. FAULTS=1 plays no pairs'
 	@echo 'make sim-neighbors  plays each story that once failed with one more fault'
@@ -247,6 +248,9 @@ ipv6: world-tools binaries
 recipes: tools
 	@for program in lock patroni postgres; do e2e/binaries/ensure.sh $$program >/dev/null || true; done
 	@TESTS="$${TESTS:-*RecipeTest}" scripts/on-cluster scripts/e2e
+
+year: tools
+	@SCENARIOS=year CA_OVERLAP=20s scripts/on-cluster scripts/beside-release f62bfdcd scripts/e2e
 
 cluster:
 	@e2e/cluster/up.sh

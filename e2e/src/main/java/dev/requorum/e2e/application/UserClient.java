@@ -15,6 +15,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.net.URI;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -92,12 +93,22 @@ public record UserClient(TestCluster cluster, Map<String, String> files) {
     }
   }
 
-  private <Q, A> A ask(MethodDescriptor<Q, A> method, Q request) {
-    Endpoint member =
-        Endpoint.of(cluster).stream()
-            .findFirst()
-            .orElseThrow(
-                () -> Status.UNAVAILABLE.withDescription("no member runs").asRuntimeException());
+  <Q, A> A ask(MethodDescriptor<Q, A> method, Q request) {
+    try (Connection connection = connect(0, TestCluster.LIMIT)) {
+      return connection.ask(method, request);
+    }
+  }
+
+  /** Logs in at the member whose turn it is, of those that run. */
+  Connection connect(int turn, Duration patience) {
+    List<Endpoint> all = Endpoint.of(cluster);
+    if (all.isEmpty()) {
+      throw Status.UNAVAILABLE.withDescription("no member runs").asRuntimeException();
+    }
+    Endpoint member = all.get(turn % all.size());
+    if (member.tls().isPresent() && !files.containsKey("ca.crt")) {
+      throw Status.UNAVAILABLE.withDescription("the Secret has no CA").asRuntimeException();
+    }
     var own =
         member
             .tls()
@@ -108,13 +119,16 @@ public record UserClient(TestCluster cluster, Map<String, String> files) {
                         files.getOrDefault("tls.key", ""),
                         files.get("ca.crt")));
     String host = URI.create(files.get("endpoint")).getHost();
-    try (Connection connection =
-        new Connection(new Endpoint(member.url(), host, own), TestCluster.LIMIT)) {
+    Connection connection = new Connection(new Endpoint(member.url(), host, own), patience);
+    try {
       if (files.containsKey("password")) {
         connection.logIn(files.get("username"), files.get("password"));
       }
-      Optional.ofNullable(files.get("token")).ifPresent(connection::useToken);
-      return connection.ask(method, request);
+    } catch (StatusRuntimeException refused) {
+      connection.close();
+      throw refused;
     }
+    Optional.ofNullable(files.get("token")).ifPresent(connection::useToken);
+    return connection;
   }
 }

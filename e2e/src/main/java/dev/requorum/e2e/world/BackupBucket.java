@@ -40,7 +40,7 @@ public final class BackupBucket implements AutoCloseable {
     secret.addToStringData("AWS_ACCESS_KEY_ID", ACCESS_KEY);
     secret.addToStringData("AWS_SECRET_ACCESS_KEY", SECRET_KEY);
     certificate.ifPresent(own -> secret.addToStringData("ca.crt", Layout.read(own.certificate())));
-    client.resource(secret.build()).inNamespace(namespace).create();
+    client.resource(secret.build()).inNamespace(namespace).serverSideApply();
   }
 
   /** Has each object as a file. */

@@ -27,10 +27,6 @@ class S3SettingsTest {
   private static final String DESTINATION =
       "{provider: s3, secretRef: {name: keys}, s3: {bucket: %s, endpoint: '%s'}}";
 
-  private static final String CHECKSUM_REQUIRED =
-      "<Error><Code>InvalidRequest</Code><Message>Content-MD5 OR x-amz-checksum- HTTP header is"
-          + " required for Put Part requests with Object Lock parameters</Message></Error>";
-
   private static S3Server server;
 
   @TempDir Path directory;
@@ -145,19 +141,13 @@ class S3SettingsTest {
       backups.prepare(1);
 
       assertThat(backups.make()).isEmpty();
-      assertThat(plain.requests).isNotEmpty().noneMatch(S3SettingsTest::hasChecksum);
+      assertThat(plain.requests).isNotEmpty().noneMatch(LockedBucket::hasChecksum);
     }
   }
 
   /** versitygw checks a checksum, but never demands one. */
   private static Answer demandChecksum(Request request) throws IOException {
-    return request.method().equals("PUT") && !hasChecksum(request)
-        ? new Answer(400, CHECKSUM_REQUIRED)
-        : request.forwardTo(server.endpoint());
-  }
-
-  private static boolean hasChecksum(Request request) {
-    return !request.header("x-amz-checksum-crc32c").isEmpty();
+    return LockedBucket.demandChecksum(request, server.endpoint());
   }
 
   private BucketContainer container(String bucket, Object endpoint) throws IOException {
