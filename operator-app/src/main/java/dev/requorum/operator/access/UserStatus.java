@@ -1,7 +1,6 @@
 package dev.requorum.operator.access;
 
 import com.google.common.base.Splitter;
-import com.google.common.collect.Iterables;
 import dev.requorum.core.access.UserLogin;
 import dev.requorum.fabric8.objects.ApiServer;
 import dev.requorum.fabric8.objects.JsonPatch;
@@ -40,7 +39,7 @@ record UserStatus(EtcdUser user) {
    * Its Secret as it was found to work; empty unless it is Ready. An earlier release stored none.
    */
   Optional<SecretVersions.Seen> secret() {
-    String version = Iterables.get(writtenFor(), 1, "unknown");
+    String version = writtenFor().stream().skip(1).findFirst().orElse("unknown");
     return Optional.of(new SecretVersions.Seen(user.namespace(), user.secretName(), version))
         .filter(any -> isReady());
   }
