@@ -175,8 +175,8 @@ public final class RecoveryEngine {
     history.recorded(seen, decision.next());
     listener.recorded(seen, before, decision);
     Effects.Result result = effects.act(seen, recovery.assessment(), decision.action());
-    precautions.retryPods(seen, decision);
     listener.acted(seen, before, decision);
+    precautions.retryPods(seen, decision);
     if (decision.action() instanceof Action.Restore restore
         && result.refusedByServer()
         && !basis.refused().has(restore.order())) {

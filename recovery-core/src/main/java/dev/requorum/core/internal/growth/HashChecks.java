@@ -1,7 +1,6 @@
 package dev.requorum.core.internal.growth;
 
 import dev.requorum.core.Observation;
-import dev.requorum.core.internal.ApplyChecks;
 import dev.requorum.core.internal.Elapsed;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.core.quorum.DataComparison;

@@ -3,8 +3,8 @@ package dev.requorum.core.internal.move;
 import static dev.requorum.core.internal.move.Obstacle.unread;
 import static dev.requorum.core.internal.move.Obstacle.when;
 
-import dev.requorum.core.internal.ApplyChecks;
 import dev.requorum.core.internal.account.Words;
+import dev.requorum.core.internal.growth.ApplyChecks;
 import dev.requorum.core.move.MoveGoal;
 import dev.requorum.core.release.EtcdRelease;
 import dev.requorum.ports.Fact;

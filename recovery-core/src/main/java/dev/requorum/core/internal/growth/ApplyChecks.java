@@ -1,4 +1,4 @@
-package dev.requorum.core.internal;
+package dev.requorum.core.internal.growth;
 
 import dev.requorum.core.release.EtcdRelease;
 import java.util.stream.Stream;

@@ -1,4 +1,4 @@
-package dev.requorum.core.internal;
+package dev.requorum.core.internal.growth;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
