@@ -130,11 +130,13 @@ public final class QuorumAssessor {
                             || isOutside(one.name())));
   }
 
+  /** A member that takes itself for a learner starts no election, and gives no member list. */
   private boolean cannotElect(Voter one) {
     Optional<List<Member>> itsList =
         etcd.answer(one.name()).flatMap(answer -> answer.membersAsKnown().value());
     return one.isUp()
-        ? itsList.filter(members -> lost(votersOf(members))).isPresent()
+        ? one.status().orElseThrow().learner()
+            || itsList.filter(members -> lost(votersOf(members))).isPresent()
         : one.canVote() == CanVote.NO;
   }
 

@@ -97,6 +97,8 @@ class QuorumAssessorTest {
       4 voters; 3 not a member; no leader; 0 3 gone; 1 restarted; 2 at 3/50/39; 2 follows 1 | UNDETERMINED
       # one that answers and knows of no members does not hide the loss of the others
       lost; 0 1 2 not a member; 2 at 3/50/40 | LOST
+      # or of one whose promotion only the lost leader knew to be committed
+      on record; 2 a learner; no leader; 0 gone | LOST
       # a learner may have been promoted, unless a voter can tell
       2 a learner; on record; no leader; 0 restarted; 1 gone; 2 unreachable  | UNDETERMINED | demo-2 may have been promoted: its node...
       2 a learner; on record; no leader; 0 restarted; 1 gone; 2 down         | LOST
