@@ -10,6 +10,7 @@ INTERRUPT 0 0 133    # operator A will be interrupted: right after the record is
 TURN                 # operator A takes a turn
 LOSE_VOLUME 1        # pod and claim of member 1 are deleted by force
 LOSE_VOLUME          # pod and claim of member 0 are deleted by force
+TURN                 # operator A takes a turn
 CUT 0 11             # machine 0 and the API server do not reach each other
 BREAK 2              # the etcd of member 2 dies, and at each start again
 TURN x 5             # operator A takes a turn

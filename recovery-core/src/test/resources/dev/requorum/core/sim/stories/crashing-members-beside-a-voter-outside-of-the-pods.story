@@ -11,3 +11,5 @@ LOSE_VOLUME 2        # pod and claim of member 2 are deleted by force
 DAMAGE_DATABASE 1    # the database of member 1 is damaged
 EMPTY_VOLUME         # the files of member 0 are deleted
 UNTIL 0 8 45         # operator A takes turns until the recovery comes to scaling out, 45 at most
+POWER_ON             # machine 0 is on and known to Kubernetes
+TURN x 57            # operator A takes a turn
