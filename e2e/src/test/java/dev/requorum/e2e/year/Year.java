@@ -165,7 +165,9 @@ public final class Year implements Closeable {
   }
 
   private void backUp(Change change) {
-    new BackupOnDemand(cluster).make();
+    long revision = new BackupOnDemand(cluster).make();
+    cluster.await(
+        "the status has that backup", () -> cluster.status().backup.latest.revision >= revision);
     var said = cluster.condition("BackedUp");
     if (!said.getReason().equals("BackedUp")) {
       wrong(
