@@ -22,7 +22,7 @@ class JetcdSourceEtcdTest extends SourceEtcdContract {
   }
 
   @Test
-  @DisplayName("A peer that etcd counts twice is connected, and one that it counts as 0 is not")
+  @DisplayName("A peer is connected if etcd counts one or more connections to it")
   void peerCountedTwice() {
     String page =
         """

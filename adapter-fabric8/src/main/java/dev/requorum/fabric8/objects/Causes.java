@@ -95,7 +95,7 @@ public record Causes(StatefulSet set, Function<HasMetadata, List<Event>> events)
   }
 
   /**
-   * Kubernetes tries one of them, and the others only once that one is created.
+   * Kubernetes tries to create one missing pod, and goes on to the next only after a success.
    *
    * @param since when the StatefulSet last created something. It would have repeated a refusal that
    *     still held then. The Event of a success can be missing, because Kubernetes drops Events of

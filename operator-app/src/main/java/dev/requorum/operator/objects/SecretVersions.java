@@ -18,7 +18,7 @@ import java.util.Optional;
  */
 public final class SecretVersions {
 
-  /** Leaves time for the next look and its round within a minute. */
+  /** Short enough that an edited Secret is noticed and repaired within a minute. */
   private static final Duration READ_AGAIN = Duration.ofSeconds(45);
 
   /** For one call, so that many Secrets hold up no recovery. The next call goes on. */

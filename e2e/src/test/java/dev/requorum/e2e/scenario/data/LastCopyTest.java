@@ -42,7 +42,7 @@ class LastCopyTest extends Scenario {
 
   @Test
   @DisplayName(
-      "if the survivor's pod names its own data directory: that is told while it is healthy")
+      "if the survivor's pod names its own data directory, and the operator warns of that beforehand")
   void ownDirectory() {
     start();
     List<String> pods = cluster.each(TestMember::podUid);
