@@ -2,7 +2,6 @@ package dev.requorum.operator.objects;
 
 import dev.requorum.fabric8.objects.JsonPatch;
 import dev.requorum.operator.objects.Ensured.Refusal;
-import dev.requorum.ports.kubernetes.Storage;
 import dev.requorum.ports.kubernetes.VolumeView;
 import dev.requorum.ports.kubernetes.WorkloadView;
 import io.fabric8.kubernetes.api.model.OwnerReference;
@@ -67,11 +66,8 @@ public record SecretsOfData(ClusterApi api, WorkloadView workload) {
   }
 
   private Stream<OwnerReference> claims() {
-    boolean hasClaims =
-        workload.statefulSet().value().flatMap(set -> set).stream()
-            .anyMatch(set -> set.storage() != Storage.EPHEMERAL);
     return workload.volumes().value().orElse(List.of()).stream()
-        .filter(claim -> hasClaims && !claim.terminating())
+        .filter(claim -> workload.usesClaims() && !claim.terminating())
         .map(SecretsOfData::owner)
         .distinct();
   }

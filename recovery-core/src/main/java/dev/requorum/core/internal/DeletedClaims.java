@@ -3,7 +3,6 @@ package dev.requorum.core.internal;
 import dev.requorum.core.Messages;
 import dev.requorum.core.Observation;
 import dev.requorum.ports.kubernetes.PersistentVolumeView;
-import dev.requorum.ports.kubernetes.Storage;
 import dev.requorum.ports.kubernetes.VolumeView;
 import dev.requorum.ports.kubernetes.WorkloadView;
 import dev.requorum.ports.record.LastKnown;
@@ -19,11 +18,11 @@ public record DeletedClaims(Observation seen, LastKnown known) {
   /** Their volumes are to be kept, whatever else the turn does. */
   public List<VolumeView> all() {
     WorkloadView workload = seen.workload();
-    boolean hasClaims =
-        workload.statefulSet().value().flatMap(set -> set).stream()
-            .anyMatch(set -> set.storage() != Storage.EPHEMERAL);
     return known.members().stream()
-        .filter(one -> hasClaims && MemberVolume.isThere(one.name(), Optional.of(one), workload))
+        .filter(
+            one ->
+                workload.usesClaims()
+                    && MemberVolume.isThere(one.name(), Optional.of(one), workload))
         .flatMap(one -> workload.volume(one.name()).stream())
         .filter(VolumeView::terminating)
         .toList();

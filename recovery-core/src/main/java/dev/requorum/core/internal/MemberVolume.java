@@ -4,7 +4,6 @@ import dev.requorum.core.Observation;
 import dev.requorum.ports.kubernetes.PersistentVolumeView;
 import dev.requorum.ports.kubernetes.PersistentVolumeView.Reach;
 import dev.requorum.ports.kubernetes.PodView;
-import dev.requorum.ports.kubernetes.Storage;
 import dev.requorum.ports.kubernetes.VolumeView;
 import dev.requorum.ports.kubernetes.WorkloadView;
 import dev.requorum.ports.record.KnownMember;
@@ -108,12 +107,7 @@ public final class MemberVolume {
 
   /** Whether a new pod in the place of this one is known to get its data. */
   public static boolean outlastsRestart(PodView pod, WorkloadView workload) {
-    return workload
-            .statefulSet()
-            .value()
-            .flatMap(set -> set)
-            .filter(set -> set.storage() != Storage.EPHEMERAL)
-            .isPresent()
+    return workload.usesClaims()
         && workload.dataElsewhere(pod.name()).isEmpty()
         && workload.nodeReports(pod)
         && workload.cordonedNode(pod.name()).isEmpty()

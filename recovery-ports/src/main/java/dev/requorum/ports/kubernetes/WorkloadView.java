@@ -267,6 +267,16 @@ public record WorkloadView(
     return with(additions.with(PODS_VERSION, version));
   }
 
+  /** How the members store their data; empty if the StatefulSet is missing or cannot be read. */
+  public Optional<Storage> storage() {
+    return statefulSet.value().flatMap(set -> set).map(StatefulSetView::storage);
+  }
+
+  /** Whether the members are known to keep their data on claims. */
+  public boolean usesClaims() {
+    return storage().filter(kind -> kind != Storage.EPHEMERAL).isPresent();
+  }
+
   /**
    * Why the etcd in this pod keeps its files where no rebuild finds them, and how to correct that.
    * Its data may then end with the pod. Empty if the pod shows nothing of the kind.

@@ -80,10 +80,7 @@ public record NewClaims(Observation seen, Assessment assessment) {
   }
 
   private Optional<String> whyNot(VolumeView claim) {
-    boolean ownClaims =
-        seen.workload().statefulSet().value().flatMap(set -> set).stream()
-            .anyMatch(set -> set.storage() == Storage.CLAIM_PER_MEMBER);
-    if (!ownClaims) {
+    if (!seen.workload().storage().equals(Optional.of(Storage.CLAIM_PER_MEMBER))) {
       return Optional.of("the members do not have a claim each");
     }
     if (assessment.voters().size() == 1) {

@@ -80,8 +80,7 @@ public record Rollout(Observation seen, Assessment assessment) {
 
   private boolean mayLoseItsData(PodView pod) {
     return seen.workload().dataElsewhere(pod.name()).isPresent()
-        || seen.workload().statefulSet().value().flatMap(set -> set).stream()
-            .anyMatch(set -> set.storage() == Storage.EPHEMERAL);
+        || seen.workload().storage().equals(Optional.of(Storage.EPHEMERAL));
   }
 
   /** A pod that is not Ready comes first, and the leader's last. */
