@@ -41,7 +41,7 @@ many = EARLIER_CPU=50m scripts/bench many scripts/on-cluster scripts/beside-rele
 fleet = REQUORUM_BIN="$$(cat $(BIN_FILE))" scripts/bench fleet scripts/fleet $(FLEET) $(FLEET_NODES) $(FLEET_SECONDS)
 
 .PHONY: help demo picture check test bench bench-rebuild bench-fleet bench-log bench-keys bench-move binaries package ready image format lint clean tools world-tools cluster cluster-down cluster-tools e2e
-.PHONY: bench-many bench-backup release install-library assurance scenarios ipv6 recipes year sim sim-faults sim-neighbors sim-guided sim-mutants disks histories chaos crashpoints upgrades smallest mutation coverage api
+.PHONY: bench-many bench-backup release install-library assurance scenarios ipv6 recipes year sim sim-faults sim-neighbors sim-guided sim-decisions sim-mutants disks histories chaos crashpoints upgrades smallest mutation coverage api
 
 help:
 	@echo 'make demo           a real cluster loses its quorum and comes back'
@@ -85,6 +85,7 @@ help:
 	@echo 'make sim-faults     simulates each fault and each pair of faults in a rebuild, in growth, in a replacement and in a downgrade. FAULTS=1 plays no pairs'
 	@echo 'make sim-neighbors  plays each story that once failed with one more fault'
 	@echo 'make sim-guided     goes on from stories that reached rare states, for MINUTES=10, and lists the code that none reached'
+	@echo 'make sim-decisions  run it before and after a refactoring: it lists the kept stories and single faults whose decisions have changed'
 	@echo 'make sim-mutants    plants mistakes, and measures how long the simulator takes to find them'
 	@echo 'make disks          compares the disk reader with real etcd on damaged files. CASES=2000 for each version, SEED=n is the first'
 	@echo 'make histories      checks what clients see during a recovery. N=20 sets how many, SEED=1 the first, AT_ONCE=2, KEEP=1. Needs Go'
@@ -295,6 +296,9 @@ sim-neighbors: tools
 
 sim-guided: tools
 	@scripts/sim guided
+
+sim-decisions: tools
+	@scripts/sim decisions
 
 sim-mutants: tools
 	@scripts/sim mutants

@@ -91,14 +91,13 @@ class MoveProperties {
   @Label(
       "If the operator dies or all old members are lost, at any step, a move ends with a whole cluster, unless the quorum is lost and no new voter has data")
   void singleFaults() {
-    Report played = new Report(false);
-    MoveSearch.search(
+    MoveSearch search = new MoveSearch();
+    search.search(
         MoveSearch.COURSES.get(0),
         List.of(MoveFault.OPERATOR_DIES_AFTER_A_WRITE, MoveFault.ALL_OLD_LOST),
-        1,
-        played);
-    assertThat(played.wrongs).isEmpty();
-    assertThat(played.times("rebuilt")).isPositive();
+        1);
+    assertThat(search.total.wrongs).isEmpty();
+    assertThat(search.total.times("rebuilt")).isPositive();
   }
 
   @Property

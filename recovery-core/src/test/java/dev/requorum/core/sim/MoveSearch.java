@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -29,17 +31,29 @@ final class MoveSearch {
 
   private record Strike(int turn, MoveFault fault) {}
 
-  private MoveSearch() {}
+  final Report total = new Report(false);
+
+  private final Supplier<Report> reports;
+  private final BiConsumer<String, Report> played;
+
+  MoveSearch() {
+    this(() -> new Report(false), (schedule, report) -> {});
+  }
+
+  MoveSearch(Supplier<Report> reports, BiConsumer<String, Report> played) {
+    this.reports = reports;
+    this.played = played;
+  }
 
   /** Takes the most faults in a story, 1 or 2, and the numbers of some courses if not all. */
   public static void main(String[] arguments) {
     List<Course> chosen =
         Stream.of(arguments).skip(1).map(Integer::valueOf).map(COURSES::get).toList();
-    Report total = new Report(false);
-    (chosen.isEmpty() ? COURSES : chosen)
-        .forEach(
-            course ->
-                search(course, List.of(MoveFault.values()), Integer.parseInt(arguments[0]), total));
+    MoveSearch all = new MoveSearch();
+    for (Course course : chosen.isEmpty() ? COURSES : chosen) {
+      all.search(course, List.of(MoveFault.values()), Integer.parseInt(arguments[0]));
+    }
+    Report total = all.total;
     total.wrongs.forEach(System.out::println);
     System.out.printf(
         "sim: %,d of %,d schedules of a move fail. %,d end whole, %,d of them after an approved rebuild%n",
@@ -50,24 +64,25 @@ final class MoveSearch {
     System.exit(total.failed() ? 1 : 0);
   }
 
-  static void search(Course course, List<MoveFault> faults, int mostFaults, Report total) {
-    for (int turn : play(course, List.of(), total)) {
+  void search(Course course, List<MoveFault> faults, int mostFaults) {
+    for (int turn : play(course, List.of())) {
       faults.parallelStream()
           .forEach(
               fault -> {
                 Strike first = new Strike(turn, fault);
-                play(course, List.of(first), total);
+                play(course, List.of(first));
                 if (mostFaults > 1) {
                   faults.forEach(
-                      second -> play(course, List.of(first, new Strike(turn + 1, second)), total));
+                      second -> play(course, List.of(first, new Strike(turn + 1, second))));
                 }
               });
     }
   }
 
   /** Returns the turns after which the operator said something new. */
-  private static List<Integer> play(Course course, List<Strike> strikes, Report total) {
-    MoveStory story = new MoveStory(course.oldSize, course.size, course.inStatefulSet);
+  private List<Integer> play(Course course, List<Strike> strikes) {
+    MoveStory story =
+        new MoveStory(course.oldSize, course.size, course.inStatefulSet, reports.get());
     story.followUntil(() -> story.moves.stored.isPresent());
     List<String> said = new ArrayList<>();
     Set<String> passed = new HashSet<>();
@@ -104,6 +119,7 @@ final class MoveSearch {
       total.count("rebuilt", whole && story.owner.approvedRebuild ? 1 : 0);
     }
     total.count("stories");
+    played.accept(course + ", " + strikes, world.report);
     if (world.report.failed()) {
       total.wrong(
           "%s, %s: %s. The operator says: %s",

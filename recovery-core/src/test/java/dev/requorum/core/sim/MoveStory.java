@@ -77,6 +77,10 @@ final class MoveStory implements Interceptor, TurnListener {
   private final MoveEngine engine;
 
   MoveStory(int oldSize, int size, boolean inStatefulSet) {
+    this(oldSize, size, inStatefulSet, new Report(false));
+  }
+
+  MoveStory(int oldSize, int size, boolean inStatefulSet, Report report) {
     int nodes = OldCluster.FIRST_MACHINE;
     world =
         new World(
@@ -91,7 +95,7 @@ final class MoveStory implements Interceptor, TurnListener {
                 nodes - 1,
                 Volume.Kind.LOCAL),
             1,
-            new Report(false));
+            report);
     world.machine(nodes - 1).cordoned = true;
     world.kube.window = new OrdinalWindow(0, 0);
     world.kube.initialCluster = Optional.of(InitialCluster.sealed());
@@ -172,6 +176,7 @@ final class MoveStory implements Interceptor, TurnListener {
   @Override
   public void decided(Observation seen, RecoveryRecord before, Decision decision) {
     stages.add("decided");
+    world.report.decided(decision);
     atNextDecision.ifPresent(Runnable::run);
     atNextDecision = Optional.empty();
     world.forbid(

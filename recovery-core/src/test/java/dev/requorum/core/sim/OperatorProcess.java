@@ -268,6 +268,7 @@ final class OperatorProcess implements TurnListener, Interceptor, PodBookmarks {
     decidedUnderLeader = !world.leaders().isEmpty();
     sizeOfTurn = observation.goal().size();
     world.lastDecision = decision;
+    world.report.decided(decision);
     world.decisionChecks.decided(observation, before, decision);
     world.durability.mustNotPassOver(observation, before, decision);
     world.quota.decided(observation.at(), decision);

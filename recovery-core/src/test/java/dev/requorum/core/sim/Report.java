@@ -1,10 +1,12 @@
 package dev.requorum.core.sim;
 
+import dev.requorum.core.Decision;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -20,8 +22,27 @@ final class Report {
   /** A simulator in which nothing happens cannot hide it. */
   private final Map<String, Long> counts = new HashMap<>();
 
+  /** Of all decisions so far. Empty unless it was asked for, because it takes time. */
+  private OptionalLong digest = OptionalLong.empty();
+
   Report(boolean tells) {
     this.tells = tells;
+  }
+
+  static Report digesting() {
+    Report report = new Report(false);
+    report.digest = OptionalLong.of(0);
+    return report;
+  }
+
+  void decided(Decision decision) {
+    if (digest.isPresent()) {
+      digest = OptionalLong.of(Digest.following(digest(), decision));
+    }
+  }
+
+  long digest() {
+    return digest.orElseThrow();
   }
 
   synchronized void wrong(String format, Object... arguments) {

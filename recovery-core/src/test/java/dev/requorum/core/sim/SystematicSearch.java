@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -43,12 +45,15 @@ public final class SystematicSearch {
           Kind.POWER_OFF,
           Kind.BURN);
 
-  private final Findings findings;
+  private final Supplier<Report> reports;
+  private final BiConsumer<Story, Report> ended;
   private final List<Event> faults;
   private final Set<State> seen = new HashSet<>();
 
-  private SystematicSearch(Findings findings, List<Event> faults) {
-    this.findings = findings;
+  private SystematicSearch(
+      Supplier<Report> reports, BiConsumer<Story, Report> ended, List<Event> faults) {
+    this.reports = reports;
+    this.ended = ended;
     this.faults = faults;
   }
 
@@ -60,13 +65,7 @@ public final class SystematicSearch {
 
   static Report play(int mostFaults, int... sizes) {
     Findings findings = new Findings();
-    for (int size : sizes) {
-      courses(size)
-          .forEach(
-              (name, course) ->
-                  new SystematicSearch(findings, faults(course, size))
-                      .search(name + " of " + size, course, mostFaults));
-    }
+    playEach(() -> new Report(false), findings::add, mostFaults, sizes);
     Report total = findings.finish();
     if (!total.failed()) {
       System.out.printf(
@@ -74,6 +73,17 @@ public final class SystematicSearch {
           total.times("stories"), mostFaults);
     }
     return total;
+  }
+
+  static void playEach(
+      Supplier<Report> reports, BiConsumer<Story, Report> ended, int mostFaults, int... sizes) {
+    for (int size : sizes) {
+      courses(size)
+          .forEach(
+              (name, course) ->
+                  new SystematicSearch(reports, ended, faults(course, size))
+                      .search(name + " of " + size, course, mostFaults));
+    }
   }
 
   private void search(String name, Story course, int mostFaults) {
@@ -89,8 +99,8 @@ public final class SystematicSearch {
     }
   }
 
-  private static Playthrough begin(Story story) {
-    return Playthrough.of(story, false, new Report(false));
+  private Playthrough begin(Story story) {
+    return Playthrough.of(story, false, reports.get());
   }
 
   /** The result does not depend on which thread is faster. */
@@ -112,7 +122,7 @@ public final class SystematicSearch {
       played.happen(fault);
       if (last) {
         Event.turns(TURNS_WITH_FAULT).forEach(played::happen);
-        findings.add(played.story(), played.end());
+        ended.accept(played.story(), played.end());
       } else {
         playOn(played, TURNS_WITH_FAULT).forEach(reached::putIfAbsent);
       }
@@ -128,7 +138,7 @@ public final class SystematicSearch {
       played.happen(turn);
       reached.putIfAbsent(State.of(played.world), before);
     }
-    findings.add(played.story(), played.end());
+    ended.accept(played.story(), played.end());
     return reached;
   }
 
