@@ -32,7 +32,7 @@ record PlantedBug(String name, String mistake, List<Edit> edits, Optional<String
   Path story(Path root) {
     return root.resolve("recovery-core/src/test/resources/dev/requorum/core/sim")
         .resolve(
-            keptStory.map("stories/"::concat).orElse("planted/" + name.replace(' ', '-'))
+            keptStory.map("stories/"::concat).orElse("stories/" + name.replace(' ', '-'))
                 + ".story");
   }
 

@@ -1,3 +1,4 @@
+# It shows this mistake: a backup is advised while another voter may be alive.
 seed 217706858
 setup size=5 strategy=FORCE_NEW_CLUSTER mode=AUTOMATIC openEarly=false busy=100 mended=true nodes=11 operator=6 storage=ZONAL
 BREAK 4              # the etcd of member 4 dies, and at each start again

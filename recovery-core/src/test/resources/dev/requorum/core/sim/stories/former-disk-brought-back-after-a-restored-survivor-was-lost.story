@@ -1,3 +1,4 @@
+# It shows this mistake: a second rebuild of one loss begins at revisions that the first one may have served.
 seed 217709102
 setup size=5 strategy=RESTORE mode=AUTOMATIC openEarly=false busy=5 mended=true nodes=5 operator=0 storage=LOCAL
 DELETE_NODE 4        # machine 4 is switched off and its node deleted

@@ -1,3 +1,4 @@
+# It shows this mistake: a requested restore without its volume is not called off while the former cluster serves.
 seed 217701886
 setup size=3 strategy=FORCE_NEW_CLUSTER mode=AUTOMATIC openEarly=true busy=40 mended=true nodes=5 operator=0 storage=NETWORK
 BACK_UP              # a backup is taken, if there is a quorum

@@ -1,3 +1,4 @@
+# It shows this mistake: no backup takes the place of a survivor that is lost late.
 seed 2352
 setup size=3 strategy=FORCE_NEW_CLUSTER mode=AUTOMATIC openEarly=false busy=5 mended=true nodes=3 operator=1 storage=NETWORK
 BACK_UP

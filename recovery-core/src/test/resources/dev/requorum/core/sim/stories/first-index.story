@@ -1,0 +1,16 @@
+# It shows this mistake: the grace period goes on when the first voter tells its raft index.
+seed 1
+setup size=3 strategy=RESTORE mode=AUTOMATIC openEarly=false busy=100 mended=true nodes=11 operator=9 storage=LOCAL
+BREAK                # the etcd of member 0 dies, and at each start again
+BREAK 1              # the etcd of member 1 dies, and at each start again
+BREAK 2              # the etcd of member 2 dies, and at each start again
+TURN x 11            # operator A takes a turn
+SPLIT 3              # cut off from all others, but not from the API server: machine 0, machine 1
+MEND                 # member 0 can start again
+TURN x 5             # operator A takes a turn
+MEND 1               # member 1 can start again
+WAIT 10              # 10 seconds pass, and no operator looks
+BREAK 1              # the etcd of member 1 dies, and at each start again
+WAIT 3               # 3 seconds pass, and no operator looks
+HEAL_ALL             # everybody reaches everybody again
+TURN x 12            # operator A takes a turn
