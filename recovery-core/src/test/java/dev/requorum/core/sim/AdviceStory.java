@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /**
  * Plays a {@link Story} on a healthy cluster that has data, and whose operator reads disks. Unlike
- * in {@link LivenessChecks}, nothing is healed at its end. Three kinds of comments have a meaning:
+ * in {@link CalmEnd}, nothing is healed at its end. Three kinds of comments have a meaning:
  *
  * <ul>
  *   <li>{@code # Shown: REASON} takes turns until the operator shows the reason. The events after
@@ -123,13 +123,13 @@ final class AdviceStory {
         && world.record().ongoing().isEmpty()
         && world.operator(0).last.reason() == Reason.AS_DESIRED
         && world.claimedData().noneMatch(data -> data.corrupt)
-        && world.backsUp == world.backupChecks.backedUp
+        && world.backsUp == world.checks.backups.backedUp
         && met.stream().noneMatch(this::shows);
   }
 
   /** {@link DurabilityChecks} sees to it that only a rebuild loses a write. */
   private String ending() {
-    List<Epoch> rebuilt = world.durability.rebuilt();
+    List<Epoch> rebuilt = world.lives.rebuilt();
     if (rebuilt.isEmpty()) {
       return "without a rebuild";
     }

@@ -3,7 +3,6 @@ package dev.requorum.core.sim;
 import dev.requorum.ports.Announcement;
 import dev.requorum.ports.Announcer;
 import dev.requorum.ports.ClusterRef;
-import dev.requorum.ports.Reason;
 import dev.requorum.ports.record.DataLoss;
 import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.Phase;
@@ -11,7 +10,6 @@ import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.RecoveryRecords;
 import dev.requorum.ports.record.RecoveryRecords.Versioned;
-import dev.requorum.ports.record.RestoreTry;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -21,11 +19,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Stores the record with optimistic locking. Compares it, and each Event, with what is true. */
+/** Stores the record with optimistic locking. Shows it, and each Event, to the {@link Checks}. */
 final class AuditedRecords implements Announcer {
-
-  /** No story brings a volume back so often. */
-  private static final int MOST_RETURNS = 10;
 
   /** All that were stored, the oldest first. */
   final List<RecoveryRecord> all = new ArrayList<>(List.of(RecoveryRecord.empty()));
@@ -73,27 +68,24 @@ final class AuditedRecords implements Announcer {
     boolean rebuilds = phase(next) == Phase.REBUILDING && phase(before) != Phase.REBUILDING;
     int times =
         rebuilds ? timesRebuilding.merge(next.incident().orElseThrow().id(), 1, Integer::sum) : 0;
-    world.forbid(times > MOST_RETURNS, "took up the same rebuild again and again");
-    boolean committed = times == 1;
-    if (next.attempts() != before.attempts() + (committed ? 1 : 0)) {
-      world.report.wrong("attempts went from %d to %d", before.attempts(), next.attempts());
-    }
-    if (committed) {
-      Incident begun = next.incident().orElseThrow();
-      begun
-          .request()
-          .ifPresentOrElse(
-              any -> world.restores.committed(begun.plan().orElseThrow()),
-              () -> world.decisionChecks.committed(begun));
+    world.checks.attempts.stored(before, next, times);
+    if (times == 1) {
+      begins(next.incident().flatMap(Incident::plan).orElseThrow());
     }
     next.incident().ifPresent(incident -> auditProgress(before, incident));
     next.incidents().forEach(incident -> auditAccount(operator, incident));
     if (phase(before) == Phase.REBUILDING) {
-      String id = before.incident().orElseThrow().id();
-      boolean forgotten =
-          next.incidents().noneMatch(one -> one.id().equals(id))
-              && world.durability.of(id).isPresent();
-      world.forbid(forgotten, "incident %s was forgotten", id);
+      world.checks.report.followsRebuild(before.incident().orElseThrow(), next);
+    }
+  }
+
+  private void begins(RecoveryPlan plan) {
+    if (plan.request().isPresent()) {
+      world.checks.owner.goesBack(plan);
+      world.restores.begins(plan.request().get());
+    } else {
+      world.approvals.rebuilds(plan);
+      world.checks.rebuilds(plan);
     }
   }
 
@@ -109,14 +101,11 @@ final class AuditedRecords implements Announcer {
       now.plan()
           .filter(RecoveryPlan::followsLossOfAllData)
           .flatMap(RecoveryPlan::backup)
-          .ifPresent(world.decisionChecks::startsFrom);
+          .ifPresent(world.checks.latestData::startsFrom);
       world.kube.restore.ifPresent(world.restores::adopted);
-      world.kube.restore.ifPresent(pod -> world.buckets.mustRemoveRevokedLogins(pod.order));
+      world.kube.restore.ifPresent(pod -> world.checks.logins.adopts(pod.order));
     }
-    boolean rebuilt = now.phase() == Phase.SCALING_OUT || now.phase() == Phase.COMPLETED;
-    if (rebuilt && now.dataLoss().isEmpty()) {
-      world.report.wrong("incident %s has no account of what was lost", now.id());
-    }
+    world.checks.report.stored(now);
     if (world.report.tells) {
       String where = now.phase().word() + now.step().map(step -> " " + step.word()).orElse("");
       world.report.detail("recorded: %s, %s: %s", where, now.reason().word(), now.message());
@@ -131,19 +120,10 @@ final class AuditedRecords implements Announcer {
       world.report.count("new directories that came back");
       firstAccounts.remove(id);
     } else if (firstAccounts.containsKey(id)) {
-      boolean changed = !incident.dataLoss().equals(Optional.of(firstAccounts.get(id)));
-      world.forbid(changed, "the account of incident %s is another one by now", id);
+      world.checks.report.toldAgain(incident, firstAccounts.get(id));
     } else if (incident.dataLoss().isPresent()) {
       firstAccounts.put(id, incident.dataLoss().get());
-      if (incident.dataLoss().get().clusterAfter().isEmpty()) {
-        mustHaveLostNewDirectory(incident);
-        return;
-      }
-      Optional<Epoch> life = world.durability.of(id);
-      world.forbid(life.isEmpty(), "incident %s has an account, and nothing was rebuilt", id);
-      life.ifPresent(epoch -> mustBeTrue(incident, epoch));
-      life.filter(any -> incident.request().isPresent())
-          .ifPresent(epoch -> world.restores.accounted(operator, incident, epoch));
+      world.checks.told(operator, incident);
     }
   }
 
@@ -166,61 +146,10 @@ final class AuditedRecords implements Announcer {
         .isPresent();
   }
 
-  private void mustHaveLostNewDirectory(Incident incident) {
-    world.report.count("new directories lost, and told");
-    boolean left =
-        world.kube.claims.values().stream()
-            .filter(claim -> !world.decisionChecks.seemsGone(claim.volume))
-            .flatMap(claim -> claim.data(incident.newDirectory()).stream())
-            .anyMatch(data -> !data.isDamaged() && !data.foreign);
-    world.forbid(left, "told that the new directory of %s is lost, but it is whole", incident.id());
-  }
-
-  /** What is said to be kept is kept, and what is said to be lost is lost. */
-  private void mustBeTrue(Incident incident, Epoch epoch) {
-    world.report.count("acknowledged writes lost, and told", epoch.lostWrites);
-    DataLoss told = incident.dataLoss().orElseThrow();
-    incident
-        .restore()
-        .flatMap(RestoreTry::kept)
-        .ifPresent(
-            certain ->
-                world.durability.mustHaveKept(
-                    certain, incident.newDirectory().orElseThrow(), epoch));
-    world.quota.accounted(incident);
-    boolean sessionsLive =
-        world.longestSession.isPresent()
-            && !world.quota.prevented(incident, RestoreQuota.SESSIONS)
-            && incident.newDirectory().filter(world.durability.withoutSessions::contains).isEmpty();
-    world.forbid(
-        epoch.lostWrites > 0 && sessionsLive, "%s lost writes, and kept the sessions", epoch);
-    long kept = told.retainedRevision();
-    long began = epoch.origin.orElseThrow().retained();
-    boolean exact =
-        incident.plan().flatMap(RecoveryPlan::backup).isPresent()
-            || incident.restore().flatMap(RestoreTry::replayed).isPresent();
-    boolean untrue = exact ? kept != began : kept > began;
-    world.forbid(untrue, "told to keep revision %d, but %s began at %d", kept, epoch, began);
-    long lost =
-        Math.max(
-            world.restores.missingIn(epoch),
-            epoch.committedBefore - kept + epoch.raised - told.revisionBump());
-    long least = told.lostAtLeast();
-    world.forbid(least > lost, "told to have lost at least %d revisions, but lost %d", least, lost);
-  }
-
   @Override
   public void announce(ClusterRef cluster, Announcement one) {
-    String key = one.key();
-    boolean recorded =
-        key.startsWith("member-")
-            || one.reason() == Reason.CLAIM_DELETED
-            || incidents.stream().anyMatch(id -> key.startsWith(id + "-"));
-    world.forbid(!recorded, "announced something of an incident that no record has: %s", key);
-    Announcement first = announced.computeIfAbsent(key, any -> one);
-    if (one.reason() == Reason.POSSIBLE_DATA_LOSS && !first.message().equals(one.message())) {
-      world.report.wrong("the loss was announced twice, and not alike: %s", key);
-    }
+    world.checks.recordFirst.announces(one, incidents);
+    world.checks.report.announcedAgain(one, announced.computeIfAbsent(one.key(), any -> one));
   }
 
   private static Phase phase(RecoveryRecord record) {

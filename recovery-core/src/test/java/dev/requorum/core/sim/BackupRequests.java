@@ -3,7 +3,6 @@ package dev.requorum.core.sim;
 import dev.requorum.core.backup.BackupRequest;
 import dev.requorum.core.backup.BackupRequest.Answer;
 import dev.requorum.core.backup.BackupRequest.Phase;
-import dev.requorum.ports.backup.StoredBackup;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -22,7 +21,7 @@ final class BackupRequests {
 
   void ask() {
     String id = "request-" + acknowledgedBefore.size();
-    acknowledgedBefore.put(id, (BitSet) world.durability.newest.required.clone());
+    acknowledgedBefore.put(id, (BitSet) world.lives.newest.required.clone());
     open.put(id, new BackupRequest(id, false));
   }
 
@@ -35,17 +34,10 @@ final class BackupRequests {
       open.replace(answer.id(), new BackupRequest(answer.id(), answer.phase() == Phase.RUNNING));
     } else if (open.remove(answer.id()) != null) {
       world.report.count("requests for a backup: " + answer.phase());
-      answer.backup().ifPresent(backup -> mustHaveEarlierWrites(answer.id(), backup));
+      answer
+          .backup()
+          .ifPresent(
+              backup -> world.checks.backups.answers(acknowledgedBefore.get(answer.id()), backup));
     }
-  }
-
-  /** A rebuild in between may have lost some of them. */
-  private void mustHaveEarlierWrites(String request, StoredBackup backup) {
-    DataDir content = world.buckets.content.get(backup.backup().name());
-    BitSet missing = (BitSet) acknowledgedBefore.get(request).clone();
-    missing.and(content.epoch.required);
-    missing.andNot(content.flushedWrites());
-    world.forbid(
-        !missing.isEmpty(), "answered a request with a backup that lacks an earlier write");
   }
 }

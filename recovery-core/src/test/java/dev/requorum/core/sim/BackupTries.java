@@ -109,7 +109,7 @@ final class BackupTries implements BackupPods {
         one ->
             one.removalDue =
                 one.removalDue.or(() -> Optional.of(world.now().plusSeconds(GRACE_SECONDS))));
-    world.backupChecks.hindered();
+    world.checks.backups.hindered();
   }
 
   /** The machine of the current try, if it has one. */
@@ -138,7 +138,7 @@ final class BackupTries implements BackupPods {
       return;
     }
     if (machine == null) {
-      world.backupChecks.hindered();
+      world.checks.backups.hindered();
       return;
     }
     if (!pod.hasEnded()) {
@@ -186,13 +186,13 @@ final class BackupTries implements BackupPods {
       pod.actual =
           new Stored(world.buckets.store(pod.order, pod.snapshot.orElseThrow()), Optional.empty());
       if (!inTouch) {
-        world.backupChecks.hindered();
+        world.checks.backups.hindered();
       }
     }
   }
 
   private void fail(Try pod, String why) {
     pod.actual = new Failed(why);
-    world.backupChecks.hindered();
+    world.checks.backups.hindered();
   }
 }

@@ -7,7 +7,6 @@ import dev.requorum.ports.backup.BackupOrder;
 import dev.requorum.ports.backup.BackupPlace;
 import dev.requorum.ports.backup.BackupRecord;
 import dev.requorum.ports.backup.StoredBackup;
-import dev.requorum.ports.kubernetes.RestoreOrder;
 import dev.requorum.ports.kubernetes.RestoreView.Cause;
 import dev.requorum.ports.record.Backup;
 import dev.requorum.ports.record.Replayed;
@@ -31,7 +30,7 @@ final class Buckets {
   /**
    * In each bucket: an old backup of a former cluster of the same name, which nobody may delete.
    */
-  private static final List<String> OF_OTHERS =
+  static final List<String> OF_OTHERS =
       new BackupName("etcd/demo/former-uid/", Instant.EPOCH, 7).files();
 
   private static final int REMEMBERED = 3;
@@ -111,15 +110,13 @@ final class Buckets {
     Set<String> left = files(order.place());
     for (String file :
         new Retention(order.retention()).expired(left, name, world.logs.startsIn(order.place()))) {
-      world.report.count("files of old backups deleted");
-      world.forbid(OF_OTHERS.contains(file), "deleted %s, the backup of another cluster", file);
+      world.checks.retention.deletes(file);
       left.remove(file);
     }
     List<String> own = left.stream().filter(file -> file.startsWith(DIRECTORY)).toList();
     Retention.logNeededFrom(own).ifPresent(from -> pruneLog(order.place(), from, own));
-    boolean anyGood =
-        left.stream().anyMatch(file -> content.containsKey(file) && !damaged.contains(file));
-    world.forbid(!anyGood, "deleted the last good backup");
+    world.checks.retention.leaves(
+        left.stream().filter(file -> content.containsKey(file) && !damaged.contains(file)).count());
     return stored;
   }
 
@@ -139,10 +136,7 @@ final class Buckets {
     if (world.logs.hasAnyBefore(place, from)) {
       List<Long> before = restorable(place, left);
       world.logs.deleteBefore(place, from);
-      world.report.count("deletions of old segments");
-      world.forbid(
-          !restorable(place, left).equals(before),
-          "deleted a part of the log that continues a backup");
+      world.checks.retention.prunesLog(before, restorable(place, left));
     }
   }
 
@@ -165,17 +159,8 @@ final class Buckets {
         .toList();
   }
 
-  /** Checks the order of a directory that the cluster is about to use. */
-  void mustRemoveRevokedLogins(RestoreOrder order) {
-    if (order
-        .backup()
-        .filter(name -> withRevokedLogins.contains(record.source(name).file()))
-        .isPresent()) {
-      world.report.count("restores of backups with revoked logins");
-      world.forbid(
-          !order.loginsRevokedAt().equals(world.kube.loginsRevokedAt),
-          "a restore brings revoked logins back");
-    }
+  boolean hasRevokedLogins(String backup) {
+    return withRevokedLogins.contains(record.source(backup).file());
   }
 
   private StoredBackup store(

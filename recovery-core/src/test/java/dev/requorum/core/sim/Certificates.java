@@ -144,16 +144,11 @@ final class Certificates implements ServedCertificates {
         one.pod.files = Optional.of(handedOut);
       }
     }
-    List<Etcd> current = members.stream().filter(this::acceptsOperator).toList();
-    for (Etcd one : current) {
-      for (Etcd other : current) {
-        world.forbid(
-            !one.trusted.contains(signer(other)),
-            "%s does not trust the certificate of %s",
-            one.name,
-            other.name);
-      }
-    }
+    world.checks.upkeep.replacesCa(members.stream().filter(this::acceptsOperator).toList());
+  }
+
+  boolean isTrustedBy(Etcd member, Etcd peer) {
+    return peer.trusted.contains(signer(member));
   }
 
   private static int signer(Etcd member) {

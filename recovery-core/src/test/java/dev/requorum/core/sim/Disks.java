@@ -63,10 +63,7 @@ final class Disks {
         order.backup().map(world.buckets::contentOf).orElse(claim.data(order.from()).orElse(null));
     String to = order.directory();
     boolean open = world.running().anyMatch(one -> one.data == from);
-    // No operator can keep a human from starting it. The result must then never be used.
-    boolean startedByHand = world.report.times("event SCALE") > 0;
-    world.forbid(
-        open && !startedByHand, "the database of %s was read while it ran", order.survivor());
+    world.checks.fenceFirst.copies(order.survivor(), open);
     if (claim.directories.containsKey(to) || claim.inPieces.contains(to)) {
       return Optional.of("data-dir not empty");
     }
@@ -157,22 +154,22 @@ final class Disks {
     pod.claim.directories.put(
         order.directory(),
         order.newCluster().isEmpty() ? copy : newCluster(copy, committed, order));
-    world.durability.offered(order.directory(), from);
+    world.lives.offered(order.directory(), from);
     if (order.longestSession().isPresent()) {
-      world.durability.withoutSessions.add(order.directory());
+      world.lives.withoutSessions.add(order.directory());
     }
   }
 
   /** Up to the revision {@code committed}, the data is what clients were told. */
   private DataDir newCluster(DataDir from, long committed, RestoreOrder order) {
     RestoreOrder.NewCluster cluster = order.newCluster().orElseThrow();
-    Epoch former = order.backup().isPresent() ? world.durability.newest : from.epoch;
+    Epoch former = order.backup().isPresent() ? world.lives.newest : from.epoch;
     String incident = order.directory().replaceAll("-[0-9]+$", "");
-    Epoch epoch = world.durability.rebuild(former, incident, order.survivor(), committed);
+    Epoch epoch = world.lives.rebuild(former, incident, order.survivor(), committed);
     world.restores.made(epoch, order);
     epoch.raised = from.epoch.raised + cluster.revisionBump();
     long revision = (from.flushedRevision > 1 ? from.flushedRevision : 0) + cluster.revisionBump();
-    world.durability.mustBeUnseen(epoch, revision);
+    world.checks.revisions.begins(epoch, revision);
     MemberId id = world.etcd.nextId();
     Member alone = new Member(id, order.survivor(), List.of(cluster.peerUrl()), false);
     DataDir.Base base = new DataDir.Base(revision, List.of(alone), from.flushedWrites());

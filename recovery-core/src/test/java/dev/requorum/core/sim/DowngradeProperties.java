@@ -157,7 +157,7 @@ class DowngradeProperties {
     Simulator.begin(world, world.operator(0));
     world.write();
     world.backsUp = backsUp;
-    until(() -> world.backupChecks.backedUp == backsUp);
+    until(() -> world.checks.backups.backedUp == backsUp);
   }
 
   private void givenDowngradeFor(int turns) {

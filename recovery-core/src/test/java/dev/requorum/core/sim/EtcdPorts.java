@@ -40,12 +40,12 @@ record EtcdPorts(World world, OperatorProcess operator)
 
   @Override
   public EtcdView probe(List<MemberEndpoint> endpoints, ProbeLimits limits) {
-    world.decisionChecks.asksMembers();
+    world.knowable.asksMembers();
     if (endpoints.isEmpty()) {
       return EtcdView.nothingAsked();
     }
-    operator.learnersBehind = world.growthChecks.learnersBehind();
-    operator.learners = world.growthChecks.learners();
+    operator.learnersBehind = world.checks.learners.learnersBehind();
+    operator.learners = world.learners();
     operator.sawOtherCluster = answering(endpoints).anyMatch(one -> one.data.foreign);
     Map<String, MemberAnswer> answers = new TreeMap<>();
     endpoints.forEach(endpoint -> answers.put(endpoint.name(), answer(endpoint)));
@@ -146,7 +146,7 @@ record EtcdPorts(World world, OperatorProcess operator)
 
   @Override
   public Outcome promote(List<MemberEndpoint> endpoints, MemberId id) {
-    world.growthChecks.promotes(id, operator);
+    world.checks.learners.promotes(id, operator);
     Etcd leader = leader(endpoints, "promote learner " + id);
     DataDir led = leader.data;
     if (led.listed(id).isEmpty()) {
@@ -162,7 +162,7 @@ record EtcdPorts(World world, OperatorProcess operator)
 
   @Override
   public Outcome remove(List<MemberEndpoint> endpoints, MemberId id) {
-    world.growthChecks.removes(id, operator);
+    world.checks.soundMembers.removes(id, operator);
     Etcd leader = leader(endpoints, "remove member " + id);
     DataDir led = leader.data;
     if (led.listed(id).isEmpty()) {
@@ -236,14 +236,7 @@ record EtcdPorts(World world, OperatorProcess operator)
     if (member == null) {
       return () -> Optional.of(refused("no answer"));
     }
-    world.report.count("defragmentations");
-    for (Etcd other : world.etcd.running) {
-      world.forbid(
-          other != member && other.defragmenting > 0,
-          "%s and %s are defragmented at once",
-          other.name,
-          member.name);
-    }
+    world.checks.upkeep.defragments(member);
     member.defragmenting = DEFRAGMENTATION_SECONDS;
     return () -> {
       if (member.defragmenting == 0) {
@@ -291,8 +284,7 @@ record EtcdPorts(World world, OperatorProcess operator)
   }
 
   private Etcd leader(List<MemberEndpoint> endpoints, String what) {
-    boolean foreign = answering(endpoints).anyMatch(one -> one.data.foreign);
-    world.forbid(foreign && operator.sawOtherCluster, "asked another cluster to %s", what);
+    world.checks.soundMembers.asks(answering(endpoints), operator, what);
     return leaderOf(answering(endpoints)).orElseThrow(() -> new PortFailure(what, TIMEOUT));
   }
 

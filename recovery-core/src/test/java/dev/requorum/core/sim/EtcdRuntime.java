@@ -77,10 +77,7 @@ final class EtcdRuntime {
     if (pod.claim.inPieces.contains(directory.orElse(""))) {
       return Optional.of("the data directory is in pieces");
     }
-    world.forbid(
-        pod.claim.torn.contains(directory.orElse("")),
-        "%s started on a copy of a database that was in use",
-        pod.name);
+    world.checks.fenceFirst.starts(pod, directory);
     // A pod that was deleted by force has the same disk as a claim that is bound to it since.
     Claim claim = world.kube.everyClaim.getOrDefault(pod.claim.volume.claimUid, pod.claim);
     DataDir data = claim.data(directory).or(() -> firstStart(pod, machine)).orElse(null);
@@ -119,8 +116,8 @@ final class EtcdRuntime {
     if (data.members.size() > 1) {
 
       String incident = pod.template.armedFor().orElseThrow();
-      world.rebuildChecks.forces(pod.name, incident, data);
-      data.epoch = world.durability.rebuild(data.epoch, incident, pod.name, data.revision);
+      world.checks.oneCopy.forces(pod.name, incident, data);
+      data.epoch = world.lives.rebuild(data.epoch, incident, pod.name, data.revision);
     }
     data.truncate(data.commit);
     data.propose(List.of(data.listed(data.id).orElseThrow()));
@@ -143,24 +140,13 @@ final class EtcdRuntime {
               join(pod, machine, own, Set.copyOf(told.values()))
                   .filter(data -> !(data.isVoter() && cameAndWentUnseen(pod)));
         };
-    fresh.ifPresent(data -> mustBeANewMember(data, pod.name));
+    fresh.ifPresent(data -> world.checks.startsEmpty(data, pod.name));
     return fresh;
   }
 
   /** No operator can wait for such a pod before it promotes the next one of that name. */
   private boolean cameAndWentUnseen(Pod pod) {
     return !pod.shown && !world.kube.has(pod);
-  }
-
-  private void mustBeANewMember(DataDir fresh, String pod) {
-    boolean formerSelf =
-        fresh.isVoter()
-            && world.disks.ofSameMember(fresh).findAny().isPresent()
-            && dataOf(fresh.cluster).noneMatch(old -> old.removed.contains(fresh.id));
-    world.forbid(formerSelf, "%s is back under its old id with an empty disk", pod);
-    boolean stranger =
-        world.disks.all().findAny().isPresent() && dataOf(fresh.cluster).findAny().isEmpty();
-    world.forbid(stranger, "%s started an empty cluster beside the one there was", pod);
   }
 
   private Stream<DataDir> dataOf(ClusterId cluster) {
@@ -176,8 +162,7 @@ final class EtcdRuntime {
     beginnings.putIfAbsent(cluster, new DataDir.Base(1, all, new BitSet()));
     Optional<Epoch> begun = dataOf(cluster).findFirst().map(other -> other.epoch);
     Epoch epoch =
-        begun.orElseGet(
-            () -> first ? world.durability.newest : world.durability.begin(Optional.empty()));
+        begun.orElseGet(() -> first ? world.lives.newest : world.lives.begin(Optional.empty()));
     return new DataDir(bootstrapId(pod), cluster, beginnings.get(cluster), epoch);
   }
 

@@ -1,7 +1,5 @@
 package dev.requorum.core.sim;
 
-import dev.requorum.core.volumes.CopiedData;
-import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.RecoveryWish;
 import dev.requorum.ports.kubernetes.WorkloadPart;
 import dev.requorum.ports.record.Step;
@@ -255,7 +253,9 @@ record Event(Kind kind, int a, int b, int c) {
     OLD_ETCD(
         "databases go on listing promoted members as learners",
         (w, e) -> w.etcd.forgetsPromotions = true),
-    COPY("another cluster is made over copies of the volumes", (w, e) -> startCopies(w));
+    COPY(
+        "another cluster is made over copies of the volumes",
+        (w, e) -> w.checks.noFork.volumesAreCopied());
 
     private final Function<Event, String> words;
     private final BiConsumer<World, Event> effect;
@@ -330,15 +330,6 @@ record Event(Kind kind, int a, int b, int c) {
   private static void secure(World world) {
     if (world.isWhole()) {
       world.kube.serveOverTls();
-    }
-  }
-
-  /** An etcd that is started on a copy in another namespace takes part in the original cluster. */
-  private static void startCopies(World world) {
-    ClusterRef drill = new ClusterRef("drill", World.CLUSTER.name());
-    for (DataDir data : world.claimedData().toList()) {
-      boolean started = CopiedData.original(data.peerUrls(), drill).isEmpty();
-      world.forbid(started, "member %s runs twice", data.id);
     }
   }
 

@@ -54,7 +54,8 @@ final class FirstDataStory {
       }
       claim.pass(ROUND);
     }
-    report.wrong("a new cluster never started: %s", Bootstrap.decide(claim.observe()));
+    report.broken(
+        RightFirstData.class, "a new cluster never started: " + Bootstrap.decide(claim.observe()));
   }
 
   /** Only a claim with data can be a copy. */
@@ -110,16 +111,20 @@ final class FirstDataStory {
             .source
             .map(source -> source == Source.BACKUP_OR_EMPTY && claim.sawNoBackup)
             .orElse(true);
+    report.checked.add(RightFirstData.class);
     report.count(hasData ? "clusters that began with data" : "clusters that began empty");
     if (!hasData && !mayBeEmpty) {
-      report.wrong("a new cluster started empty although its manifest names data");
+      report.broken(
+          RightFirstData.class, "a new cluster started empty although its manifest names data");
     }
     if (!hasData && !claim.observe().claimsWithData().isEmpty()) {
-      report.wrong(
+      report.broken(
+          RightFirstData.class,
           "a new cluster takes the claim of a failed bootstrap for data, and cannot start");
     }
     if (claim.hasPod()) {
-      report.wrong("members start beside a pod that may write to their claim");
+      report.broken(
+          RightFirstData.class, "members start beside a pod that may write to their claim");
     }
   }
 }

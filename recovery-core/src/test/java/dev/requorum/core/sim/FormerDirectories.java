@@ -32,9 +32,7 @@ record FormerDirectories(World world, OperatorProcess operator, CalmVolumes calm
   private void remove(FormerDirectory former, Claim claim) {
     world.report.count("former directories removed");
     world.report.detail("%s is removed", former);
-    world.forbid(former.name().equals(world.directory()), "removed %s, which members use", former);
-    world.durability.mustNotBeLastCopy(
-        "removed " + former, claim.data(former.name()).stream().toList());
+    world.checks.lastCopy.removes(former, claim);
     claim.directories.remove(former.name().orElse(""));
   }
 

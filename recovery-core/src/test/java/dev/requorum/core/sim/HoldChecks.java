@@ -152,7 +152,7 @@ record HoldChecks(World world) {
 
   private boolean onlyABackupIsLeft() {
     return !world.buckets.remembered().isEmpty()
-        && world.decisionChecks.volumesOfMembers().allMatch(this::isShownUnusable);
+        && world.volumesOfMembers().allMatch(this::isShownUnusable);
   }
 
   private boolean isShownUnusable(Claim claim) {

@@ -48,9 +48,10 @@ record KubePorts(World world, ControlPlane kube, OperatorProcess operator)
   public WorkloadView observe(ClusterRef cluster) {
     Optional<World.Look> former = operator.staleLook();
     operator.staleView = former.map(World.Look::view);
-    world.decisionChecks.looks(operator, former.map(World.Look::gone).orElseGet(kube::goneVolumes));
     WorkloadView shown = former.map(World.Look::view).orElseGet(kube::view);
-    world.rebuildChecks.looks(operator, shown, former.map(look -> look.truths().get(operator)));
+    world.knowable.looks(
+        operator, shown, former.map(World.Look::gone).orElseGet(kube::goneVolumes));
+    world.checks.looks(operator, former.map(look -> look.truths().get(operator)));
     return shown;
   }
 
@@ -80,7 +81,7 @@ record KubePorts(World world, ControlPlane kube, OperatorProcess operator)
     if (changedSince(seen)) {
       return changed();
     }
-    world.rebuildChecks.resizes(operator, window);
+    world.checks.resizes(operator, window);
     kube.window = window;
     kube.generation++;
     return done();
@@ -104,7 +105,7 @@ record KubePorts(World world, ControlPlane kube, OperatorProcess operator)
         || told.directory().isEmpty()) {
       return refused("the initial cluster is not the survivor alone");
     }
-    world.rebuildChecks.arms(operator, survivor, incident);
+    world.checks.arms(operator, survivor, incident);
     kube.armFor(Optional.of(incident));
     kube.window = alone;
     return done();
@@ -169,7 +170,7 @@ record KubePorts(World world, ControlPlane kube, OperatorProcess operator)
       world.report.count("conflicting writes");
       return replaced("the initial cluster");
     }
-    world.growthChecks.tells(content);
+    world.checks.memory.tells(content);
     kube.initialCluster = Optional.of(content);
     kube.generationWhenTold = kube.generation;
     kube.initialClusterVersion++;
@@ -182,7 +183,7 @@ record KubePorts(World world, ControlPlane kube, OperatorProcess operator)
     if (found.filter(one -> !one.uid.equals(uid)).isPresent()) {
       return replaced("pod " + pod);
     }
-    found.ifPresent(one -> world.rebuildChecks.restarts(operator, one));
+    found.ifPresent(one -> world.checks.restarts(operator, one));
     found.ifPresent(Pod::delete);
     found.filter(one -> one.node.isPresent()).filter(this::hasNoKubelet).ifPresent(kube::remove);
     return done();
@@ -208,7 +209,7 @@ record KubePorts(World world, ControlPlane kube, OperatorProcess operator)
     if (versions.claimChanged(uid, claim.version())) {
       return refused("the claim of " + member + " was changed meanwhile");
     }
-    world.growthChecks.discards(member, claim, operator);
+    world.checks.discards(member, claim, operator);
     kube.claims.remove(member);
     return done();
   }
@@ -239,7 +240,7 @@ record KubePorts(World world, ControlPlane kube, OperatorProcess operator)
     if (!claim.terminating && pod.filter(one -> seen.isStill(one.view(kube.template))).isEmpty()) {
       return refused("the etcd of " + seen.name() + " has started or ended meanwhile");
     }
-    world.growthChecks.setsAside(seen.name(), claim);
+    world.checks.setsAside(seen.name(), claim);
     claim.volume.kept = true;
     claim.terminating = true;
     pod.ifPresentOrElse(Pod::delete, () -> kube.claims.remove(seen.name()));
@@ -323,7 +324,7 @@ record KubePorts(World world, ControlPlane kube, OperatorProcess operator)
       throw new PortRefusal("create the restore pod", refusal.get());
     }
     world.quota.created(order);
-    world.rebuildChecks.restores(operator, order.survivor());
+    world.checks.restores(operator, order.survivor());
     String uid = kube.nextUid("uid");
     Claim claim = kube.ensureClaim(order.survivor(), world.timeOnMachines());
     RestorePod pod = new RestorePod(order, uid, claim, kube.template);
@@ -366,7 +367,7 @@ record KubePorts(World world, ControlPlane kube, OperatorProcess operator)
       return refused("the claim of " + member + " may have data");
     }
     world.report.count("empty volumes discarded");
-    world.forbid(claim.volume.hadOwnMember, "discarded the volume of %s, which had data", member);
+    world.checks.lastCopy.discardsAsEmpty(member, claim);
     claim.volume.kept = true;
     kube.claims.remove(member);
     return done();
@@ -383,7 +384,8 @@ record KubePorts(World world, ControlPlane kube, OperatorProcess operator)
     pod.claim
         .data(Optional.of(pod.order.directory()))
         .ifPresent(made -> made.seenMade |= pod.view().state() == RestoreView.State.SUCCEEDED);
-    world.forbid(++pod.deletions > OPERATORS_THAT_DIE, "deleted a terminating pod again and again");
+    world.checks.comesBack.forbid(
+        ++pod.deletions > OPERATORS_THAT_DIE, "deleted a terminating pod again and again");
   }
 
   private static Outcome replaced(String what) {

@@ -65,7 +65,7 @@ class LogProperties {
     operator().interruption = Optional.of(new Interruption(point, true, Interruption.How.DIES, 1));
     DataLoss loss = recovered(1);
 
-    assertThat(world.durability.newest.lostWrites).isZero();
+    assertThat(world.lives.newest.lostWrites).isZero();
     assertThat(loss.retainedRevision()).isEqualTo(latest);
     assertThat(loss.message()).contains("and the continuous log");
   }
@@ -144,7 +144,7 @@ class LogProperties {
       world.write();
       operator().step();
     }
-    new LivenessChecks(world).play();
+    new CalmEnd(world).play();
     world.write();
 
     awaitLogged(revision());
@@ -247,7 +247,7 @@ class LogProperties {
       loseAllBut(-1);
 
       assertThat(recovered(link + 1).retainedRevision()).isEqualTo(latest);
-      assertThat(world.durability.newest.lostWrites).isZero();
+      assertThat(world.lives.newest.lostWrites).isZero();
     }
   }
 
@@ -309,16 +309,15 @@ class LogProperties {
     IntStream.range(0, 3).forEach(any -> happens(Kind.BACK_UP));
     world.logs.silent = !stores;
     world.restores.approve();
-    until(() -> world.durability.newest.number > 0);
-    BitSet kept = world.durability.newest.required;
+    until(() -> world.lives.newest.number > 0);
+    BitSet kept = world.lives.newest.required;
     IntStream.range(0, turn).forEach(any -> operator().step());
     loseAllBut(-1);
     until(
         () ->
-            world.durability.newest.number > 1
-                || operator().last.reason() == Reason.AWAITING_APPROVAL);
+            world.lives.newest.number > 1 || operator().last.reason() == Reason.AWAITING_APPROVAL);
     world.approvePlan(); // members that had not joined have new volumes
-    until(() -> world.durability.newest.number > 1 && world.isWhole());
+    until(() -> world.lives.newest.number > 1 && world.isWhole());
 
     assertThat(world.leaders().get(0).data.writes).isEqualTo(kept);
   }
@@ -368,7 +367,7 @@ class LogProperties {
     logged(2);
     world.restores.ask(0, 0, world.now());
     world.restores.approve();
-    until(() -> world.durability.newest.number > 0 && world.record().ongoing().isEmpty());
+    until(() -> world.lives.newest.number > 0 && world.record().ongoing().isEmpty());
     world.buckets.damage(0);
     loseAllBut(-1);
 

@@ -192,7 +192,7 @@ final class NewClaim implements FirstData {
 
   private void forbid(boolean happened, String what) {
     if (happened) {
-      report.wrong("%s", what);
+      report.broken(RightFirstData.class, what);
     }
   }
 }

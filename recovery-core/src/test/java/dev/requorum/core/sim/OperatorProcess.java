@@ -269,8 +269,9 @@ final class OperatorProcess implements TurnListener, Interceptor, PodBookmarks {
     sizeOfTurn = observation.goal().size();
     world.lastDecision = decision;
     world.report.decided(decision);
-    world.decisionChecks.decided(observation, before, decision);
-    world.durability.mustNotPassOver(observation, before, decision);
+    world.knowable.decided(observation);
+    world.approvals.decided(observation, before, decision);
+    world.checks.decided(observation, before, decision);
     world.quota.decided(observation.at(), decision);
     String message = decision.message();
     world.forbid(message.length() > Words.LONGEST, "this message is too long: %s", message);
@@ -285,7 +286,7 @@ final class OperatorProcess implements TurnListener, Interceptor, PodBookmarks {
     // A turn that changes nothing stores nothing, and so does not learn that its record is
     // outdated.
     if (!decision.next().equals(before) || before.equals(world.record())) {
-      world.decisionChecks.recorded(this);
+      world.knowable.recorded(this);
     }
   }
 
@@ -335,12 +336,11 @@ final class OperatorProcess implements TurnListener, Interceptor, PodBookmarks {
       case FAILS -> throw new PortFailure(due.point().words, "connection reset");
       case OTHER_TURNS -> {
         world.report.count("turns of two operators at once", due.amount());
-        world.decisionChecks.standsStillDuring(
+        world.knowable.standsStillDuring(
             () -> IntStream.range(0, due.amount()).forEach(turn -> other().step()));
       }
       case TIME_PASSES ->
-          world.decisionChecks.standsStillDuring(
-              () -> world.pass(Duration.ofSeconds(due.amount())));
+          world.knowable.standsStillDuring(() -> world.pass(Duration.ofSeconds(due.amount())));
     }
   }
 }

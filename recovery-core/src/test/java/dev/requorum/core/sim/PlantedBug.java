@@ -28,6 +28,11 @@ record PlantedBug(String name, String mistake, List<Edit> edits, Optional<String
     edits = List.copyOf(edits);
   }
 
+  /** The name of its kept story. */
+  String story() {
+    return keptStory.orElse(name.replace(' ', '-'));
+  }
+
   /** The file of a short story that goes wrong with it. */
   Path story(Path root) {
     return root.resolve("recovery-core/src/test/resources/dev/requorum/core/sim")

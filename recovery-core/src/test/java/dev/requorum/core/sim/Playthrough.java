@@ -57,7 +57,7 @@ final class Playthrough {
   /** Ends all faults, and checks that the cluster comes back. */
   Report end() {
     Report report = world.report;
-    unlessFailed(() -> new LivenessChecks(world).play());
+    unlessFailed(() -> new CalmEnd(world).play());
     report.count("simulated seconds", world.kube.second);
     report.count("members that went on on another machine", world.kube.moves);
     report.wrongs.forEach(what -> report.tell("WRONG: %s", what));

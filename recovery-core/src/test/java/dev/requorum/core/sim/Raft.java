@@ -119,10 +119,9 @@ record Raft(World world, Chance chance) {
   /** Returns how much of the leader's log the member has afterwards. */
   private int follow(Etcd one, Etcd leader) {
     DataDir data = one.data;
-    boolean rivals = one.leads && data.term == leader.data.term;
-    world.forbid(rivals, "%s and %s lead in one term", leader.name, one.name);
+    world.checks.noFork.follows(one, leader);
     if (!data.follow(leader.data, one.machine.pace)) {
-      world.report.wrong("%s was told by %s to undo what it had committed", one.name, leader.name);
+      world.checks.noFork.undoesCommitted(one, leader);
       data.crashes = true;
       world.etcd.kill(one);
       return 0;
@@ -159,7 +158,7 @@ record Raft(World world, Chance chance) {
       candidate.leads = true;
       candidate.leader = Optional.of(own.id);
       own.write(DataDir.NO_WRITE);
-      world.durability.elected(candidate);
+      world.lives.elected(candidate);
       commits(candidate);
     }
   }

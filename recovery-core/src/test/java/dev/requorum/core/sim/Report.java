@@ -3,6 +3,8 @@ package dev.requorum.core.sim;
 import dev.requorum.core.Decision;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +17,12 @@ final class Report {
 
   /** What must never happen, in the order in which it did. */
   final Set<String> wrongs = new LinkedHashSet<>();
+
+  /** The first way in which each of these invariants was broken. */
+  final Map<Class<? extends Invariant>, String> broken = new LinkedHashMap<>();
+
+  /** The invariants that had anything to check. */
+  final Set<Class<? extends Invariant>> checked = new HashSet<>();
 
   final List<String> told = new ArrayList<>();
   final boolean tells;
@@ -47,6 +55,11 @@ final class Report {
 
   synchronized void wrong(String format, Object... arguments) {
     wrongs.add(format.formatted(arguments));
+  }
+
+  void broken(Class<? extends Invariant> invariant, String how) {
+    broken.putIfAbsent(invariant, how);
+    wrongs.add(how);
   }
 
   boolean failed() {

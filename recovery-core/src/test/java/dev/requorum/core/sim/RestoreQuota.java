@@ -4,8 +4,6 @@ import dev.requorum.core.Action;
 import dev.requorum.core.Decision;
 import dev.requorum.ports.kubernetes.RestoreOrder;
 import dev.requorum.ports.record.Incident;
-import dev.requorum.ports.record.RestoreTry;
-import dev.requorum.ports.record.TopUp;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -70,8 +68,8 @@ final class RestoreQuota {
     if (decision.action() instanceof Action.Restore restore
         && missingIn(restore.order()) != 0
         && waitedFor.add(restore.order().directory())) {
-      long waited = Duration.between(firstRefused.get(restore.order().directory()), at).toSeconds();
-      world.forbid(waited < 60, "ordered a smaller restore pod after %d seconds", waited);
+      world.checks.fullRestore.ordersLess(
+          Duration.between(firstRefused.get(restore.order().directory()), at));
     }
   }
 
@@ -85,26 +83,6 @@ final class RestoreQuota {
     if (missingIn(order) != 0) {
       world.report.count("smaller restore pods");
     }
-  }
-
-  void accounted(Incident incident) {
-    Optional<RestoreTry> tried = incident.restore();
-    mustBeNamed(
-        incident, TOP_UP, tried.flatMap(RestoreTry::topUp).flatMap(TopUp::whyNot).isPresent());
-    mustBeNamed(incident, DRAINING, tried.flatMap(RestoreTry::whyNotDrained).isPresent());
-    String report = incident.dataLoss().orElseThrow().message();
-    mustBeNamed(
-        incident,
-        SESSIONS,
-        report.contains("sessions could not be ended")
-            || report.contains("No acknowledged write is lost"));
-  }
-
-  private void mustBeNamed(Incident incident, int part, boolean named) {
-    world.forbid(
-        prevented(incident, part) && !named,
-        "the report hides that part %d of the restore pod was left out",
-        part);
   }
 
   /** Whether the directory of this incident lacks the part because of the quota. */

@@ -3,7 +3,6 @@ package dev.requorum.core.sim;
 import dev.requorum.core.internal.plan.RestorePlan;
 import dev.requorum.ports.kubernetes.RestoreOrder;
 import dev.requorum.ports.record.Backup;
-import dev.requorum.ports.record.Incident;
 import dev.requorum.ports.record.RecoveryPlan;
 import dev.requorum.ports.record.RestoreRequest;
 import dev.requorum.ports.restore.RestorePoint;
@@ -96,9 +95,7 @@ final class RestoreRequests {
     if (order.filter(one -> one.upToRevision().isPresent()).isPresent()) {
       discarded.or(life.origin.orElseThrow().parent().required);
     } else if (order.isPresent() && !discarded.isEmpty()) {
-      world.report.count("losses of all disks after going back");
-      world.forbid(
-          data.writes.intersects(discarded), "%s has writes that a human had discarded", life);
+      world.checks.history.beginsFromBackup(life, data, discarded);
     }
     discarded.andNot(data.writes);
   }
@@ -123,12 +120,20 @@ final class RestoreRequests {
                         && one.getValue().upToRevision().orElse(Long.MAX_VALUE) < data.revision);
   }
 
-  void committed(RecoveryPlan plan) {
-    world.report.count("requested restores begun");
-    RestoreRequest request = plan.request().orElseThrow();
-    world.forbid(
-        !plan.hash().equals(approvals.get(request)), "began a restore that nobody approved");
-    world.forbid(!begun.add(request), "began the restore of %s twice", request.id());
+  boolean isApproved(RecoveryPlan plan) {
+    return plan.hash().equals(approvals.get(plan.request().orElseThrow()));
+  }
+
+  boolean hasBegun(RestoreRequest request) {
+    return begun.contains(request);
+  }
+
+  void begins(RestoreRequest request) {
+    begun.add(request);
+  }
+
+  long revisionOf(RestoreRequest request) {
+    return all.get(request).backup().revision();
   }
 
   /**
@@ -157,25 +162,5 @@ final class RestoreRequests {
     all.or(parent.required);
     world.disks.all().filter(data -> data.epoch == parent).forEach(data -> all.or(data.writes));
     return all;
-  }
-
-  void accounted(OperatorProcess operator, Incident incident, Epoch epoch) {
-    world.report.count("requested restores done");
-    long asked = all.get(incident.request().orElseThrow()).backup().revision();
-    long began = epoch.origin.orElseThrow().retained();
-    world.forbid(began != asked, "went back to revision %d instead of %d", began, asked);
-    String survivor = incident.survivor().orElseThrow().name();
-    Claim claim = world.kube.claims.get(survivor);
-    boolean unmarked =
-        claim != null
-            && !claim.terminating
-            && !claim.directories.isEmpty()
-            && operator.decidedOn.filter(world.member(survivor)::wasBoundAgainAfter).isEmpty()
-            && claim.marks.kept().stream()
-                .noneMatch(
-                    kept ->
-                        kept.incident().equals(incident.id())
-                            && kept.directory().equals(world.record().lastKnown().dataDirectory()));
-    world.forbid(unmarked, "went back, and does not keep the former data");
   }
 }

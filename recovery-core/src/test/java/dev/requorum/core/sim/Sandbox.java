@@ -388,7 +388,7 @@ public final class Sandbox {
 
   /** How often the cluster began anew from one member. */
   public int timesRebuilt() {
-    return world.durability.rebuilt().size();
+    return world.lives.rebuilt().size();
   }
 
   public boolean hasLeaderAnywhere() {

@@ -98,7 +98,7 @@ final class Snapshots {
                     .mapToInt(DataDir.Entry::write)
                     .filter(write -> write >= 0)
                     .forEach(committed::set));
-    world.durability.newest.required.and(committed);
+    world.lives.newest.required.and(committed);
     recreatedAt = world.kube.second;
     world.size += more;
     create();
@@ -145,19 +145,12 @@ final class Snapshots {
     for (int turn = 0; turn < TURNS_TO_START && !world.report.failed(); turn++) {
       new Owner(world).consent();
       operator.step();
-      world.forbid(
-          operator.last.reason() == Reason.MEMBER_REPLACED,
-          "no volume is lost, but: %s",
-          operator.last.message());
+      world.checks.firstData.startsOnFormerVolumes(operator.last);
       if (operator.last.reason() == Reason.AS_DESIRED) {
-        world.forbid(
-            world.record().attempts() == 0
-                && world.kube.olderThanSet.size() > 1
-                && world.record().hashCheck().filter(check -> check.times() > 0).isEmpty(),
-            "all is well, although former data was not compared");
         return;
       }
     }
-    world.report.wrong("never started on its former volumes: %s", operator.last.message());
+    world.checks.comesBack.broken(
+        "never started on its former volumes: %s", operator.last.message());
   }
 }

@@ -194,13 +194,7 @@ final class StoredLogs {
         chain().filter(one -> !before.equals(Optional.of(one))).stream().toList()) {
       Set<Long> stored =
           everStored.getOrDefault(new Directory(chain.location(), chain.timeline()), Set.of());
-      for (long revision = chain.revision(); revision > chain.after(); revision--) {
-        if (!stored.contains(revision)) {
-          world.report.wrong(
-              "the record of the log claims revision %d, which was never stored", revision);
-          return;
-        }
-      }
+      world.checks.backups.recordsLog(chain, stored);
     }
   }
 
@@ -231,10 +225,7 @@ final class StoredLogs {
       }
       Start start = starts.get(new Directory(place.location(), next.timeline()));
       world.report.count("links followed");
-      world.forbid(
-          !copy.flushedWrites().equals(start.writes()),
-          "followed a link into %s, which began with other data",
-          start.epoch());
+      world.checks.history.followsLink(copy, start.writes(), start.epoch());
       copy.raiseTo(link.raisedTo(), start.epoch());
       stoppedBy = replay(copy, place, next.timeline(), ends.next()).stoppedBy();
     }
@@ -260,11 +251,7 @@ final class StoredLogs {
    */
   Replayed topUp(DataDir copy, DataDir own, String location, String timeline) {
     NavigableMap<Long, Revision> log = filesIn(new Directory(location, timeline));
-    // The comparison would often hide it. Swapped files show only in the reading beside this pod.
-    boolean former =
-        !own.foreign
-            && log.values().stream().anyMatch(one -> !one.epoch().isOrDescendsFrom(own.epoch));
-    world.forbid(former, "a survivor of %s was given the log of another timeline", own.epoch);
+    world.checks.history.topsUp(own, log.values().stream().map(Revision::epoch));
     long end = own.flushedRevision;
     while (log.containsKey(end + 1)) {
       end++;
@@ -303,14 +290,7 @@ final class StoredLogs {
     while (log.containsKey(data.revision + 1)) {
       Revision next = log.get(data.revision + 1);
       history += mixed(next.write());
-      // After ForceNewCluster a pod can go on in its timeline, if the survivor had all of that.
-      boolean continues = next.epoch().isOrDescendsFrom(data.epoch) && next.history() == history;
-      world.forbid(
-          !continues,
-          "replayed a log onto another timeline: revision %d of %s onto %s",
-          next.number(),
-          next.epoch(),
-          data.epoch);
+      world.checks.history.replays(next.number(), next.epoch(), next.history() == history, data);
       data.write(next.write());
       data.commitTo(data.log.size());
     }

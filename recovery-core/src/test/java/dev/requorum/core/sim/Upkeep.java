@@ -160,7 +160,7 @@ final class Upkeep {
         turn.decision().act().getClass().getSimpleName(), turn.condition().message());
     if (operator.reachesApiServer() && world.buckets.record.equals(stored)) {
       world.buckets.record = turn.record();
-      world.backupChecks.stored(stored, turn, cluster);
+      world.checks.backups.stored(stored, turn, cluster);
     }
     return Optional.of(turn);
   }

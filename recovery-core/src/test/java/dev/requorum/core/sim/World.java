@@ -53,12 +53,11 @@ final class World {
   final Disks disks = new Disks(this);
   final DiskPods diskPods = new DiskPods(this);
   final EtcdRuntime etcd = new EtcdRuntime(this);
-  final DurabilityChecks durability = new DurabilityChecks(this);
+  final Lives lives = new Lives(this);
   final AuditedRecords records = new AuditedRecords(this);
-  final DecisionChecks decisionChecks = new DecisionChecks(this);
-  final RebuildChecks rebuildChecks = new RebuildChecks(this);
+  final Knowable knowable = new Knowable(this);
+  final Approvals approvals = new Approvals(this);
   final RestoreQuota quota = new RestoreQuota(this);
-  final GrowthChecks growthChecks = new GrowthChecks(this);
   final Buckets buckets = new Buckets(this);
   final BackupTries tries = new BackupTries(this);
   final BackupRequests backupRequests = new BackupRequests(this);
@@ -68,7 +67,7 @@ final class World {
   final Certificates certificates = new Certificates(this);
   final Snapshots snapshots = new Snapshots(this);
   final ClusterVersions versions = new ClusterVersions(this);
-  final BackupChecks backupChecks;
+  final Checks checks;
   final List<Look> looks = new ArrayList<>();
 
   /** Of either operator. */
@@ -121,7 +120,7 @@ final class World {
     strategy = setup.strategy();
     openEarly = setup.openEarly();
     chance = new Chance(() -> afterSplit(seed));
-    backupChecks = new BackupChecks(this);
+    checks = new Checks(this);
     operators = List.of(new OperatorProcess(this, 0), new OperatorProcess(this, 1));
     kube = new ControlPlane(setup);
     raft = new Raft(this, new Chance(() -> new SplittableRandom(seed).split()));
@@ -181,11 +180,11 @@ final class World {
     if (operator(0).last.reason() == Reason.AWAITING_APPROVAL
         && message.matches(".*To (replace|remove|use) it.*")) {
       approved = Optional.of(message.substring(message.lastIndexOf('=') + 1));
-      rebuilding().ifPresent(one -> durability.approvedReturns.add(one.id()));
+      rebuilding().ifPresent(one -> lives.approvedReturns.add(one.id()));
     }
   }
 
-  /** Fails the story if this happened. */
+  /** Fails the story if this happened, which no {@link Invariant} is about. */
   void forbid(boolean happened, String format, Object... arguments) {
     if (happened) {
       report.wrong(format, arguments);
@@ -211,7 +210,7 @@ final class World {
   void skipHours(int hours) {
     if (isWhole() && record().ongoing().isEmpty() && tries.find(CLUSTER).isEmpty()) {
       now = now.plus(Duration.ofHours(hours));
-      backupChecks.hindered();
+      checks.backups.hindered();
     }
   }
 
@@ -232,10 +231,9 @@ final class World {
       certificates.second();
     }
     List<Etcd> leaders = leaders();
-    forbid(leaders.size() > 1, "two clusters take writes: %s", leaders);
+    checks.lead(leaders);
     for (Etcd leader : leaders) {
-      durability.mustHaveAllWrites(leader);
-      decisionChecks.leads(leader);
+      knowable.leads(leader);
       snapshots.memberLeads();
     }
     if (keepsLooks) {
@@ -256,7 +254,7 @@ final class World {
         one.data.write(number);
         if (raft.commits(one)) {
           taken = true;
-          durability.acknowledged(one.data, number);
+          lives.acknowledged(one.data, number);
           report.detail("write %d is acknowledged by %s", number, one.name);
         }
       }
@@ -376,12 +374,28 @@ final class World {
   }
 
   boolean isCurrent(DataDir data) {
-    return data.epoch == durability.newest;
+    return data.epoch == lives.newest;
   }
 
   /** All data of the newest life, even if it was lost. */
   Stream<DataDir> currentData() {
     return disks.all().filter(this::isCurrent);
+  }
+
+  List<MemberId> learners() {
+    return leaders().stream()
+        .flatMap(leader -> leader.data.members.stream())
+        .filter(Member::learner)
+        .map(Member::id)
+        .toList();
+  }
+
+  /** The volumes that members were last seen with or that were passed over, if they are left. */
+  Stream<Claim> volumesOfMembers() {
+    Set<String> uids = new HashSet<>(record().volumesToKeep());
+    record().lastKnown().members().forEach(one -> one.volumeUid().ifPresent(uids::add));
+    return kube.claimsWithVolume()
+        .filter(left -> kube.claimsOf(left.volume).anyMatch(one -> uids.contains(one.uid)));
   }
 
   Set<MemberId> removedMembers() {

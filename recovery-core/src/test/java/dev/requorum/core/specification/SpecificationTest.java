@@ -46,7 +46,11 @@ class SpecificationTest {
           new Part(
               "What always holds",
               List.of(
-                  "Always", "The operator dies", "Two operators", "The original data", "Limits")),
+                  "In any storm of failures",
+                  "The operator dies",
+                  "Two operators",
+                  "The original data",
+                  "Limits")),
           new Part(
               "When a quorum is lost",
               List.of(

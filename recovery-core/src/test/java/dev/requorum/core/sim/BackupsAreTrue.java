@@ -3,19 +3,22 @@ package dev.requorum.core.sim;
 import dev.requorum.core.backup.BackupTurn;
 import dev.requorum.core.engine.Turn;
 import dev.requorum.ports.backup.BackupRecord;
+import dev.requorum.ports.backup.LogRecord;
 import dev.requorum.ports.backup.StoredBackup;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.BitSet;
+import java.util.Set;
+import java.util.stream.LongStream;
 
-/** Checks that backups get made, and that the operator says nothing false about them. */
-final class BackupChecks {
+final class BackupsAreTrue implements Invariant {
+  static final String PROMISE =
+      "A healthy cluster gets its backups, and what the status says of backups and the log is true";
 
   /** For the pause after a failure, a silent node to be noticed, and the next try. */
   private static final Duration PATIENCE = Upkeep.EVERY.multipliedBy(3);
 
   private static final int TURNS_OF_PATIENCE = 30;
-
-  private final World world;
 
   /** Since when nothing has stood in the way of a backup, and none was recorded. */
   private Instant since;
@@ -25,9 +28,16 @@ final class BackupChecks {
   /** What the status says. */
   boolean backedUp;
 
-  BackupChecks(World world) {
+  private final World world;
+
+  BackupsAreTrue(World world) {
     this.world = world;
     since = world.now();
+  }
+
+  @Override
+  public World world() {
+    return world;
   }
 
   /** Something happened that can cost a backup. A try on a dead node is hindered only once. */
@@ -60,10 +70,9 @@ final class BackupChecks {
       hindered();
     }
     boolean overdue = ++turns > TURNS_OF_PATIENCE && world.now().minus(PATIENCE).isAfter(since);
-    world.forbid(
-        overdue, "no backup was made although the cluster is healthy and its bucket works");
+    forbid(overdue, "no backup was made although the cluster is healthy and its bucket works");
     for (StoredBackup one : turn.record().backups()) {
-      world.forbid(
+      forbid(
           !world.buckets.wasStoredAsRecorded(one),
           "the record names a place for a backup in which it was never stored");
     }
@@ -72,7 +81,26 @@ final class BackupChecks {
           cluster.observation().at().minus(Upkeep.EVERY.multipliedBy(2)).minusSeconds(1);
       boolean recent =
           turn.record().newest().filter(one -> one.backup().takenAt().isAfter(oldest)).isPresent();
-      world.forbid(!recent, "BackedUp is True without a recent backup");
+      forbid(!recent, "BackedUp is True without a recent backup");
     }
+  }
+
+  /** A rebuild in between may have lost some of them. */
+  void answers(BitSet acknowledgedBefore, StoredBackup backup) {
+    DataDir content = world.buckets.content.get(backup.backup().name());
+    BitSet missing = (BitSet) acknowledgedBefore.clone();
+    missing.and(content.epoch.required);
+    missing.andNot(content.flushedWrites());
+    forbid(!missing.isEmpty(), "answered a request with a backup that lacks an earlier write");
+  }
+
+  void recordsLog(LogRecord.Chain chain, Set<Long> everStored) {
+    LongStream.rangeClosed(chain.after() + 1, chain.revision())
+        .filter(revision -> !everStored.contains(revision))
+        .max()
+        .ifPresent(
+            revision ->
+                broken(
+                    "the record of the log claims revision %d, which was never stored", revision));
   }
 }
