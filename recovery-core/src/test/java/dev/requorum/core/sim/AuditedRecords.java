@@ -84,7 +84,6 @@ final class AuditedRecords implements Announcer {
       world.checks.owner.goesBack(plan);
       world.restores.begins(plan.request().get());
     } else {
-      world.approvals.rebuilds(plan);
       world.checks.rebuilds(plan);
     }
   }

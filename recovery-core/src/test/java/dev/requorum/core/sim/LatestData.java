@@ -13,7 +13,6 @@ import dev.requorum.ports.record.Survivor;
 import java.util.BitSet;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 record LatestData(World world) implements Invariant {
   static final String PROMISE =
@@ -50,41 +49,35 @@ record LatestData(World world) implements Invariant {
             .isPresent();
   }
 
-  /**
-   * No volume may have later writes than a backup that replaces the data. A human may give up those
-   * of a volume that no member was last seen with, and those from before an earlier rebuild.
-   */
+  /** No volume may have later writes than a backup that replaces the data. */
   void startsFrom(Backup backup) {
     world.report.count("starts from a backup");
     BitSet later = (BitSet) world.lives.newest.required.clone();
     later.andNot(world.buckets.contentOf(backup.name()).flushedWrites());
     world.kube.restore.ifPresent(pod -> later.andNot(pod.writes));
     boolean logSeemsWhole = logSeemsWhole(backup);
-    Predicate<DataDir> hasLater =
+    Predicate<DataDir> counts =
         data ->
-            !data.databaseDamaged
-                && data.writes.intersects(later)
-                && (data.epoch.established || data.seenMade || !logSeemsWhole);
-    boolean approved = world.approvals.approved;
-    Stream<Claim> claims =
-        approved
-            ? Stream.concat(
-                world.volumesOfMembers(),
-                world.kube.claimsWithVolume().filter(world.approvals::isFoundSinceApproval))
-            : world
-                .kube
-                .claimsWithVolume()
-                .filter(claim -> !world.approvals.isFoundAndGivenUp(claim));
+            !data.databaseDamaged && (data.epoch.established || data.seenMade || !logSeemsWhole);
     boolean left =
-        claims.anyMatch(
-            claim ->
-                (approved && world.readsDisks)
-                    ? claim
-                        .data(world.record().lastKnown().dataDirectory())
-                        .filter(hasLater)
-                        .isPresent()
-                    : claim.holds(hasLater));
+        world
+            .kube
+            .claimsWithVolume()
+            .anyMatch(
+                claim -> claim.holds(counts.and(data -> toKeep(claim, data).intersects(later))));
     forbid(left, "started %s although a volume has later writes", backup.name());
+  }
+
+  /**
+   * No approval gives up the data that a member was last seen with. Without a reading, no directory
+   * on its volume is known to be another one.
+   */
+  private BitSet toKeep(Claim claim, DataDir data) {
+    boolean lastUsed =
+        claim.data(world.record().lastKnown().dataDirectory()).equals(Optional.of(data));
+    return (lastUsed || !world.readsDisks) && world.volumesOfMembers().anyMatch(claim::equals)
+        ? data.writes
+        : world.approvals.notGivenUp(claim, data);
   }
 
   /**

@@ -270,7 +270,7 @@ final class OperatorProcess implements TurnListener, Interceptor, PodBookmarks {
     world.lastDecision = decision;
     world.report.decided(decision);
     world.knowable.decided(observation);
-    world.approvals.decided(observation, before, decision);
+    world.approvals.decided(decision);
     world.checks.decided(observation, before, decision);
     world.quota.decided(observation.at(), decision);
     String message = decision.message();

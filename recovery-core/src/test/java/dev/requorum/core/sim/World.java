@@ -97,10 +97,6 @@ final class World {
   boolean defragments;
   Optional<String> acknowledged = Optional.empty();
   Optional<String> approved = Optional.empty();
-
-  /** The volumes that a human could know of at any approval of a plan so far. */
-  final Set<Volume> leftAtApproval = new HashSet<>();
-
   Optional<Integer> chosen = Optional.empty();
   Optional<Duration> longestSession = Optional.of(Duration.ofMinutes(10));
   Optional<Instant> compareAfter = Optional.empty();
@@ -167,10 +163,14 @@ final class World {
   }
 
   void approvePlan() {
-    Optional<String> hash = record().ongoing().flatMap(Incident::plan).map(RecoveryPlan::hash);
-    if (hash.isPresent() && !hash.equals(approved)) {
+    record().ongoing().filter(incident -> incident.plan().isPresent()).ifPresent(this::approve);
+  }
+
+  private void approve(Incident incident) {
+    Optional<String> hash = incident.plan().map(RecoveryPlan::hash);
+    if (!hash.equals(approved)) {
       approved = hash;
-      kube.claimsWithVolume().forEach(claim -> leftAtApproval.add(claim.volume));
+      approvals.approves(incident);
     }
   }
 
