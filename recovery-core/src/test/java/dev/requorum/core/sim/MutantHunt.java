@@ -76,7 +76,7 @@ final class MutantHunt {
     Map<String, Story> others = new TreeMap<>(kept);
     catalogue.stream()
         .filter(bug -> hunted.contains(bug.name()) && !found.containsKey(bug.name()))
-        .forEach(bug -> bug.keptStory().ifPresent(others::remove));
+        .forEach(bug -> others.remove(bug.story()));
     return List.copyOf(others.values());
   }
 

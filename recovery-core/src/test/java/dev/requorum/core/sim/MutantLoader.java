@@ -73,6 +73,13 @@ public final class MutantLoader extends ClassLoader {
     return (String) call(Simulator.class, "firstWrong", List.of(List.class), story.lines());
   }
 
+  /** Plays a story with the bug. Returns the simple names of the invariants that it breaks. */
+  List<String> broken(PlantedBug bug, Story story) {
+    activate(List.of(bug.name()));
+    var names = (List<?>) call(Simulator.class, "broken", List.of(List.class), story.lines());
+    return names.stream().map(String.class::cast).toList();
+  }
+
   /** A story that goes wrong with a bug, and well without it. */
   record Found(Duration after, Story story) {}
 

@@ -2,25 +2,23 @@ package dev.requorum.core.sim;
 
 import dev.requorum.core.sim.MutantLoader.Found;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
  * Plants all bugs, and measures how long random stories and the {@link GuidedSearch} take to find
- * each: {@code make sim-mutants}. Keeps that story, shortened, for {@code make scenarios}, unless
- * the bug has one.
+ * each: {@code make sim-mutants}. If the kept story of a bug no longer shows it, this prints a new
+ * one.
  */
 public final class MutantSearch {
 
   private static final Duration LIMIT = Duration.ofSeconds(Integer.getInteger("sim.seconds", 300));
+
+  private static final String ROW = "%-28s %-22s %-16s %s%n";
 
   private MutantSearch() {}
 
@@ -33,35 +31,24 @@ public final class MutantSearch {
       throw new IllegalArgumentException(
           "sim.only is %s, but the bugs are %s".formatted(names, known));
     }
-    Path root = Path.of(arguments[0]);
-    MutantLoader mutants = new MutantLoader(root, Catalogue.bugs());
+    MutantLoader mutants = new MutantLoader(Path.of(arguments[0]), Catalogue.bugs());
     System.out.printf(
         "sim: random stories, then the guided search, for up to %d s each%n", LIMIT.toSeconds());
     Map<String, Found> random = mutants.find(names, LIMIT, false);
     Map<String, Found> guided = mutants.find(names, LIMIT, true);
     int missed = 0;
     int withoutStory = 0;
+    System.out.printf(ROW, "planted bug", "breaks", "random stories", "guided search");
     for (PlantedBug bug :
         Catalogue.bugs().stream().filter(one -> names.contains(one.name())).toList()) {
       Optional<Found> byChance = Optional.ofNullable(random.get(bug.name()));
       Optional<Found> byGuide = Optional.ofNullable(guided.get(bug.name()));
-      Optional<Story> story = byGuide.or(() -> byChance).map(Found::story);
-      if (story.isPresent() && bug.keptStory().isEmpty() && !hasStory(root, mutants, bug)) {
-        Files.write(
-            bug.story(root),
-            story.get().shortened(shorter -> causedBy(mutants, bug, shorter)).lines());
-      }
-      String what = story.map(one -> mutants.firstWrong(bug, one)).orElse("");
-      enter(
-          root,
-          bug,
-          String.join(
-              " | ",
-              inWords(byChance),
-              inWords(byGuide),
-              what.split(": ", 2)[0].replace("|", "/")));
+      System.out.printf(ROW, bug.name(), bug.breaks(), inWords(byChance), inWords(byGuide));
       missed += byGuide.isPresent() ? 0 : 1;
-      withoutStory += hasStory(root, mutants, bug) ? 0 : 1;
+      if (!hasStory(mutants, bug)) {
+        withoutStory++;
+        byGuide.or(() -> byChance).ifPresent(found -> propose(mutants, bug, found.story()));
+      }
     }
     System.out.printf(
         "sim: of %d planted bugs, the guided search did not find %d in time, and %d have no story%n",
@@ -85,33 +72,20 @@ public final class MutantSearch {
         .orElse("not in %d s".formatted(LIMIT.toSeconds()));
   }
 
-  private static boolean hasStory(Path root, MutantLoader mutants, PlantedBug bug)
-      throws IOException {
-    Path file = bug.story(root);
-    return Files.exists(file)
-        && !causedBy(mutants, bug, Story.read(Files.readAllLines(file))).isEmpty();
+  private static boolean hasStory(MutantLoader mutants, PlantedBug bug) {
+    Story story = KeptStories.byName().get(bug.story());
+    return story != null && !causedBy(mutants, bug, story).isEmpty();
+  }
+
+  private static void propose(MutantLoader mutants, PlantedBug bug, Story found) {
+    Story shortest = found.shortened(shorter -> causedBy(mutants, bug, shorter));
+    System.out.printf(
+        "sim: keep this story, and name it in planted-bugs.txt:%n# It shows this mistake: %s.%n%s%n",
+        bug.mistake(), String.join("\n", shortest.lines()));
   }
 
   private static String causedBy(MutantLoader mutants, PlantedBug bug, Story story) {
     String what = mutants.firstWrong(bug, story);
     return what.isEmpty() || Simulator.firstWrong(story).isEmpty() ? what : "";
-  }
-
-  /** Writes the bug's row into the page. */
-  private static void enter(Path root, PlantedBug bug, String result) throws IOException {
-    Path page = root.resolve("docs/planted-bugs.md");
-    List<String> lines = new ArrayList<>(Files.readAllLines(page));
-    int belowHead = lines.indexOf("<!-- planted bugs: begin (make sim-mutants) -->") + 3;
-    List<String> table = lines.subList(belowHead, lines.indexOf("<!-- planted bugs: end -->"));
-    Map<String, String> rows = new HashMap<>();
-    table.forEach(row -> rows.put(row.split("\\|")[1].strip(), row));
-    rows.put(bug.name(), "| %s | %s | %s |".formatted(bug.name(), bug.mistake(), result));
-    System.out.println(rows.get(bug.name()));
-    table.clear();
-    Catalogue.bugs().stream()
-        .map(one -> rows.get(one.name()))
-        .filter(Objects::nonNull)
-        .forEach(table::add);
-    Files.write(page, lines);
   }
 }

@@ -81,4 +81,11 @@ public final class Simulator {
   static String firstWrong(List<String> lines) {
     return firstWrong(Story.read(lines));
   }
+
+  /** The simple names of the invariants that the story in these lines breaks. */
+  static List<String> broken(List<String> lines) {
+    return play(Story.read(lines), false).broken.keySet().stream()
+        .map(Class::getSimpleName)
+        .toList();
+  }
 }

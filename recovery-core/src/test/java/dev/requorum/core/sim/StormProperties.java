@@ -10,7 +10,6 @@ import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
-import net.jqwik.api.GenerationMode;
 import net.jqwik.api.Label;
 import net.jqwik.api.Property;
 import net.jqwik.api.PropertyDefaults;
@@ -27,7 +26,7 @@ import net.jqwik.api.statistics.StatisticsReport.StatisticsReportMode;
  * of those of {@code make sim}, with other seeds for each commit, and those that reach rare states.
  */
 @Label("In any storm of failures")
-@PropertyDefaults(generation = GenerationMode.EXHAUSTIVE, shrinking = ShrinkingMode.OFF)
+@PropertyDefaults(shrinking = ShrinkingMode.OFF)
 @StatisticsReport(StatisticsReportMode.OFF)
 class StormProperties {
   private static final int SEEDS = 100;
