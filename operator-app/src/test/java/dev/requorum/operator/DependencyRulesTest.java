@@ -51,7 +51,7 @@ class DependencyRulesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "core, access clients restore keys backup downgrade database trust upkeep engine move recovery rebuild plan incident growth disk bootstrap quorum volumes release account",
+    "core, access clients restore keys backup downgrade database trust upkeep engine move recovery rebuild plan incident growth fence disk bootstrap quorum volumes release account",
     "operator, round lease telemetry config move access backup volumes database certificates objects status spec api",
     "programs, keys save fetch topup ship log compare packing bucket volumes disk bolt pod"
   })

@@ -2,7 +2,7 @@ package dev.requorum.core.engine;
 
 import dev.requorum.core.Observation;
 import dev.requorum.core.engine.PodBookmarks.Bookmark;
-import dev.requorum.core.internal.incident.ReplacedPods;
+import dev.requorum.core.internal.fence.UnseenMajority;
 import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.record.RecoveryRecord;
@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Asks which pods did not change during a long gap, before {@link ReplacedPods} assumes they did.
+ * Asks which pods did not change during a long gap, before {@link UnseenMajority} assumes they did.
  */
 record PodHistory(Ports ports) {
 
@@ -26,10 +26,10 @@ record PodHistory(Ports ports) {
             .filter(bookmark -> lastLook(now.record()).equals(Optional.of(bookmark.look())))
             .map(Bookmark::podsVersion);
     Optional<String> to = seen.workload().podsVersion();
-    if (from.isEmpty() || to.isEmpty() || !new ReplacedPods(now).mayHaveQuorum()) {
+    if (from.isEmpty() || to.isEmpty() || !now.unseenMajority().lostPodsBetweenLooks()) {
       return seen;
     }
-    Set<String> members = Set.copyOf(new ReplacedPods(now).members());
+    Set<String> members = Set.copyOf(now.unseenMajority().votersThatLostPods());
     return seen.withUnchangedPods(
         ports.workload().unchangedPods(cluster, members, from.get(), to.get()));
   }

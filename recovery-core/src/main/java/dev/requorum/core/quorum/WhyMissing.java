@@ -1,5 +1,6 @@
 package dev.requorum.core.quorum;
 
+import dev.requorum.core.internal.MemberNodes;
 import dev.requorum.core.internal.MemberVolume;
 import dev.requorum.core.internal.account.Words;
 import dev.requorum.ports.kubernetes.NodeView;
@@ -12,7 +13,6 @@ import dev.requorum.ports.record.KnownMember;
 import dev.requorum.ports.record.Missing;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Why a member does not answer, according to Kubernetes.
@@ -103,11 +103,7 @@ public record WhyMissing(Missing kind, boolean awaitsLeader, String detail) {
   /** The silent node that the member may still run on; empty if there is none. */
   public static Optional<String> silentNode(
       String podName, Optional<KnownMember> known, WorkloadView workload) {
-    return Stream.of(
-            known.flatMap(KnownMember::node),
-            workload.pod(podName).flatMap(PodView::node),
-            MemberVolume.attachedTo(podName, workload))
-        .flatMap(Optional::stream)
+    return MemberNodes.of(podName, known, workload).stream()
         .flatMap(name -> workload.node(name).stream())
         .filter(NodeView::isSilent)
         .map(NodeView::name)

@@ -7,6 +7,9 @@ import dev.requorum.core.disk.MemberDisks;
 import dev.requorum.core.internal.MemberVolume;
 import dev.requorum.core.internal.NextStep;
 import dev.requorum.core.internal.account.Announcements;
+import dev.requorum.core.internal.fence.LookGap;
+import dev.requorum.core.internal.fence.Processes;
+import dev.requorum.core.internal.fence.UnseenMajority;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.ports.Announcement;
 import dev.requorum.ports.Reason;
@@ -49,6 +52,18 @@ public record Situation(
 
   public MemberDisks disks() {
     return new MemberDisks(seen, record);
+  }
+
+  public Processes processes() {
+    return Processes.of(seen, assessment, record, policy);
+  }
+
+  public UnseenMajority unseenMajority() {
+    return new UnseenMajority(seen, assessment, record, policy);
+  }
+
+  public LookGap lookGap() {
+    return new LookGap(seen, incident().evidence(), policy);
   }
 
   /** Whether each voter has lost its volume, or has one that cannot be used. */
@@ -160,7 +175,7 @@ public record Situation(
     Situation next =
         with(Incidents.detect(record, assessment, seen.at(), policy.attempts().window()));
     return next.noting(
-        draft -> draft.withEvidence(new ReplacedPods(next).notedIn(next.incident().evidence())));
+        draft -> draft.withEvidence(next.lookGap().closedIn(next.incident().evidence())));
   }
 
   private Decision told(Duration recheckAfter) {

@@ -6,8 +6,8 @@ import dev.requorum.core.Decision;
 import dev.requorum.core.internal.MemberVolume;
 import dev.requorum.core.internal.RemovedMembers;
 import dev.requorum.core.internal.account.Words;
+import dev.requorum.core.internal.fence.UnseenMajority;
 import dev.requorum.core.internal.incident.IncidentDraft;
-import dev.requorum.core.internal.incident.ReplacedPods;
 import dev.requorum.core.internal.plan.Plan;
 import dev.requorum.core.quorum.Voter;
 import dev.requorum.ports.Reason;
@@ -93,10 +93,10 @@ record Fence(RebuildContext context) {
   }
 
   /**
-   * Notes that the fence has to wait for {@link ReplacedPods}. After the cut, no look shows them.
+   * Notes that the fence has to wait for {@link UnseenMajority}. After the cut, no look shows them.
    */
   RebuildContext noted() {
-    return !context.isPastNoReturn() && new ReplacedPods(context.now).mayHaveQuorum()
+    return !context.isPastNoReturn() && context.now.unseenMajority().lostPodsBetweenLooks()
         ? new UnnoticedSilence(context).begin()
         : context;
   }

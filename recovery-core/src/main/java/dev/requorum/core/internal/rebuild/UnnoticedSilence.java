@@ -1,8 +1,6 @@
 package dev.requorum.core.internal.rebuild;
 
 import dev.requorum.core.Decision;
-import dev.requorum.core.internal.incident.LookGap;
-import dev.requorum.core.internal.incident.ReplacedPods;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.record.LossEvidence;
 import java.time.Duration;
@@ -38,7 +36,7 @@ record UnnoticedSilence(RebuildContext context) {
   /** Empty once the time is over. */
   Optional<Decision> await(Reason reason, String who) {
     LossEvidence before = context.incident.evidence();
-    Duration observed = before.observedLost().plus(new LookGap(context.now).credit());
+    Duration observed = before.observedLost().plus(context.now.lookGap().credit());
     Duration toNotice = context.now.policy().silentNodeDelay();
     if (before.observedLost().compareTo(toNotice) >= 0) {
       return Optional.empty();
@@ -54,6 +52,6 @@ record UnnoticedSilence(RebuildContext context) {
     LossEvidence was = context.incident.evidence();
     LossEvidence now =
         new LossEvidence(time, thisLook(), was.raftIndex(), was.missing(), was.additions());
-    return context.noting(draft -> draft.withEvidence(new ReplacedPods(context.now).notedIn(now)));
+    return context.noting(draft -> draft.withEvidence(context.now.lookGap().closedIn(now)));
   }
 }

@@ -7,9 +7,8 @@ import dev.requorum.core.RecoveryPolicy;
 import dev.requorum.core.disk.MemberDisks;
 import dev.requorum.core.internal.NextStep;
 import dev.requorum.core.internal.account.Words;
+import dev.requorum.core.internal.fence.UnseenMajority;
 import dev.requorum.core.internal.incident.Incidents;
-import dev.requorum.core.internal.incident.LookGap;
-import dev.requorum.core.internal.incident.ReplacedPods;
 import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.internal.plan.SurvivorChoice;
 import dev.requorum.core.internal.quorum.QuorumRule;
@@ -49,7 +48,7 @@ import java.util.Optional;
  *   <li>a voter that was down answers now, and etcd serves no clients until it has seen a leader;
  *   <li>Kubernetes calls the pod of a missing voter Ready, which etcd says only with a quorum;
  *   <li>a majority may be alive in pods that are being deleted, whose containers still run;
- *   <li>the pods of a majority were deleted between two looks ({@link ReplacedPods});
+ *   <li>the pods of a majority were deleted between two looks ({@link UnseenMajority});
  *   <li>the loss is uncertain, and the node of a missing voter is silent. Kubernetes notices that
  *       late, and until then repeats that its pods do not run.
  * </ul>
@@ -58,7 +57,7 @@ import java.util.Optional;
  *
  * @param length the longer one if it is of use to wait for a voter that is down; none if a human
  *     has chosen the survivor, or no member may start on its volume as it is. Never shorter than it
- *     takes to notice {@link UnseenVoters}
+ *     takes to notice an {@link UnseenMajority}
  */
 record GraceWindow(Duration observed, Duration length) {
   /** How long after the window a plan waits for disks to be read. */
@@ -73,7 +72,9 @@ record GraceWindow(Duration observed, Duration length) {
 
   private static Duration length(Situation now) {
     Duration toNotice =
-        new UnseenVoters(now).mayHaveQuorum() ? now.policy().silentNodeDelay() : Duration.ZERO;
+        now.unseenMajority().hasLeftReportingNodes()
+            ? now.policy().silentNodeDelay()
+            : Duration.ZERO;
     return Collections.max(List.of(gracePeriod(now), toNotice));
   }
 
@@ -187,7 +188,7 @@ record GraceWindow(Duration observed, Duration length) {
   }
 
   private static Duration credit(Situation now) {
-    return isPaused(now.assessment()) || lacksPods(now) ? Duration.ZERO : new LookGap(now).credit();
+    return isPaused(now.assessment()) || lacksPods(now) ? Duration.ZERO : now.lookGap().credit();
   }
 
   private static boolean startsAnew(LossEvidence before, Situation situation) {
@@ -200,13 +201,13 @@ record GraceWindow(Duration observed, Duration length) {
             .anyMatch(voter -> now.voter(voter.id()).filter(Voter::isUp).isPresent());
     boolean unseen =
         now.verdict() == Verdict.LOST
-            ? !new UnseenVoters(situation).terminatingInMajority().isEmpty()
+            ? !situation.unseenMajority().terminating().isEmpty()
             : now.missing().stream().anyMatch(voter -> mayServe(voter, situation));
     return committed
         || sawALeader
         || elected
         || unseen
-        || new ReplacedPods(situation).mayHaveQuorum()
+        || situation.unseenMajority().lostPodsBetweenLooks()
         || fresherHasStopped(before, situation);
   }
 

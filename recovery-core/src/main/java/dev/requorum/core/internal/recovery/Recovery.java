@@ -19,7 +19,6 @@ import dev.requorum.core.internal.growth.StoppedVoters;
 import dev.requorum.core.internal.growth.UnstartedPod;
 import dev.requorum.core.internal.incident.Incidents;
 import dev.requorum.core.internal.incident.LastKnownUpdate;
-import dev.requorum.core.internal.incident.ReplacedPods;
 import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.internal.plan.LastBackup;
 import dev.requorum.core.internal.plan.Plan;
@@ -215,8 +214,8 @@ public final class Recovery {
     }
     GraceWindow window = GraceWindow.after(now);
     LossEvidence evidence =
-        new ReplacedPods(now)
-            .notedIn(
+        now.lookGap()
+            .closedIn(
                 Incidents.evidenceAfter(
                     now.incident().evidence(), assessment, window.observed(), seen.at()));
     Situation next = now.noting(draft -> draft.withEvidence(evidence).planning(Optional.empty()));
@@ -236,7 +235,7 @@ public final class Recovery {
         || (GraceWindow.isPaused(assessment) && !window.isOver())) {
       return Optional.of(undetermined());
     }
-    List<String> terminating = new UnseenVoters(now).terminatingInMajority();
+    List<String> terminating = now.unseenMajority().terminating();
     String why =
         "a container still runs although its pod is being deleted. Find out why it does not end";
     return terminating.isEmpty()

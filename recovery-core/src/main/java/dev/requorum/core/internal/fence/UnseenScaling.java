@@ -1,4 +1,4 @@
-package dev.requorum.core.internal.incident;
+package dev.requorum.core.internal.fence;
 
 import dev.requorum.ports.kubernetes.OrdinalWindow;
 import dev.requorum.ports.kubernetes.StatefulSetView;

@@ -1,0 +1,17 @@
+/**
+ * Says whether an etcd process may still run, and which ones must have ended before which act.
+ * docs/safety.md, "Why there is no fork", has the argument. Read in this order:
+ *
+ * <ol>
+ *   <li>{@code FenceRule} is the table of who must have ended before what.
+ *   <li>{@code Processes} lists each {@code EtcdProcess} that may run.
+ *   <li>{@code ProcessState} says whether one has ended, and by which {@code Proof}.
+ *   <li>{@code LastCheck} holds each decision against the table.
+ * </ol>
+ *
+ * <p>The other classes keep what these need in the record.
+ */
+@NullMarked
+package dev.requorum.core.internal.fence;
+
+import org.jspecify.annotations.NullMarked;
