@@ -5,6 +5,9 @@ import static dev.requorum.core.internal.NextStep.first;
 import dev.requorum.core.Messages;
 import dev.requorum.core.internal.NextStep;
 import dev.requorum.core.internal.account.Words;
+import dev.requorum.core.internal.fence.FenceRule;
+import dev.requorum.core.internal.fence.Obstacle;
+import dev.requorum.core.internal.fence.Processes;
 import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.internal.plan.StrategyChoice.Learners;
 import dev.requorum.core.quorum.Voter;
@@ -45,7 +48,11 @@ public record Plan(Optional<RecoveryPlan> plan, Optional<NextStep> hold) {
         first(
             () -> unrecoverable(now.workload()),
             () -> unreachable(now, voter -> true),
-            () -> new SilentNodes(now).ofAllBut(survivor.map(Survivor::name)),
+            () ->
+                silentNode(
+                    survivor
+                        .map(one -> now.processes().except(one.name()))
+                        .orElseGet(now::processes)),
             () -> survivor.isPresent() ? unfit(survivor.get().name(), now) : noBackup(now));
     if (obstacle.isPresent()) {
       return new Plan(Optional.empty(), obstacle);
@@ -108,6 +115,18 @@ public record Plan(Optional<RecoveryPlan> plan, Optional<NextStep> hold) {
     return voters.isEmpty()
         ? Optional.empty()
         : blocked(Reason.MEMBER_UNREACHABLE, mayBeAlive(voters, now.workload(), now.known()));
+  }
+
+  /** Blocks if the fence would wait for a silent node, such as that of a learner. */
+  static Optional<NextStep> silentNode(Processes processes) {
+    return processes.firstHoldingUp(FenceRule.REBUILD).flatMap(Plan::onSilentNode);
+  }
+
+  /** Blocks if that is why this process may run. */
+  public static Optional<NextStep> onSilentNode(Obstacle one) {
+    return one.silentNode()
+        .map(node -> mayBeAlive(one.process().inWords(), Words.silentNodes(List.of(node))))
+        .flatMap(message -> blocked(Reason.MEMBER_UNREACHABLE, message));
   }
 
   /** Says that these voters may be alive, with all silent nodes or the first voter's detail. */

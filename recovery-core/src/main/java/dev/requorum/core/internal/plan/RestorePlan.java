@@ -97,7 +97,7 @@ public record RestorePlan(Situation now, RestorePoint point) {
                 Plan.unreadable(
                     "Kubernetes' objects", workload.pods(), workload.volumes(), workload.nodes()),
             () -> Plan.unreachable(now, voter -> true),
-            () -> new SilentNodes(now).ofAllBut(Optional.empty()),
+            () -> Plan.silentNode(now.processes()),
             () ->
                 now.assessment().up().stream()
                     .flatMap(voter -> Plan.whyNotStopped(voter.name(), now).stream())
