@@ -25,8 +25,10 @@ public record Obstacle(EtcdProcess process, ProcessState state) {
     if (state instanceof ProcessState.PodExists) {
       return "pod %s is still there".formatted(process.name());
     }
-    return state instanceof ProcessState.Unknown
-        ? "the nodes cannot be read"
-        : who + " may run on a node whose silence Kubernetes has not noticed yet";
+    return state instanceof ProcessState.Unknown ? "the nodes cannot be read" : unnoticed(process);
+  }
+
+  public static String unnoticed(EtcdProcess process) {
+    return process.inWords() + " may run on a node whose silence Kubernetes has not noticed yet";
   }
 }

@@ -4,6 +4,8 @@ import static dev.requorum.core.internal.NextStep.first;
 
 import dev.requorum.core.Decision;
 import dev.requorum.core.internal.MemberVolume;
+import dev.requorum.core.internal.fence.FenceRule;
+import dev.requorum.core.internal.fence.Obstacle;
 import dev.requorum.core.internal.growth.StoppedVoters;
 import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.internal.plan.LastBackup;
@@ -114,8 +116,12 @@ record AbandonedSurvivor(RebuildContext context) {
   }
 
   private Optional<Decision> ifNodeFellSilent() {
-    return new Fence(context)
-        .silentNode(Optional.of(context.survivor.name()))
+    return context
+        .now
+        .processes()
+        .except(context.survivor.name())
+        .firstHoldingUp(FenceRule.REBUILD)
+        .map(Obstacle::inWords)
         .map(node -> "The loss is observed anew, since %s. Nothing was changed".formatted(node))
         .flatMap(message -> abandon(Reason.MEMBER_UNREACHABLE, message));
   }

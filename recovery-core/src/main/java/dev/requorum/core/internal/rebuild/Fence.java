@@ -3,30 +3,28 @@ package dev.requorum.core.internal.rebuild;
 import static dev.requorum.core.internal.NextStep.first;
 
 import dev.requorum.core.Decision;
+import dev.requorum.core.Messages;
 import dev.requorum.core.internal.MemberVolume;
-import dev.requorum.core.internal.RemovedMembers;
 import dev.requorum.core.internal.account.Words;
+import dev.requorum.core.internal.fence.FenceRule;
+import dev.requorum.core.internal.fence.FenceTimer;
+import dev.requorum.core.internal.fence.Obstacle;
 import dev.requorum.core.internal.fence.UnseenMajority;
 import dev.requorum.core.internal.incident.IncidentDraft;
 import dev.requorum.core.internal.plan.Plan;
 import dev.requorum.core.quorum.Voter;
 import dev.requorum.ports.Reason;
-import dev.requorum.ports.kubernetes.NodeView;
 import dev.requorum.ports.kubernetes.PodView;
-import dev.requorum.ports.record.KnownMember;
 import dev.requorum.ports.record.Step;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Ensures that no member but the survivor can run, and then that no member can, until the survivor
  * is started in its new directory.
  *
- * <p>A member can run while its pod is in the API, or while the node where it last ran is silent:
- * its pod may have been deleted by force there. It cannot if the node is gone or out of service.
- *
- * <p>Not guaranteed: that a process whose pod was deleted by force on a reporting node has ended
- * already; its kubelet ends it.
+ * <p>{@link FenceRule} says who must have ended. This class stops the members, and waits.
  */
 record Fence(RebuildContext context) {
 
@@ -50,7 +48,7 @@ record Fence(RebuildContext context) {
     if (context.isStarted()) {
       return Optional.empty();
     }
-    return whoCanRun(Optional.of(survivor))
+    return podOrNode(context.now.processes().except(survivor).holdingUp(FenceRule.NEW_DIRECTORY))
         .map(who -> "Waiting until only %s can run: %s".formatted(survivor, who))
         .flatMap(message -> fencing.hold(Reason.FENCING, message));
   }
@@ -87,31 +85,66 @@ record Fence(RebuildContext context) {
   }
 
   Optional<Decision> mustHaveStopped() {
-    return whoCanRun(Optional.empty())
+    List<Obstacle> left = context.now.processes().holdingUp(FenceRule.NEW_DIRECTORY);
+    return podOrNode(left)
         .flatMap(who -> context.hold(Reason.STOPPING, "Waiting until no member can run: " + who))
-        .or(this::mustOutwaitReplacedPods);
+        .or(() -> left.stream().findFirst().flatMap(one -> awaitDelay(Reason.STOPPING, one)));
   }
 
-  /**
-   * Notes that the fence has to wait for {@link UnseenMajority}. After the cut, no look shows them.
-   */
+  /** Follows a restore pod that has succeeded, and {@link #mustHaveStopped}. */
+  Optional<Decision> mustHaveEnded() {
+    List<String> unheard =
+        context.now.processes().holdingUp(FenceRule.NO_RETURN).stream()
+            .map(one -> one.process().inWords())
+            .toList();
+    return unheard.isEmpty()
+        ? Optional.empty()
+        : context.holdBriefly(
+            Reason.RESTORING,
+            "Waiting for a heartbeat from the nodes of %s, since a member runs on if its pod was deleted by force"
+                .formatted(Messages.names(unheard)));
+  }
+
+  /** Begins the delay if this look shows an {@link UnseenMajority}. After the cut, none does. */
   RebuildContext noted() {
     return !context.isPastNoReturn() && context.now.unseenMajority().lostPodsBetweenLooks()
-        ? new UnnoticedSilence(context).begin()
+        ? beginningDelay()
         : context;
   }
 
-  private Optional<Decision> mustOutwaitReplacedPods() {
-    UnnoticedSilence silence = new UnnoticedSilence(context);
-    return !context.isPastNoReturn() && silence.hasBegun()
-        ? silence.await(Reason.STOPPING, "a pod that was deleted after the plan")
-        : Optional.empty();
+  RebuildContext beginningDelay() {
+    return context.noting(draft -> draft.withEvidence(timer().begun()));
+  }
+
+  /** Counts this look towards the delay. Empty once the delay is over. */
+  Optional<Decision> awaitDelay(Reason reason, Obstacle one) {
+    FenceTimer timer = timer();
+    if (timer.isOver()) {
+      return Optional.empty();
+    }
+    return context
+        .noting(draft -> draft.withEvidence(timer.advanced()))
+        .hold(
+            reason,
+            "Waiting for %d of %d s, since %s"
+                .formatted(
+                    timer.counted().toSeconds(),
+                    context.now.policy().silentNodeDelay().toSeconds(),
+                    Obstacle.unnoticed(one.process())));
+  }
+
+  private FenceTimer timer() {
+    return new FenceTimer(context.now.seen(), context.incident, context.now.policy());
   }
 
   /** A new claim is an empty disk, on which the seal lets no member start. */
   boolean hasNobodyToCutOff() {
     return !context.isPastNoReturn()
-        && pods(Optional.of(context.survivor.name()))
+        && context.workload.pods().value().orElseThrow().stream()
+            .filter(
+                pod ->
+                    !pod.name().equals(context.survivor.name())
+                        && !context.workload.isOrphaned(pod))
             .allMatch(pod -> pod.node().isEmpty() || hasNewClaim(pod));
   }
 
@@ -144,39 +177,24 @@ record Fence(RebuildContext context) {
         : context.status().map(Words::impostor);
   }
 
-  /** Describes another member that can run, or what cannot be read. */
-  private Optional<String> whoCanRun(Optional<String> except) {
-    return Words.unreadable("nodes", context.workload.nodes())
-        .or(() -> pods(except).findFirst().map(Fence::isStillThere))
-        .or(() -> silentNode(except));
+  /** Describes the first of these that Kubernetes shows, or what cannot be read. */
+  private Optional<String> podOrNode(List<Obstacle> all) {
+    return first(
+        () -> Words.unreadable("nodes", context.workload.nodes()),
+        () ->
+            all.stream()
+                .filter(one -> one.process().hasPod())
+                .flatMap(one -> context.workload.pod(one.process().name()).stream())
+                .min(Comparator.comparing(PodView::name))
+                .map(Fence::isStillThere),
+        () ->
+            all.stream()
+                .filter(one -> one.silentNode().isPresent())
+                .findFirst()
+                .map(Obstacle::inWords));
   }
 
   private static String isStillThere(PodView pod) {
     return "pod " + pod.name() + " is still there" + pod.node().map(" on node "::concat).orElse("");
-  }
-
-  private Stream<PodView> pods(Optional<String> except) {
-    return context.workload.pods().value().orElseThrow().stream()
-        .filter(pod -> !except.equals(Optional.of(pod.name())))
-        .filter(pod -> !context.workload.isOrphaned(pod));
-  }
-
-  /** Describes the silent node of another member. */
-  Optional<String> silentNode(Optional<String> except) {
-    for (KnownMember member : context.known.members()) {
-      Optional<NodeView> node =
-          member.node().flatMap(context.workload::node).filter(NodeView::isSilent);
-      if (node.isPresent() && !except.equals(Optional.of(member.name()))) {
-        return Optional.of(doesNotReport(node.get().name(), member.name()));
-      }
-    }
-    return new RemovedMembers(context.now.seen(), context.known)
-        .onSilentNode()
-        .findFirst()
-        .map(one -> doesNotReport(one.node(), "a former " + one.name()));
-  }
-
-  private static String doesNotReport(String node, String member) {
-    return "node %s, where %s last ran, does not report".formatted(node, member);
   }
 }

@@ -5,17 +5,18 @@ import static dev.requorum.core.internal.NextStep.first;
 import dev.requorum.core.Decision;
 import dev.requorum.core.internal.Recipient;
 import dev.requorum.core.internal.account.LossAccount;
+import dev.requorum.core.internal.fence.FenceRule;
+import dev.requorum.core.internal.fence.Obstacle;
+import dev.requorum.core.internal.fence.Role;
 import dev.requorum.core.internal.incident.IncidentDraft;
 import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.internal.plan.LastBackup;
 import dev.requorum.core.internal.plan.Plan;
-import dev.requorum.core.internal.plan.SilentNodes;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.record.DataLoss;
 import dev.requorum.ports.record.KnownMember;
 import dev.requorum.ports.record.LastKnown;
 import dev.requorum.ports.record.Phase;
-import dev.requorum.ports.record.RestoreTry;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -107,7 +108,7 @@ record LostDirectory(RebuildContext context) {
     }
     DataLoss loss = LossAccount.ofLostDirectory(context.now.seen(), context.now.record());
     RebuildContext noted =
-        new UnnoticedSilence(context).begin().noting(draft -> draft.withDataLoss(loss));
+        new Fence(context).beginningDelay().noting(draft -> draft.withDataLoss(loss));
     return new AbandonedSurvivor(noted).abandon(Reason.SURVIVOR_LOST, lost);
   }
 
@@ -116,14 +117,25 @@ record LostDirectory(RebuildContext context) {
     if (!context.hasLostItsDirectory() || !context.pointsToNewDirectory()) {
       return Optional.empty();
     }
-    boolean damaged = context.incident.restore().filter(RestoreTry::unusable).isPresent();
+    List<Obstacle> left = context.now.processes().holdingUp(FenceRule.FORMER_DATA);
     return first(
-        () -> damaged ? Optional.empty() : new LostSurvivor(context).mustHaveEnded(),
-        () -> context.knownVolumeIsLost() ? Optional.empty() : stop(),
+        () ->
+            left.stream()
+                .filter(one -> one.is(Role.REBUILT_SURVIVOR))
+                .findFirst()
+                .flatMap(this::awaitEnd),
+        () -> left.stream().anyMatch(one -> one.is(Role.SURVIVOR_POD)) ? stop() : Optional.empty(),
         new PodsWithFlag(context)::mustBeGone);
   }
 
-  /** Its pod may have the flag, or start in the new directory after all. */
+  /** Waits until Kubernetes would have noticed a silent node, and then while any node is silent. */
+  private Optional<Decision> awaitEnd(Obstacle survivor) {
+    return first(
+        () -> new Fence(context).awaitDelay(Reason.SURVIVOR_LOST, survivor),
+        () -> context.mustBeKnown("The nodes", context.workload.nodes()),
+        () -> Plan.onSilentNode(survivor).map(context.now::within));
+  }
+
   private Optional<Decision> stop() {
     String name = context.survivor.name();
     String message = "Stopping %s, whose new directory was given up".formatted(name);
@@ -136,16 +148,14 @@ record LostDirectory(RebuildContext context) {
           new Fence(context)::mustNotBeRefused,
           () -> context.stopAll(message));
     }
-    return context
-        .workload
-        .pod(name)
-        .filter(pod -> !context.workload.isOrphaned(pod))
-        .flatMap(pod -> context.hold(Reason.STOPPING, message));
+    return context.hold(Reason.STOPPING, message);
   }
 
   private Optional<Decision> mustNotBeOnSilentNode() {
-    return new SilentNodes(context.now)
-        .ofMembers(context.survivor.name()::equals)
+    return context.now.processes().holdingUp(FenceRule.REBUILD).stream()
+        .filter(one -> one.is(Role.MEMBER) && one.process().name().equals(context.survivor.name()))
+        .findFirst()
+        .flatMap(Plan::onSilentNode)
         .map(context.now::within);
   }
 

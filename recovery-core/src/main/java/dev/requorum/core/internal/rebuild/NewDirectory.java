@@ -108,8 +108,7 @@ record NewDirectory(RebuildContext context) {
       case UNDER_WAY -> pod.isUnschedulable() ? source.unscheduled(pod, tried) : waitFor(pod);
       case STALLED -> new SurvivorTopUp(context).stalled(pod, tried).or(() -> stalled(pod));
       case FAILED -> source.failed(pod, tried);
-      case SUCCEEDED ->
-          source.check(pod, tried).or(new UnheardMembers(context, pod)::mustHaveEnded);
+      case SUCCEEDED -> source.check(pod, tried).or(new Fence(context)::mustHaveEnded);
     };
   }
 

@@ -1,6 +1,8 @@
 package dev.requorum.core.internal.rebuild;
 
 import dev.requorum.core.Decision;
+import dev.requorum.core.internal.fence.FenceRule;
+import dev.requorum.core.internal.fence.Role;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.kubernetes.PodView;
 import java.util.Optional;
@@ -13,9 +15,10 @@ record PodsWithFlag(RebuildContext context) {
 
   /** Deletes the next one; empty if none is left. */
   Optional<Decision> mustBeGone() {
-    return context.workload.pods().value().orElseThrow().stream()
-        .filter(pod -> pod.forceFlag() && !pod.terminating())
+    return context.now.processes().holdingUp(FenceRule.FORMER_DATA).stream()
+        .filter(one -> one.is(Role.FLAGGED_POD))
         .findFirst()
+        .flatMap(one -> context.workload.pod(one.process().name()))
         .flatMap(pod -> mustKeepItsData(pod).or(() -> delete(pod)));
   }
 

@@ -6,6 +6,8 @@ import dev.requorum.core.Action;
 import dev.requorum.core.Decision;
 import dev.requorum.core.internal.Elapsed;
 import dev.requorum.core.internal.NextStep;
+import dev.requorum.core.internal.fence.FenceRule;
+import dev.requorum.core.internal.fence.Obstacle;
 import dev.requorum.core.internal.incident.Incidents;
 import dev.requorum.core.internal.incident.Situation;
 import dev.requorum.core.internal.plan.Plan;
@@ -50,7 +52,7 @@ record RequestedRestore(RebuildContext context) {
         this::failedPod,
         this::missingPod,
         () -> context.now.seen().refusal().value().flatMap(why -> why),
-        () -> new Fence(context).silentNode(Optional.empty()));
+        () -> context.now.processes().firstHoldingUp(FenceRule.REBUILD).map(Obstacle::inWords));
   }
 
   /**
