@@ -2,9 +2,7 @@ package dev.requorum.core.internal.fence;
 
 import dev.requorum.core.Observation;
 import dev.requorum.core.RecoveryPolicy;
-import dev.requorum.core.internal.AdmittedPods;
 import dev.requorum.core.internal.Elapsed;
-import dev.requorum.core.internal.RemovedMembers;
 import dev.requorum.core.internal.fence.EtcdProcess.Departure;
 import dev.requorum.ports.kubernetes.PodView;
 import dev.requorum.ports.kubernetes.VolumeView;

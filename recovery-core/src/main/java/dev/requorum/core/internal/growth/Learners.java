@@ -5,9 +5,9 @@ import static dev.requorum.core.internal.NextStep.first;
 import static dev.requorum.core.internal.NextStep.hold;
 
 import dev.requorum.core.Action;
-import dev.requorum.core.internal.AdmittedPods;
 import dev.requorum.core.internal.NextStep;
 import dev.requorum.core.internal.account.Words;
+import dev.requorum.core.internal.fence.AdmittedPods;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.etcd.EtcdView;
 import dev.requorum.ports.etcd.Member;

@@ -2,20 +2,18 @@ package dev.requorum.core.internal.incident;
 
 import dev.requorum.core.Observation;
 import dev.requorum.core.RecoveryPolicy;
-import dev.requorum.core.internal.AdmittedPods;
 import dev.requorum.core.internal.Elapsed;
 import dev.requorum.core.internal.MemberVolume;
-import dev.requorum.core.internal.RemovedMembers;
+import dev.requorum.core.internal.fence.AdmittedPods;
+import dev.requorum.core.internal.fence.LastNode;
+import dev.requorum.core.internal.fence.RemovedMembers;
 import dev.requorum.core.quorum.Assessment;
 import dev.requorum.ports.etcd.ClusterId;
 import dev.requorum.ports.etcd.Member;
 import dev.requorum.ports.etcd.MemberStatus;
 import dev.requorum.ports.kubernetes.InitialCluster;
-import dev.requorum.ports.kubernetes.NodeView;
 import dev.requorum.ports.kubernetes.PersistentVolumeView;
-import dev.requorum.ports.kubernetes.PodView;
 import dev.requorum.ports.kubernetes.VolumeView;
-import dev.requorum.ports.kubernetes.WorkloadView;
 import dev.requorum.ports.record.KnownMember;
 import dev.requorum.ports.record.LastKnown;
 import dev.requorum.ports.record.RecoveryRecord;
@@ -39,7 +37,7 @@ public final class LastKnownUpdate {
   public static LastKnown withNodes(Observation seen, LastKnown before) {
     List<KnownMember> members =
         before.members().stream()
-            .map(m -> m.on(node(m.name(), Optional.of(m), seen.workload())))
+            .map(m -> m.on(LastNode.of(m.name(), Optional.of(m), seen.workload())))
             .toList();
     return new AdmittedPods(seen, before.withMembers(members)).updated();
   }
@@ -95,7 +93,7 @@ public final class LastKnownUpdate {
   /** Forgets the removed members and admitted pods that cannot run any more. */
   public static LastKnown withoutEnded(Observation seen, LastKnown before, RecoveryPolicy policy) {
     return new AdmittedPods(seen, new RemovedMembers(seen, before).withoutEnded(policy))
-        .withoutEnded(policy.silentNodeDelay());
+        .withoutEnded(policy);
   }
 
   /**
@@ -148,7 +146,7 @@ public final class LastKnownUpdate {
         name,
         member.learner(),
         volumeUid,
-        node(name, last, seen.workload()),
+        LastNode.of(name, last, seen.workload()),
         status.map(MemberStatus::revision).or(() -> last.map(KnownMember::revision)).orElse(0L),
         seenAt(member, status, last, seen.at()),
         strandedSince(name, last.flatMap(KnownMember::strandedSince), seen));
@@ -162,53 +160,6 @@ public final class LastKnownUpdate {
     return status.filter(answer -> member.learner() || !answer.learner()).isPresent()
         ? Optional.of(at)
         : last.filter(was -> was.learner() == member.learner()).flatMap(KnownMember::seenAt);
-  }
-
-  /**
-   * The node that a member's process is on or may be. If its claim is gone, the node that still has
-   * its volume comes before any other that reports: a pod may have started there, and have been
-   * deleted by force, between two looks.
-   */
-  private static Optional<String> node(
-      String pod, Optional<KnownMember> member, WorkloadView workload) {
-    boolean onSilentNode =
-        member.flatMap(KnownMember::node).filter(node -> isSilent(node, workload)).isPresent();
-    return member
-        .flatMap(KnownMember::volumeUid)
-        .flatMap(workload::nodeOfFormerVolume)
-        .filter(any -> !onSilentNode)
-        .or(() -> nodeByPodAndClaim(pod, member, workload));
-  }
-
-  /**
-   * The node by what the member has now: its pod's, or a silent one. A silent node counts for as
-   * long as the volume is attached to it, or until the pod runs elsewhere with that volume: the pod
-   * may have moved there unseen, and its process may live on. A pod on a new volume proves nothing,
-   * and neither does one that waits for its volume, even while the former node reports: Kubernetes
-   * notices a silence late.
-   */
-  private static Optional<String> nodeByPodAndClaim(
-      String pod, Optional<KnownMember> member, WorkloadView workload) {
-    Optional<String> last = member.flatMap(KnownMember::node);
-    Optional<String> attached = MemberVolume.attachedTo(pod, workload);
-    boolean mayLiveOn =
-        !workload.nodes().isKnown()
-            || last.filter(node -> isSilent(node, workload) || attached.equals(last)).isPresent();
-    boolean moved = MemberVolume.isThere(pod, member, workload);
-    boolean onNewVolume = MemberVolume.claimIsGone(pod, member, workload);
-    boolean keptVolume = workload.volumes().isKnown() && !onNewVolume;
-    Optional<PodView> current =
-        workload
-            .pod(pod)
-            .filter(found -> last.isEmpty() || (mayLiveOn ? found.running() && moved : keptVolume));
-    return attached
-        .filter(node -> isSilent(node, workload) && !(mayLiveOn && onNewVolume))
-        .or(() -> current.flatMap(PodView::node))
-        .or(() -> last);
-  }
-
-  private static boolean isSilent(String name, WorkloadView workload) {
-    return workload.node(name).filter(NodeView::isSilent).isPresent();
   }
 
   /** Keeps the last value if the volume's reach is unknown. */

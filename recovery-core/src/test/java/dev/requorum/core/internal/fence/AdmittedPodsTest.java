@@ -1,13 +1,13 @@
-package dev.requorum.core.internal;
+package dev.requorum.core.internal.fence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.requorum.core.RecoveryPolicy;
 import dev.requorum.core.internal.incident.WorkloadQueries;
 import dev.requorum.core.model.Look;
 import dev.requorum.core.model.Table;
 import dev.requorum.ports.record.AdmittedPod;
 import dev.requorum.ports.record.LastKnown;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
@@ -108,7 +108,8 @@ class AdmittedPodsTest {
   void forgotten(Look look, boolean stays) {
     LastKnown known = look.lastKnown().withAdmitted(List.of(GONE, THERE));
 
-    assertThat(new AdmittedPods(look.seen(), known).withoutEnded(Duration.ofSeconds(55)).admitted())
+    assertThat(
+            new AdmittedPods(look.seen(), known).withoutEnded(RecoveryPolicy.defaults()).admitted())
         .isEqualTo(stays ? List.of(GONE, THERE) : List.of(THERE));
   }
 

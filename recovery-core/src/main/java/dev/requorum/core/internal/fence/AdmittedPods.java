@@ -1,13 +1,12 @@
-package dev.requorum.core.internal;
+package dev.requorum.core.internal.fence;
 
 import dev.requorum.core.Observation;
-import dev.requorum.ports.kubernetes.NodeView;
+import dev.requorum.core.RecoveryPolicy;
 import dev.requorum.ports.kubernetes.PodView;
 import dev.requorum.ports.kubernetes.WorkloadView;
 import dev.requorum.ports.record.AdmittedPod;
 import dev.requorum.ports.record.KnownMember;
 import dev.requorum.ports.record.LastKnown;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -81,31 +80,15 @@ public record AdmittedPods(Observation seen, LastKnown known) {
     return seen.workload().pod(pod).flatMap(PodView::node);
   }
 
-  /** Forgets the pods that are gone from a node which is off, or has been heard from since. */
-  public LastKnown withoutEnded(Duration silentNodeDelay) {
+  /** Forgets the pods that have ended, and those of which this operator can never know that. */
+  public LastKnown withoutEnded(RecoveryPolicy policy) {
+    FormerProcesses processes = new FormerProcesses(seen, known, policy);
     return known.withAdmitted(
-        known.admitted().stream()
-            .filter(
-                pod ->
-                    pod.goneSince()
-                        .map(since -> mayRun(pod.node(), since, silentNodeDelay))
-                        .orElse(true))
-            .toList());
+        known.admitted().stream().filter(pod -> stays(processes.stateOf(pod))).toList());
   }
 
-  /** An operator that may never see the nodes still has to replace members. */
-  private boolean mayRun(String name, Instant goneSince, Duration toNotice) {
-    WorkloadView workload = seen.workload();
-    if (!workload.nodes().isKnown()) {
-      return workload.nodesMayBeReadLater();
-    }
-    // Two heartbeats of one node come from one clock, so they need no margin.
-    boolean heard =
-        workload
-            .heartbeat(name)
-            .map(goneSince::isBefore)
-            .orElse(Elapsed.atLeast(toNotice, goneSince, seen.at()));
-    Optional<NodeView> node = workload.node(name);
-    return node.filter(found -> found.isSilent() || (found.reporting() && !heard)).isPresent();
+  private boolean stays(ProcessState state) {
+    return !(state instanceof ProcessState.Ended)
+        && !Processes.isNeverKnown(state, seen.workload());
   }
 }

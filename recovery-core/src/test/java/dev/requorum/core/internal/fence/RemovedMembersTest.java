@@ -1,4 +1,4 @@
-package dev.requorum.core.internal;
+package dev.requorum.core.internal.fence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -65,7 +65,10 @@ class RemovedMembersTest {
 
     assertThat(removed.withoutEnded(RecoveryPolicy.defaults()).removed())
         .isEqualTo(stays ? List.of(REMOVED) : List.of());
-    assertThat(removed.onSilentNode().toList()).isEqualTo(unseen ? List.of(REMOVED) : List.of());
+    ProcessState state =
+        new FormerProcesses(removed.seen(), removed.known(), RecoveryPolicy.defaults())
+            .stateOf(REMOVED);
+    assertThat(state instanceof ProcessState.OnSilentNode).isEqualTo(unseen);
   }
 
   @Table(
