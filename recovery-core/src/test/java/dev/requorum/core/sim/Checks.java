@@ -26,6 +26,7 @@ final class Checks {
   final NoMemberWithoutMemory memory;
   final TwoWitnesses twoWitnesses;
   final FenceFirst fenceFirst;
+  final NoForgottenGuard guards;
   final GracePeriodPasses gracePeriod;
   final LatestData latestData;
   final OneCopyIsForced oneCopy;
@@ -57,6 +58,7 @@ final class Checks {
     memory = new NoMemberWithoutMemory(world);
     twoWitnesses = new TwoWitnesses(world);
     fenceFirst = new FenceFirst(world);
+    guards = new NoForgottenGuard(world);
     gracePeriod = new GracePeriodPasses(world);
     latestData = new LatestData(world);
     oneCopy = new OneCopyIsForced(world);
@@ -88,6 +90,7 @@ final class Checks {
   }
 
   void decided(Observation seen, RecoveryRecord before, Decision decision) {
+    guards.decided(decision);
     owner.decided(seen, before, decision);
     underLeader.decided(seen, decision);
     attempts.decided(seen, before, decision);

@@ -177,6 +177,7 @@ final class MoveStory implements Interceptor, TurnListener {
   public void decided(Observation seen, RecoveryRecord before, Decision decision) {
     stages.add("decided");
     world.report.decided(decision);
+    world.checks.guards.decided(decision);
     atNextDecision.ifPresent(Runnable::run);
     atNextDecision = Optional.empty();
     world.forbid(

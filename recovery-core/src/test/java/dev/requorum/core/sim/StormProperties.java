@@ -128,6 +128,14 @@ class StormProperties {
   }
 
   @Property
+  @Tag("S11")
+  @Tag("S12")
+  @Label(NoForgottenGuard.PROMISE)
+  void noForgottenGuard(@ForAll("storms") Storm storm) {
+    holds(NoForgottenGuard.class, storm);
+  }
+
+  @Property
   @Tag("S01")
   @Label(GracePeriodPasses.PROMISE)
   void gracePeriodPasses(@ForAll("storms") Storm storm) {
