@@ -7,6 +7,7 @@ import dev.requorum.core.Observation;
 import dev.requorum.core.RecoveryPolicy;
 import dev.requorum.core.internal.NextStep;
 import dev.requorum.core.internal.account.Words;
+import dev.requorum.core.internal.fence.LastCheck;
 import dev.requorum.core.internal.growth.HashChecks;
 import dev.requorum.core.internal.growth.OwnMembers;
 import dev.requorum.core.internal.growth.StoppedVoters;
@@ -37,6 +38,15 @@ public record Move(MoveLook look, RecoveryRecord stored, RecoveryPolicy policy) 
   public record Next(Decision decision, MoveRecord move, List<String> commands) {}
 
   public Next decide() {
+    Next next = unchecked();
+    return new LastCheck(look.seen(), look.assessment(), stored, policy)
+        .objection(next.decision())
+        .map(block -> block.decided(withNodesOfNow(), policy.incidentInterval(), List.of()))
+        .map(blocked -> new Next(blocked, look.sides().move(), List.of()))
+        .orElse(next);
+  }
+
+  private Next unchecked() {
     MoveRecord move = look.sides().move().withLostAt(Optional.empty());
     Optional<MoveStep> doubt =
         NextStep.first(
@@ -47,10 +57,7 @@ public record Move(MoveLook look, RecoveryRecord stored, RecoveryPolicy policy) 
                     ? Optional.of(new LostQuorum(look).next())
                     : removedByOthers());
     if (doubt.isPresent()) {
-      return next(
-          doubt.get(),
-          stored.withLastKnown(LastKnownUpdate.withNodes(look.seen(), stored.lastKnown())),
-          move);
+      return next(doubt.get(), withNodesOfNow(), move);
     }
     RecoveryRecord record = withMembersOfNow();
     List<OldMember> old = oldMembers();
@@ -157,6 +164,10 @@ public record Move(MoveLook look, RecoveryRecord stored, RecoveryPolicy policy) 
     return Optional.of(
         MoveStep.of(NextStep.block(Reason.MEMBERS_REMOVED, message))
             .typing(Stream.concat(services.stream(), Stream.of(look.approval(subject))).toList()));
+  }
+
+  private RecoveryRecord withNodesOfNow() {
+    return stored.withLastKnown(LastKnownUpdate.withNodes(look.seen(), stored.lastKnown()));
   }
 
   /** The cluster counts as bootstrapped from the start, so that no member ever begins a new one. */

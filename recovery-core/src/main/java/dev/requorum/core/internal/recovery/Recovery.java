@@ -9,6 +9,7 @@ import dev.requorum.core.Observation;
 import dev.requorum.core.RecoveryPolicy;
 import dev.requorum.core.internal.NextStep;
 import dev.requorum.core.internal.account.Words;
+import dev.requorum.core.internal.fence.LastCheck;
 import dev.requorum.core.internal.growth.Growth;
 import dev.requorum.core.internal.growth.HashChecks;
 import dev.requorum.core.internal.growth.NewClaims;
@@ -126,7 +127,15 @@ public final class Recovery {
           case COMPLETED -> withoutIncident();
         };
     boolean rebuilds = Incidents.rebuilding(decision.next()).isPresent();
-    return decision.action() instanceof Action.None && !rebuilds ? meanwhile(decision) : decision;
+    return checked(
+        decision.action() instanceof Action.None && !rebuilds ? meanwhile(decision) : decision);
+  }
+
+  private Decision checked(Decision decision) {
+    return new LastCheck(seen, assessment, now.record(), policy)
+        .objection(decision)
+        .map(now::decide)
+        .orElse(decision);
   }
 
   /** Decides for a rebuild whose members are stopped, and which waits behind so many others. */
