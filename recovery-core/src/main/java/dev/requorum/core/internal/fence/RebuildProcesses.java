@@ -31,8 +31,11 @@ import java.util.stream.Stream;
 record RebuildProcesses(
     Observation seen, Assessment assessment, RecoveryRecord record, RecoveryPolicy policy) {
 
+  /** A member counts twice if its own volume is attached elsewhere: each node needs a proof. */
   Stream<EtcdProcess> members() {
     return known().members().stream()
+        .flatMap(member -> Stream.concat(Stream.of(member), whereItsVolumeIs(member).stream()))
+        .distinct()
         .map(
             member ->
                 new EtcdProcess(
@@ -42,6 +45,12 @@ record RebuildProcesses(
                     MemberNodes.of(member.name(), Optional.of(member), workload()),
                     hasPod(member.name()),
                     departure(member)));
+  }
+
+  private Optional<KnownMember> whereItsVolumeIs(KnownMember member) {
+    return MemberVolume.attachedTo(member.name(), workload())
+        .filter(any -> MemberVolume.isThere(member.name(), Optional.of(member), workload()))
+        .map(node -> member.on(Optional.of(node)));
   }
 
   /** Nothing runs a pod whose node is deleted or out of service. */

@@ -96,6 +96,7 @@ record Fence(RebuildContext context) {
     List<String> unheard =
         context.now.processes().holdingUp(FenceRule.NO_RETURN).stream()
             .map(one -> one.process().inWords())
+            .distinct()
             .toList();
     return unheard.isEmpty()
         ? Optional.empty()

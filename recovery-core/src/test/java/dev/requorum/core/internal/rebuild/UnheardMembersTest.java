@@ -43,6 +43,12 @@ class UnheardMembersTest {
       1 heartbeat 9 s ago; 1 new volume; 1 claim made 11 s ago    | MarkVolumes | ADOPTING
       1 heartbeat unknown; 1 new volume; 1 claim made 56 s ago    | wait        | RESTORING
       1 heartbeat unknown; 1 new volume; 1 claim made 57 s ago    | MarkVolumes | ADOPTING
+      # its pod may have moved, and have been deleted by force, between two looks
+      1 attached to node-0; 0 no node                  | MarkVolumes | ADOPTING
+      7 node back; 7 heartbeat unknown; 1 attached to node-7                             | wait        | RESTORING | Waiting for a heartbeat from the nodes of demo-1, since...
+      7 node back; 7 heartbeat unknown; 1 attached to node-7; after 53 s                 | MarkVolumes | ADOPTING
+      1 attached to node-2                             | MarkVolumes | ADOPTING
+      7 node back; 7 heartbeat unknown; 1 new volume; 1 attached to node-7               | MarkVolumes | ADOPTING
       # an adapter that does not tell the age of claims
       1 heartbeat 9 s ago; 1 new volume               | wait        | RESTORING
       1 heartbeat unknown; 1 new volume; after 52 s   | wait        | RESTORING
