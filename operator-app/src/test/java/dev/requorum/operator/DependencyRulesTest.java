@@ -7,6 +7,7 @@ import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nam
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
@@ -113,6 +114,21 @@ class DependencyRulesTest {
   @DisplayName("Packages that know each other do so in one direction")
   void noCircles(String lower, String higher) {
     forbid("dev.requorum.%s[.].*".formatted(lower), "dev.requorum.%s.*".formatted(higher));
+  }
+
+  /** WhyMissing is a witness of a loss, and the pod of the log is no etcd. */
+  @Test
+  @DisplayName("Only the fence concludes from heartbeats and silent nodes that an etcd may run")
+  void fence() {
+    noClasses()
+        .that(
+            nameMatching(
+                "dev.requorum.(?!core.(internal.fence.|quorum.WhyMissing|backup.LogPodRules)).*"))
+        .should()
+        .accessTargetWhere(
+            JavaAccess.Predicates.target(
+                fullNameMatching(".*(WorkloadView.heartbeat|NodeView.isSilent)\\(.*")))
+        .check(CLASSES);
   }
 
   @Test

@@ -68,6 +68,7 @@ class SpecificationTest {
                   "Who decides",
                   "The hash of a plan",
                   "The steps of a rebuild",
+                  "Whether an etcd process may still run",
                   "Sessions",
                   "A restore pod that Kubernetes refuses",
                   "A survivor that is lost",

@@ -124,7 +124,7 @@ public record LastCheck(
   /** Once the survivor leads a cluster of its own, starting it again is an ordinary restart. */
   private Optional<FenceRule> ofStart(Decision decision) {
     return rebuild(decision.next())
-        .filter(one -> one.noReturnAt().isPresent() && !one.served())
+        .filter(one -> !one.abandoned() && !one.served())
         .flatMap(Incident::plan)
         .map(plan -> Recipient.of(plan).name())
         .filter(
@@ -132,17 +132,22 @@ public record LastCheck(
         .map(any -> FenceRule.NEW_DIRECTORY);
   }
 
-  /** Members are first pointed to a new directory behind the point of no return. */
   private Optional<FenceRule> ofPointing(Decision decision) {
     Action.WriteInitialCluster write = (Action.WriteInitialCluster) decision.action();
-    Optional<String> lost =
-        rebuild(decision.next()).filter(Incident::hasLostDirectory).flatMap(Incident::newDirectory);
-    boolean from = lost.equals(write.seen().flatMap(InitialCluster::directory));
-    boolean to = lost.equals(write.content().directory());
-    if (lost.isEmpty() || from == to) {
+    Optional<Incident> rebuild = rebuild(decision.next());
+    Optional<String> made = rebuild.flatMap(Incident::newDirectory);
+    boolean from = made.equals(write.seen().flatMap(InitialCluster::directory));
+    boolean to = made.equals(write.content().directory());
+    if (made.isEmpty() || from == to) {
       return Optional.empty();
     }
-    return Optional.of(to ? FenceRule.NEW_DIRECTORY : FenceRule.FORMER_DATA);
+    if (rebuild.filter(Incident::hasLostDirectory).isPresent()) {
+      return Optional.of(to ? FenceRule.NEW_DIRECTORY : FenceRule.FORMER_DATA);
+    }
+    // This act is the point of no return, even if the step forgets to record that.
+    return to && rebuild.flatMap(Incident::noReturnAt).isEmpty()
+        ? Optional.of(FenceRule.NO_RETURN)
+        : Optional.empty();
   }
 
   private Processes withoutSurvivor(RecoveryRecord next) {

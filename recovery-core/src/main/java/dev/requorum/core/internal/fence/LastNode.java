@@ -6,6 +6,7 @@ import dev.requorum.ports.kubernetes.PodView;
 import dev.requorum.ports.kubernetes.WorkloadView;
 import dev.requorum.ports.record.KnownMember;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Decides on which node the record has a member. The fence waits for that node. */
 public final class LastNode {
@@ -28,11 +29,17 @@ public final class LastNode {
   }
 
   /**
-   * The node by what the member has now: its pod's, or a silent one. A silent node counts for as
-   * long as the volume is attached to it, or until the pod runs elsewhere with that volume: the pod
-   * may have moved there unseen, and its process may live on. A pod on a new volume proves nothing,
-   * and neither does one that waits for its volume, even while the former node reports: Kubernetes
-   * notices a silence late.
+   * The first of these that applies:
+   *
+   * <ol>
+   *   <li>a silent node to which its volume is attached: its pod may have moved there unseen;
+   *   <li>the node of its pod, if that pod is the member. A pod on a new volume is not. While the
+   *       member may live on at its last node, only a pod that runs with its volume is;
+   *   <li>its last node.
+   * </ol>
+   *
+   * <p>It may live on there while that node is silent or still has its volume, even if the node
+   * reports: Kubernetes notices a silence late.
    */
   private static Optional<String> nodeByPodAndClaim(
       String pod, Optional<KnownMember> member, WorkloadView workload) {
@@ -41,16 +48,19 @@ public final class LastNode {
     boolean mayLiveOn =
         !workload.nodes().isKnown()
             || last.filter(node -> isSilent(node, workload) || attached.equals(last)).isPresent();
-    boolean moved = MemberVolume.isThere(pod, member, workload);
     boolean onNewVolume = MemberVolume.claimIsGone(pod, member, workload);
-    boolean keptVolume = workload.volumes().isKnown() && !onNewVolume;
-    Optional<PodView> current =
-        workload
-            .pod(pod)
-            .filter(found -> last.isEmpty() || (mayLiveOn ? found.running() && moved : keptVolume));
+    Predicate<PodView> showsMember =
+        mayLiveOn
+            ? found -> found.running() && MemberVolume.isThere(pod, member, workload)
+            : any -> workload.volumes().isKnown() && !onNewVolume;
     return attached
         .filter(node -> isSilent(node, workload) && !(mayLiveOn && onNewVolume))
-        .or(() -> current.flatMap(PodView::node))
+        .or(
+            () ->
+                workload
+                    .pod(pod)
+                    .filter(found -> last.isEmpty() || showsMember.test(found))
+                    .flatMap(PodView::node))
         .or(() -> last);
   }
 

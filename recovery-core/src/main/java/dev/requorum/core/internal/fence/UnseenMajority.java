@@ -24,7 +24,8 @@ import java.util.OptionalInt;
  * like any other deletion.
  *
  * <p>These signs hold up the grace period, so that no member is stopped beside such a majority.
- * They never show that a process has ended, and so they need no heartbeat.
+ * After the plan, {@link #lostPodsBetweenLooks} holds up the fence as {@link Role#UNSEEN_PODS}. No
+ * sign shows that a process has ended, and so none needs a heartbeat.
  */
 public record UnseenMajority(
     Observation seen, Assessment assessment, RecoveryRecord record, RecoveryPolicy policy) {

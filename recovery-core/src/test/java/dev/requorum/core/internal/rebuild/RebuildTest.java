@@ -56,6 +56,7 @@ class RebuildTest {
       lost; 1 pod waits                     | FENCE    | both | Resize  | FENCE   | FENCING
       lost; 1 node silent                   | FENCE    | both | CallOff | ABANDON | MEMBER_UNREACHABLE
       lost; 1 node silent; called off       | FENCE    | both | wait    |         | WAITING_GRACE_PERIOD
+      lost; 7 node silent; 1 pod waits; 1 new volume; 1 pod on node-7 | FENCE | both | CallOff | ABANDON | MEMBER_UNREACHABLE
       3 voters; no leader; 0 gone; 1 silent | FENCE    | both | block   | FENCE   | QUORUM_UNDETERMINED
       fenced; 1 pod waits                   | FENCE    | both | wait    | FENCE   | FENCING
       fenced; 1 pod waits; NODES hidden     | FENCE    | both | wait    | FENCE   | FENCING
