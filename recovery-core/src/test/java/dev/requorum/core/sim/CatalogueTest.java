@@ -2,6 +2,8 @@ package dev.requorum.core.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.requorum.core.internal.fence.FenceRule;
+import dev.requorum.core.internal.fence.Proof;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -71,6 +73,15 @@ class CatalogueTest {
           .extracting(PlantedBug::breaks)
           .contains(invariant.getSimpleName());
     }
+  }
+
+  @Test
+  @DisplayName("Each row and each proof of the fence has a planted bug")
+  void fence() {
+    assertThat(Catalogue.bugs())
+        .extracting(PlantedBug::name)
+        .containsAll(Stream.of(FenceRule.values()).map(row -> "row " + row).toList())
+        .containsAll(Stream.of(Proof.values()).map(proof -> "proof " + proof).toList());
   }
 
   @ParameterizedTest(name = "{0}")

@@ -33,6 +33,8 @@ final class Report {
   /** Of all decisions so far. Empty unless it was asked for, because it takes time. */
   private OptionalLong digest = OptionalLong.empty();
 
+  private boolean untilFork;
+
   Report(boolean tells) {
     this.tells = tells;
   }
@@ -40,6 +42,13 @@ final class Report {
   static Report digesting() {
     Report report = new Report(false);
     report.digest = OptionalLong.of(0);
+    return report;
+  }
+
+  /** With this one, a story goes on whatever it breaks, until it forks or cannot end well. */
+  static Report untilFork() {
+    Report report = new Report(false);
+    report.untilFork = true;
     return report;
   }
 
@@ -59,7 +68,9 @@ final class Report {
 
   void broken(Class<? extends Invariant> invariant, String how) {
     broken.putIfAbsent(invariant, how);
-    wrongs.add(how);
+    if (!untilFork || invariant == NoFork.class || invariant == ClusterComesBack.class) {
+      wrongs.add(how);
+    }
   }
 
   boolean failed() {

@@ -82,10 +82,9 @@ public final class Simulator {
     return firstWrong(Story.read(lines));
   }
 
-  /** The simple names of the invariants that the story in these lines breaks. */
+  /** The simple names of all invariants that the story in these lines breaks before it forks. */
   static List<String> broken(List<String> lines) {
-    return play(Story.read(lines), false).broken.keySet().stream()
-        .map(Class::getSimpleName)
-        .toList();
+    Report report = Playthrough.of(Story.read(lines), false, Report.untilFork()).end();
+    return report.broken.keySet().stream().map(Class::getSimpleName).toList();
   }
 }
