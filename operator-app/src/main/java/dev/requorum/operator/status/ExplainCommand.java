@@ -23,7 +23,7 @@ public final class ExplainCommand {
     try {
       EtcdCluster cluster = json.readValue(in, EtcdCluster.class);
       if (cluster != null) {
-        out.print(stored(cluster).orElseGet(() -> Explanation.of(cluster, false)));
+        out.print(stored(cluster).orElseGet(() -> Explanation.of(cluster, Explanation.Facts.NONE)));
         return 0;
       }
     } catch (IOException notACluster) {

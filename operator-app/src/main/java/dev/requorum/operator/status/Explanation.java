@@ -21,16 +21,16 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
  * Says what a person at 3 a.m. needs to know of a cluster: whether it is available, what the
  * operator does or waits for, what to do, which plan waits for approval, and what was lost. The
- * same status always gives the same text.
+ * same status and {@link Facts} always give the same text. It quotes messages, but never reads
+ * them.
  */
 final class Explanation {
-
-  private static final String APPROVAL = EtcdCluster.APPROVE_RECOVERY + "=";
 
   /**
    * The options of etcdctl over TLS. A pod of an earlier release needs them, and any other pod has
@@ -41,32 +41,39 @@ final class Explanation {
           + " --endpoints=https://localhost:2379 --cacert=/etc/etcd-certs/server/ca.crt"
           + " --cert=/etc/etcd-certs/server/tls.crt --key=/etc/etcd-certs/server/tls.key)";
 
+  /**
+   * What the round that writes a status knows, and the status has only in words.
+   *
+   * @param ofOneTurn whether the conditions and the record come from the same turn
+   * @param waitsForData whether no member starts, for the cause that {@code Bootstrapped} names
+   */
+  record Facts(
+      boolean ofOneTurn, Set<Alarm.Kind> alarms, boolean movesToTls, boolean waitsForData) {
+    /** For a status that was read, or a round without a turn. */
+    static final Facts NONE = new Facts(false, Set.of(), false, false);
+  }
+
   private final EtcdCluster cluster;
   private final RecoveryRecord record;
-  private final boolean ofOneTurn;
+  private final Facts facts;
   private final StringBuilder text = new StringBuilder();
   private String last = "";
 
-  private Explanation(EtcdCluster cluster, boolean ofOneTurn) {
+  private Explanation(EtcdCluster cluster, Facts facts) {
     this.cluster = cluster;
     this.record = cluster.recordOrEmpty();
-    this.ofOneTurn = ofOneTurn;
+    this.facts = facts;
   }
 
-  /**
-   * Returns the lines for a cluster.
-   *
-   * @param ofOneTurn whether its conditions and its record are known to come from the same turn
-   */
-  static String of(EtcdCluster cluster, boolean ofOneTurn) {
-    Explanation explanation = new Explanation(cluster, ofOneTurn);
+  static String of(EtcdCluster cluster, Facts facts) {
+    Explanation explanation = new Explanation(cluster, facts);
     explanation.explain();
     return explanation.text.toString();
   }
 
   /** The lines that follow in a move. Only the round that wrote the status knows them. */
   static String ofMove(EtcdCluster cluster, List<String> plan, List<String> commands) {
-    Explanation more = new Explanation(cluster, true);
+    Explanation more = new Explanation(cluster, Facts.NONE);
     plan.forEach(sentence -> more.line("Plan", "%s.", sentence));
     commands.forEach(command -> more.line("Type", "  %s", command));
     return more.text.toString();
@@ -81,15 +88,14 @@ final class Explanation {
     }
     String since = available.getLastTransitionTime();
     line("Available", "%s since %s: %s", available.getStatus(), since, available.getMessage());
-    Optional<String> degraded = ifTrue("Degraded").map(Condition::getMessage);
-    degraded.ifPresent(members -> line("Members", "%s", members));
+    ifTrue("Degraded").ifPresent(members -> line("Members", "%s", members.getMessage()));
     Stream.ofNullable(cluster.getStatus().members)
         .flatMap(List::stream)
         .filter(member -> member.disk != null)
         .sorted(Comparator.comparing(member -> String.valueOf(member.name)))
         .forEach(member -> line("Disks", "The disk of %s %s", member.name, member.disk));
-    if (Reason.ALARM_RAISED.word().equals(available.getReason())) {
-      alarms(degraded.orElse(""));
+    if (has(available, Reason.ALARM_RAISED)) {
+      alarms();
     }
     warning("TLS", "CertificatesValid", Reason.CERTIFICATES_VALID);
     moveToTls();
@@ -118,14 +124,12 @@ final class Explanation {
     }
   }
 
-  /** The condition names plain text only while the cluster moves away from it. */
+  /** The condition then says which URLs clients can use. */
   private void moveToTls() {
     cluster
         .condition("CertificatesValid")
-        .filter(found -> Reason.CERTIFICATES_VALID.word().equals(found.getReason()))
-        .map(Condition::getMessage)
-        .filter(message -> message.contains("http://"))
-        .ifPresent(message -> line("TLS", "%s", message));
+        .filter(found -> facts.movesToTls() && has(found, Reason.CERTIFICATES_VALID))
+        .ifPresent(found -> line("TLS", "%s", found.getMessage()));
   }
 
   /** To wait for the first backup is no advice while no member has ever started. */
@@ -137,10 +141,10 @@ final class Explanation {
   }
 
   /** CORRUPT comes first, since the commands for NOSPACE would disarm both alarms. */
-  private void alarms(String raised) {
-    if (raised.contains(Alarm.Kind.CORRUPT.name())) {
+  private void alarms() {
+    if (facts.alarms().contains(Alarm.Kind.CORRUPT)) {
       line("To do", "Do not disarm the alarm. The member that etcd names in it may be sound");
-    } else if (raised.contains(Alarm.Kind.NOSPACE.name())) {
+    } else if (facts.alarms().contains(Alarm.Kind.NOSPACE)) {
       line("To do", "%s", toDo(Reason.ALARM_RAISED.word()));
       freeSpace();
     }
@@ -148,7 +152,7 @@ final class Explanation {
 
   private void warning(String label, String type, Reason fine) {
     Condition found = cluster.condition(type).orElse(null);
-    if (found != null && !fine.word().equals(found.getReason())) {
+    if (found != null && !has(found, fine)) {
       line(label, "%s", found.getMessage());
       line("To do", "%s", toDo(found.getReason()));
     }
@@ -156,8 +160,7 @@ final class Explanation {
 
   /** Until the members start, the operator says the same. */
   private void firstData(Condition bootstrapped) {
-    Optional<String> now = cluster.condition("Progressing").map(Condition::getMessage);
-    if (!now.equals(Optional.of(bootstrapped.getMessage()))) {
+    if (!facts.waitsForData()) {
       line("Data", "%s", bootstrapped.getMessage());
       advise(bootstrapped.getReason());
     }
@@ -189,46 +192,41 @@ final class Explanation {
 
   /** A condition that is older than the record may ask to approve a plan that is void. */
   private void operator(Condition now) {
-    if (ofOneTurn || !asksForUnknownApproval(now)) {
+    if (facts.ofOneTurn() || !mayAskForApproval(now)) {
       operator(now.getReason(), now.getMessage());
     } else if (record.ongoing().isPresent()) {
       operator(record.ongoing().get().reason().word(), record.ongoing().get().message());
     } else {
       cluster
           .condition("Progressing")
-          .filter(other -> !asksForUnknownApproval(other))
+          .filter(other -> !mayAskForApproval(other))
           .ifPresent(other -> operator(other.getReason(), other.getMessage()));
     }
   }
 
-  private boolean asksForUnknownApproval(Condition condition) {
-    return asksForOtherThanPlan(String.valueOf(condition.getMessage()));
+  /** A plan also needs an approval if a member may have been alive after the loss. */
+  private boolean mayAskForApproval(Condition condition) {
+    return has(condition, Reason.AWAITING_APPROVAL)
+        || (has(condition, Reason.MEMBER_UNREACHABLE) && openPlan().isPresent());
   }
 
-  private boolean asksForOtherThanPlan(String message) {
-    return message.contains(APPROVAL)
-        && proposed().filter(plan -> message.contains(APPROVAL + plan.hash())).isEmpty();
-  }
-
-  private Optional<RecoveryPlan> proposed() {
+  /** Each other approval, such as that of a replacement, has a hash of its own. */
+  private Optional<RecoveryPlan> openPlan() {
     return record
         .ongoing()
-        .filter(one -> one.phase() == Phase.DETECTING || one.reason() == Reason.AWAITING_APPROVAL)
+        .filter(one -> one.phase() != Phase.SCALING_OUT && !one.abandoned())
         .flatMap(Incident::plan);
   }
 
   private void operator(String reason, String message) {
-    Optional<RecoveryPlan> plan = proposed().filter(any -> !asksForOtherThanPlan(message));
+    Optional<RecoveryPlan> plan = openPlan();
     if (plan.isPresent() && Reason.AWAITING_APPROVAL.word().equals(reason)) {
-      boolean onlyRepeatsPlan = plan.get().backup().isEmpty() && message.contains("To approve it");
-      if (!onlyRepeatsPlan) {
-        line("Operator", "%s", message);
-      }
+      line("Operator", "%s", message);
       plan(plan.get());
-      return;
+    } else {
+      line("Operator", "%s: %s", reason, message);
+      advise(reason);
     }
-    line("Operator", "%s: %s", reason, message);
-    advise(reason);
   }
 
   private void plan(RecoveryPlan plan) {
@@ -356,6 +354,10 @@ final class Explanation {
     text.append(String.format(Locale.ROOT, "%-11s", label.equals(last) ? "" : label));
     text.append(String.format(Locale.ROOT, format, values)).append('\n');
     last = label;
+  }
+
+  private static boolean has(Condition condition, Reason reason) {
+    return reason.word().equals(condition.getReason());
   }
 
   private Optional<Condition> ifTrue(String type) {

@@ -80,7 +80,7 @@ record NextStatus(EtcdCluster cluster, StatusReport report, Instant now) {
     after.setStatus(whole);
     ExplanationStatus explanation = new ExplanationStatus();
     explanation.text =
-        Explanation.of(after, report.turn.isPresent())
+        Explanation.of(after, report.facts())
             + Explanation.ofMove(after, report.plan, report.commands);
     explanation.basis = ExplanationBasis.of(whole);
     return explanation;

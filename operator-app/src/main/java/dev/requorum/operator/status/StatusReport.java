@@ -13,6 +13,7 @@ import dev.requorum.operator.status.Finding.Truth;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.PortRefusal;
 import dev.requorum.ports.Reason;
+import dev.requorum.ports.etcd.Alarm;
 import dev.requorum.ports.kubernetes.PodView;
 import dev.requorum.ports.kubernetes.WorkloadView;
 import dev.requorum.ports.record.RecordNotKept;
@@ -23,6 +24,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Collects what one round has to say. Each subject adds its part; {@link StatusWriter} stores it.
@@ -45,6 +48,7 @@ public final class StatusReport {
   private Optional<URI> clientUrl = Optional.empty();
   private final Map<Finding.Type, Finding> findings = new EnumMap<>(Finding.Type.class);
   private final List<Warning> warnings = new ArrayList<>();
+  private boolean movesToTls;
   private boolean busy;
   private boolean troubled;
 
@@ -62,6 +66,7 @@ public final class StatusReport {
   public static StatusReport of(Turn turn, Optional<Finding> certificates, Optional<String> urls) {
     String more = urls.map(" "::concat).orElse("");
     StatusReport report = of(turn);
+    report.movesToTls = urls.isPresent();
     certificates.ifPresent(
         tls -> report.set(tls.type().is(tls.truth(), tls.reason(), tls.message() + more)));
     return report;
@@ -206,6 +211,16 @@ public final class StatusReport {
       warn(key.toLowerCase(Locale.ROOT), Reason.MEMBER_UNHEALTHY, message);
     }
     return this;
+  }
+
+  Explanation.Facts facts() {
+    Set<Alarm.Kind> alarms =
+        turn.stream()
+            .flatMap(one -> one.assessment().alarms().stream())
+            .map(Alarm::kind)
+            .collect(Collectors.toSet());
+    boolean waitsForData = turn.isEmpty() && findings.containsKey(Finding.Type.BOOTSTRAPPED);
+    return new Explanation.Facts(turn.isPresent(), alarms, movesToTls, waitsForData);
   }
 
   public Optional<Finding> finding(Finding.Type type) {

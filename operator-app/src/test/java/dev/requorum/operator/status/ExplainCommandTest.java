@@ -82,6 +82,20 @@ class ExplainCommandTest {
   }
 
   @Test
+  @DisplayName("says which URLs clients can use during a move to TLS, whatever the words are")
+  void moveToTls() {
+    var valid =
+        Optional.of(
+            Finding.Type.CERTIFICATES_VALID.is(
+                true, Reason.CERTIFICATES_VALID, "Valid, see http://ca."));
+
+    assertThat(explain(StatusReport.of(States.CALM.turn, valid, Optional.of("Use both."))))
+        .contains("TLS        Valid, see http://ca. Use both.");
+    assertThat(explain(StatusReport.of(States.CALM.turn, valid, Optional.empty())))
+        .doesNotContain("TLS");
+  }
+
+  @Test
   @DisplayName("says why a backup is not used, during the rebuild and in its account")
   void unusableBackup() {
     RecoveryRecord rebuilding = SampleRecords.fromEarlierBackup();
@@ -214,11 +228,18 @@ class ExplainCommandTest {
   }
 
   @Test
-  @DisplayName("does not offer the hash of the plan if a rebuild asks for another one")
+  @DisplayName(
+      "does not offer the hash of the plan if a lost directory that is back needs another one")
   void otherHash() {
     String ask = "To use it, set %s=abc".formatted(EtcdCluster.APPROVE_RECOVERY);
 
-    assertThat(explainRebuildThatAsks(ask)).contains(ask).doesNotContain("0123456789abcdef");
+    RecoveryRecord record = SampleRecords.lostDirectory();
+    Incident lost = record.history().get(0);
+    Turns turn = Turns.lost(record.withHistory(List.of()).withIncident(Optional.of(lost)));
+
+    assertThat(explain(turn.blocked(Reason.AWAITING_APPROVAL, ask).report()))
+        .contains(ask)
+        .doesNotContain(lost.plan().orElseThrow().hash());
   }
 
   private String explainRebuildThatAsks(String message) {

@@ -64,7 +64,7 @@ class PluginExplainTest {
     for (Turn turn : turns) {
       play(turn);
       assertThat(explain())
-          .startsWith(Explanation.of(cluster.get(), true) + "Age ")
+          .startsWith(Explanation.of(cluster.get(), StatusReport.of(turn).facts()) + "Age ")
           .containsPattern("last wrote the status \\d+ (s|min) ago, at 20")
           .contains("does not tell whether it runs")
           .doesNotContain("manifest has changed");
