@@ -22,6 +22,7 @@
     <module>adapter-jetcd</module>
     <module>adapter-fabric8</module>
     <module>pod-programs</module>
+    <module>adapter-resources</module>
     <module>operator-app</module>
     <module>e2e</module>
   </modules>
@@ -107,6 +108,17 @@
         <groupId>dev.requorum</groupId>
         <artifactId>pod-programs</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.requorum</groupId>
+        <artifactId>adapter-resources</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.requorum</groupId>
+        <artifactId>adapter-resources</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
       </dependency>
       <dependency>
         <groupId>dev.requorum</groupId>
@@ -453,7 +465,7 @@
         <!-- Off are matters of taste, and checks that do not understand records or String.formatted. -->
         <error-prone.off>-Xep:StringSplitter:OFF -Xep:AddressSelection:OFF -Xep:MissingSummary:OFF -Xep:InvalidParam:OFF -Xep:CanonicalDuration:OFF -Xep:ArrayRecordComponent:OFF -Xep:InlineFormatString:OFF -Xep:AnnotateFormatMethod:OFF -Xep:ImmutableEnumChecker:OFF -Xep:UnnecessaryLambda:OFF</error-prone.off>
         <!-- Test code, and classes that mirror JSON, in which any field can be null. -->
-        <nullaway.unchecked>dev.requorum.e2e,dev.requorum.fabric8.spec,dev.requorum.fabric8.status,dev.requorum.operator.api</nullaway.unchecked>
+        <nullaway.unchecked>dev.requorum.e2e,dev.requorum.fabric8.spec,dev.requorum.fabric8.status,dev.requorum.resources.api</nullaway.unchecked>
         <error-prone>-Xplugin:ErrorProne ${error-prone.off} -XepExcludedPaths:.*/target/.* -XepOpt:NullAway:AnnotatedPackages=dev.requorum -XepOpt:NullAway:UnannotatedSubPackages=${nullaway.unchecked}</error-prone>
       </properties>
       <build>

@@ -1,6 +1,6 @@
 package dev.requorum.operator;
 
-import dev.requorum.operator.objects.ClusterObjects;
+import dev.requorum.resources.objects.ClusterObjects;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.Operator;

@@ -2,11 +2,11 @@ package dev.requorum.operator;
 
 import dev.requorum.core.engine.Ports;
 import dev.requorum.core.engine.TurnListener;
-import dev.requorum.operator.backup.ListingPodCommand;
 import dev.requorum.operator.config.OperatorConfig;
 import dev.requorum.operator.config.StartFailure;
-import dev.requorum.operator.status.ExplainCommand;
 import dev.requorum.programs.PodPrograms;
+import dev.requorum.resources.backup.ListingPodCommand;
+import dev.requorum.resources.status.ExplainCommand;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintStream;

@@ -1,9 +1,9 @@
 package dev.requorum.operator;
 
 import dev.requorum.fabric8.objects.ApiFailure;
-import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.config.OperatorConfig;
 import dev.requorum.operator.config.StartFailure;
+import dev.requorum.resources.api.EtcdCluster;
 import io.fabric8.kubernetes.api.model.ListOptions;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.api.model.authorization.v1.ResourceAttributes;

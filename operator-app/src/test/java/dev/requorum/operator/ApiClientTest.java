@@ -1,11 +1,11 @@
 package dev.requorum.operator;
 
-import static dev.requorum.operator.world.TestCluster.eventually;
+import static dev.requorum.resources.world.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.requorum.operator.api.EtcdCluster;
-import dev.requorum.operator.world.CuttingRelay;
-import dev.requorum.operator.world.OperatorWorld;
+import dev.requorum.resources.api.EtcdCluster;
+import dev.requorum.resources.world.CuttingRelay;
+import dev.requorum.resources.world.OperatorWorld;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.NodeStatus;
 import io.fabric8.kubernetes.client.utils.Serialization;

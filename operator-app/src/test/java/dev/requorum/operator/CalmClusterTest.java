@@ -1,13 +1,13 @@
 package dev.requorum.operator;
 
-import static dev.requorum.operator.world.OperatorWorld.patchStatus;
-import static dev.requorum.operator.world.TestCluster.eventually;
+import static dev.requorum.resources.world.OperatorWorld.patchStatus;
+import static dev.requorum.resources.world.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.operator.fleet.PlayedBackup;
 import dev.requorum.operator.fleet.PlayedMembers;
-import dev.requorum.operator.world.TestCluster;
+import dev.requorum.resources.api.EtcdCluster;
+import dev.requorum.resources.world.TestCluster;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;

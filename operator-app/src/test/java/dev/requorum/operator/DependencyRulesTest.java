@@ -43,9 +43,11 @@ class DependencyRulesTest {
     "core, core|ports",
     "jetcd, jetcd|ports",
     "fabric8, fabric8|ports",
+    "resources, resources|core|fabric8|jetcd|ports",
     "programs, programs|core.(access|backup|bootstrap|keys|quorum|volumes)|jetcd|ports"
   })
-  @DisplayName("Adapters see neither the core nor each other, and no module sees the operator")
+  @DisplayName(
+      "The adapters of the libraries see neither the core nor each other, and no module sees the shell")
   void modules(String module, String known) {
     forbid("dev.requorum.%s..*".formatted(module), "dev.requorum.(?!%s).*".formatted(known));
   }
@@ -53,7 +55,8 @@ class DependencyRulesTest {
   @ParameterizedTest
   @CsvSource({
     "core, access clients restore keys backup downgrade database trust upkeep engine move recovery rebuild plan incident growth fence disk bootstrap quorum volumes release account",
-    "operator, round lease telemetry config move access backup volumes database certificates objects status spec api",
+    "operator, round lease telemetry config",
+    "resources, move users backup volumes database certificates objects status validation api",
     "programs, keys save fetch topup ship log compare packing bucket volumes disk bolt pod"
   })
   @DisplayName("Each package knows only those after it")
@@ -67,20 +70,20 @@ class DependencyRulesTest {
 
   @ParameterizedTest(name = "{0}: {1}")
   @CsvSource({
-    "lease, LeaderElection",
-    "backup, ClusterBackups|ClusterRestores|ClusterKeyRestores|BootstrapFetch|ListingPodCommand",
-    "volumes, VolumeUpkeep",
-    "move, ClusterMoves",
-    "access, ClusterAccess|AuthSecrets",
-    "database, Databases|DiskHealth|UpkeepAsked",
-    "certificates, ClusterCertificates|CertificateState",
-    "objects, ClusterObjects|ClientServices|NetworkPolicies|OperatorImage|Ensured|MemberDomains|Ownership"
+    "operator.lease, LeaderElection",
+    "resources.backup, ClusterBackups|ClusterRestores|ClusterKeyRestores|BootstrapFetch|ListingPodCommand",
+    "resources.volumes, VolumeUpkeep",
+    "resources.move, ClusterMoves",
+    "resources.users, ClusterAccess|AuthSecrets",
+    "resources.database, Databases|DiskHealth|UpkeepAsked",
+    "resources.certificates, ClusterCertificates|CertificateState",
+    "resources.objects, ClusterObjects|ClientServices|NetworkPolicies|OperatorImage|Ensured|MemberDomains|Ownership"
   })
   @DisplayName("The shell of the operator uses each subject only through its door")
   void doors(String subject, String door) {
     forbid(
         "dev.requorum.operator.([A-Z]|round|telemetry).*",
-        "dev.requorum.operator.%s.(?!(%s)\\b).*".formatted(subject, door));
+        "dev.requorum.%s.(?!(%s)\\b).*".formatted(subject, door));
   }
 
   @Test
@@ -96,7 +99,7 @@ class DependencyRulesTest {
   @DisplayName(
       "The operator and the programs of pods use the libraries as any other operator does: without their internal packages")
   void noInternals() {
-    forbid("dev.requorum.(operator|programs).*", "dev.requorum.*[.]internal[.].*");
+    forbid("dev.requorum.(operator|resources|programs).*", "dev.requorum.*[.]internal[.].*");
   }
 
   @Test
@@ -114,6 +117,51 @@ class DependencyRulesTest {
   @DisplayName("Packages that know each other do so in one direction")
   void noCircles(String lower, String higher) {
     forbid("dev.requorum.%s[.].*".formatted(lower), "dev.requorum.%s.*".formatted(higher));
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "make no decision and no verdict, core.(Action.*|Decision|quorum.(Assessment|Voter|WhyMissing)).(<init>|none|of)",
+    "make no record of a recovery, ports.record.(RecoveryRecord|Incident|RecoveryPlan|LastKnown|DataLoss).(<init>|with(?!LastKnown).*)",
+    "change no member, ports.etcd.Membership..*",
+    "stop and start no member, ports.kubernetes.Workload.(arm|disarm|callOff|resize|restartPod|evictPod|writeInitialCluster)",
+    "delete and restore no volume, ports.kubernetes.(Workload|Restoration).(discard.*|replaceVolume|setAside|restore)"
+  })
+  @DisplayName(
+      "The shell and the adapter for the custom resources leave the decisions to the core. They")
+  void noDecisions(String what, String members) {
+    var decisive =
+        JavaAccess.Predicates.target(fullNameMatching("dev.requorum.%s\\(.*".formatted(members)));
+
+    assertThat(CLASSES.stream().flatMap(type -> type.getAccessesFromSelf().stream()))
+        .anyMatch(decisive);
+    noClasses()
+        .that(nameMatching("dev.requorum.(operator|resources).*"))
+        .should()
+        .accessTargetWhere(decisive)
+        .as("they " + what)
+        .check(CLASSES);
+  }
+
+  @Test
+  @DisplayName("The shell builds no object that Kubernetes stores, except for its Lease")
+  void thinShell() {
+    forbid(
+        "dev.requorum.operator.(?!lease[.]).*",
+        "io.fabric8.kubernetes.api.model.(?!ListOptions|authorization).*(Builder|Fluent.*)");
+  }
+
+  @Test
+  @DisplayName("The explanation does not look into messages")
+  void noWords() {
+    noClasses()
+        .that(nameMatching("dev.requorum.resources.status.Explanation"))
+        .should()
+        .accessTargetWhere(
+            JavaAccess.Predicates.target(
+                fullNameMatching(
+                    "java.lang.String.(contains|matches|startsWith|endsWith|indexOf)\\(.*")))
+        .check(CLASSES);
   }
 
   /** WhyMissing is a witness of a loss, and the pod of the log is no etcd. */

@@ -1,21 +1,21 @@
 package dev.requorum.operator;
 
-import static dev.requorum.operator.world.TestCluster.eventually;
+import static dev.requorum.resources.world.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.requorum.fabric8.status.BackupStatus;
 import dev.requorum.jetcd.TlsIdentities;
 import dev.requorum.jetcd.Tokens;
-import dev.requorum.operator.api.BackupSpec;
-import dev.requorum.operator.api.EtcdBackup;
-import dev.requorum.operator.backup.ClusterBackups;
 import dev.requorum.operator.fleet.PlayedBackup;
 import dev.requorum.operator.fleet.PlayedMembers;
-import dev.requorum.operator.status.StatusReport;
-import dev.requorum.operator.status.Turns;
-import dev.requorum.operator.world.TestCluster;
 import dev.requorum.ports.ClusterRef;
+import dev.requorum.resources.api.BackupSpec;
+import dev.requorum.resources.api.EtcdBackup;
+import dev.requorum.resources.backup.ClusterBackups;
+import dev.requorum.resources.status.StatusReport;
+import dev.requorum.resources.status.Turns;
+import dev.requorum.resources.world.TestCluster;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;

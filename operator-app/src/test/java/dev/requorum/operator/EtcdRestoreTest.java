@@ -1,13 +1,13 @@
 package dev.requorum.operator;
 
-import static dev.requorum.operator.world.TestCluster.eventually;
+import static dev.requorum.resources.world.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.requorum.operator.api.EtcdRestore;
 import dev.requorum.operator.fleet.PlayedBackup;
 import dev.requorum.operator.fleet.PlayedMembers;
-import dev.requorum.operator.world.TestCluster;
+import dev.requorum.resources.api.EtcdRestore;
+import dev.requorum.resources.world.TestCluster;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.client.dsl.Resource;

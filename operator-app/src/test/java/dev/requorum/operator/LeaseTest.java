@@ -1,12 +1,12 @@
 package dev.requorum.operator;
 
-import static dev.requorum.operator.world.TestCluster.eventually;
+import static dev.requorum.resources.world.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.requorum.operator.world.CuttingRelay;
-import dev.requorum.operator.world.OperatorWorld;
-import dev.requorum.operator.world.TestCluster;
+import dev.requorum.resources.world.CuttingRelay;
+import dev.requorum.resources.world.OperatorWorld;
+import dev.requorum.resources.world.TestCluster;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.client.KubernetesClient;

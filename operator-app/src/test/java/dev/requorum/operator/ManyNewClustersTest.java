@@ -1,15 +1,15 @@
 package dev.requorum.operator;
 
 import static dev.requorum.core.pace.StartQueue.PLACES;
-import static dev.requorum.operator.world.TestCluster.eventually;
+import static dev.requorum.resources.world.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.core.pace.StartQueue;
 import dev.requorum.fabric8.Fabric8RecoveryRecords;
-import dev.requorum.operator.api.EtcdCluster;
-import dev.requorum.operator.world.OperatorWorld;
-import dev.requorum.operator.world.TestCluster;
 import dev.requorum.ports.record.SampleRecords;
+import dev.requorum.resources.api.EtcdCluster;
+import dev.requorum.resources.world.OperatorWorld;
+import dev.requorum.resources.world.TestCluster;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.requorum.operator;
 
-import static dev.requorum.operator.world.TestCluster.eventually;
+import static dev.requorum.resources.world.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.util.concurrent.Uninterruptibles;
@@ -8,9 +8,9 @@ import dev.requorum.core.Decision;
 import dev.requorum.core.Observation;
 import dev.requorum.core.engine.TurnListener;
 import dev.requorum.operator.fleet.PlayedMembers;
-import dev.requorum.operator.world.OperatorWorld;
-import dev.requorum.operator.world.TestCluster;
 import dev.requorum.ports.record.RecoveryRecord;
+import dev.requorum.resources.world.OperatorWorld;
+import dev.requorum.resources.world.TestCluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

@@ -2,7 +2,7 @@ package dev.requorum.e2e.bench;
 
 import dev.requorum.e2e.fixture.TestCluster;
 import dev.requorum.fabric8.objects.Pods;
-import dev.requorum.operator.api.EtcdCluster;
+import dev.requorum.resources.api.EtcdCluster;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;

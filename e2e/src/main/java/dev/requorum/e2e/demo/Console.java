@@ -1,8 +1,8 @@
 package dev.requorum.e2e.demo;
 
 import dev.requorum.fabric8.status.RecoveryStatus;
-import dev.requorum.operator.api.EtcdCluster;
 import dev.requorum.ports.Reason;
+import dev.requorum.resources.api.EtcdCluster;
 import io.fabric8.kubernetes.client.Watcher;
 import io.fabric8.kubernetes.client.WatcherException;
 import java.time.Duration;

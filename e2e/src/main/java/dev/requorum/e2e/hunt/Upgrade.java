@@ -10,7 +10,7 @@ import dev.requorum.e2e.fixture.Site;
 import dev.requorum.e2e.fixture.TestCluster;
 import dev.requorum.e2e.world.World;
 import dev.requorum.operator.OperatorMain;
-import dev.requorum.operator.api.EtcdCluster;
+import dev.requorum.resources.api.EtcdCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

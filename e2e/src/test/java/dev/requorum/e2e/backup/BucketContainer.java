@@ -3,10 +3,10 @@ package dev.requorum.e2e.backup;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.requorum.operator.api.EtcdCluster;
-import dev.requorum.operator.backup.ListingPodCommand;
 import dev.requorum.ports.task.Destination;
 import dev.requorum.programs.pod.Json;
+import dev.requorum.resources.api.EtcdCluster;
+import dev.requorum.resources.backup.ListingPodCommand;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.Serialization;

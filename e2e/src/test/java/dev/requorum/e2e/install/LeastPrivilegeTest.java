@@ -15,7 +15,7 @@ import dev.requorum.e2e.stage.CertManager;
 import dev.requorum.e2e.stage.Scenario;
 import dev.requorum.e2e.world.AuditLog;
 import dev.requorum.fabric8.objects.ClaimAnnotations;
-import dev.requorum.operator.api.EtcdUser;
+import dev.requorum.resources.api.EtcdUser;
 import io.fabric8.kubernetes.api.model.rbac.ClusterRole;
 import io.fabric8.kubernetes.api.model.rbac.PolicyRule;
 import io.fabric8.kubernetes.api.model.rbac.Role;

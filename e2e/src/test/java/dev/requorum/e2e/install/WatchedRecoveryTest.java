@@ -11,7 +11,7 @@ import dev.requorum.e2e.stage.Scenario;
 import dev.requorum.e2e.world.BackupBucket;
 import dev.requorum.e2e.world.WorldProcess;
 import dev.requorum.fabric8.controlplane.Await;
-import dev.requorum.operator.api.EtcdCluster;
+import dev.requorum.resources.api.EtcdCluster;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
 import java.net.URI;

@@ -11,7 +11,7 @@ import dev.requorum.e2e.fixture.TestCluster;
 import dev.requorum.e2e.install.Terminal;
 import dev.requorum.fabric8.controlplane.Await;
 import dev.requorum.fabric8.controlplane.Binaries;
-import dev.requorum.operator.api.EtcdCluster;
+import dev.requorum.resources.api.EtcdCluster;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.Watch;

@@ -2,7 +2,7 @@ package dev.requorum.e2e.year;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.requorum.operator.api.EtcdClusterSpec;
+import dev.requorum.resources.api.EtcdClusterSpec;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.List;

@@ -12,7 +12,7 @@ import dev.requorum.e2e.fixture.TestMember;
 import dev.requorum.e2e.fixture.TestUser;
 import dev.requorum.e2e.fixture.Yaml;
 import dev.requorum.fabric8.objects.ClaimAnnotations;
-import dev.requorum.operator.api.EtcdCluster;
+import dev.requorum.resources.api.EtcdCluster;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.time.Instant;

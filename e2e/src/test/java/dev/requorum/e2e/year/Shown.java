@@ -1,7 +1,7 @@
 package dev.requorum.e2e.year;
 
 import dev.requorum.e2e.fixture.TestCluster;
-import dev.requorum.operator.api.EtcdCluster;
+import dev.requorum.resources.api.EtcdCluster;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.client.Watch;

@@ -3,7 +3,7 @@ package dev.requorum.operator.config;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.primitives.Ints;
-import dev.requorum.operator.spec.Times;
+import dev.requorum.resources.validation.Times;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

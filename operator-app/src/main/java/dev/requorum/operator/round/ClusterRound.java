@@ -1,6 +1,6 @@
 package dev.requorum.operator.round;
 
-import static dev.requorum.operator.status.Finding.Type.BOOTSTRAPPED;
+import static dev.requorum.resources.status.Finding.Type.BOOTSTRAPPED;
 
 import com.google.common.collect.Comparators;
 import dev.requorum.core.Messages;
@@ -8,20 +8,20 @@ import dev.requorum.core.RecoveryPolicy;
 import dev.requorum.core.bootstrap.Bootstrap;
 import dev.requorum.core.bootstrap.BootstrapStep;
 import dev.requorum.core.engine.Turn;
-import dev.requorum.operator.api.EtcdCluster;
-import dev.requorum.operator.certificates.CertificateState;
-import dev.requorum.operator.database.Databases;
-import dev.requorum.operator.objects.Ensured;
-import dev.requorum.operator.objects.Ensured.Refusal;
-import dev.requorum.operator.spec.ClusterRequest;
-import dev.requorum.operator.spec.MemberSecrets;
-import dev.requorum.operator.status.StatusReport;
 import dev.requorum.ports.ClusterGoal;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.record.RecoveryRecord;
 import dev.requorum.ports.record.RecoveryRecords.Versioned;
 import dev.requorum.ports.record.UnreadableRecord;
+import dev.requorum.resources.api.EtcdCluster;
+import dev.requorum.resources.certificates.CertificateState;
+import dev.requorum.resources.database.Databases;
+import dev.requorum.resources.objects.Ensured;
+import dev.requorum.resources.objects.Ensured.Refusal;
+import dev.requorum.resources.status.StatusReport;
+import dev.requorum.resources.validation.ClusterRequest;
+import dev.requorum.resources.validation.MemberSecrets;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BiConsumer;

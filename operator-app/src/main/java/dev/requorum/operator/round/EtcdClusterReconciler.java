@@ -2,9 +2,9 @@ package dev.requorum.operator.round;
 
 import dev.requorum.core.bootstrap.Bootstrap;
 import dev.requorum.core.pace.StartQueue;
-import dev.requorum.operator.api.EtcdCluster;
-import dev.requorum.operator.status.StatusReport;
 import dev.requorum.ports.PortFailure;
+import dev.requorum.resources.api.EtcdCluster;
+import dev.requorum.resources.status.StatusReport;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;

@@ -2,7 +2,7 @@ package dev.requorum.operator.round;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
-import dev.requorum.operator.api.EtcdCluster;
+import dev.requorum.resources.api.EtcdCluster;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;

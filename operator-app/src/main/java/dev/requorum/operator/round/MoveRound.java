@@ -4,13 +4,13 @@ import dev.requorum.core.bootstrap.Bootstrap;
 import dev.requorum.core.engine.MoveTurn;
 import dev.requorum.core.engine.Turn;
 import dev.requorum.core.move.MoveProgress;
-import dev.requorum.operator.api.EtcdCluster;
-import dev.requorum.operator.objects.Ensured;
-import dev.requorum.operator.status.Finding;
-import dev.requorum.operator.status.StatusReport;
 import dev.requorum.ports.Reason;
 import dev.requorum.ports.move.MoveRecord;
 import dev.requorum.ports.record.RecoveryRecord;
+import dev.requorum.resources.api.EtcdCluster;
+import dev.requorum.resources.objects.Ensured;
+import dev.requorum.resources.status.Finding;
+import dev.requorum.resources.status.StatusReport;
 import java.time.Duration;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package dev.requorum.operator.round;
 
 import dev.requorum.core.pace.StartQueue;
-import dev.requorum.operator.api.EtcdCluster;
+import dev.requorum.resources.api.EtcdCluster;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

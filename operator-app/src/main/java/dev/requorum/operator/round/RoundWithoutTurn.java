@@ -1,11 +1,11 @@
 package dev.requorum.operator.round;
 
 import dev.requorum.core.engine.Turn;
-import dev.requorum.operator.api.EtcdCluster;
-import dev.requorum.operator.spec.ClusterRequest;
-import dev.requorum.operator.status.StatusReport;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.record.RecoveryRecord;
+import dev.requorum.resources.api.EtcdCluster;
+import dev.requorum.resources.status.StatusReport;
+import dev.requorum.resources.validation.ClusterRequest;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,7 +1,7 @@
 package dev.requorum.operator.deploy;
 
-import static dev.requorum.operator.world.OperatorWorld.repository;
-import static dev.requorum.operator.world.TestCluster.eventually;
+import static dev.requorum.resources.world.OperatorWorld.repository;
+import static dev.requorum.resources.world.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -9,9 +9,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.requorum.fabric8.controlplane.Binaries;
 import dev.requorum.fabric8.controlplane.Kubectl;
-import dev.requorum.operator.api.EtcdCluster;
-import dev.requorum.operator.spec.SampleClusters;
-import dev.requorum.operator.world.OperatorWorld;
+import dev.requorum.resources.api.EtcdCluster;
+import dev.requorum.resources.validation.SampleClusters;
+import dev.requorum.resources.world.OperatorWorld;
+import dev.requorum.resources.world.Program;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.rbac.Role;
 import io.fabric8.kubernetes.api.model.rbac.RoleBinding;

@@ -1,14 +1,14 @@
 package dev.requorum.operator.deploy;
 
-import static dev.requorum.operator.spec.SampleClusters.READER;
-import static dev.requorum.operator.world.OperatorWorld.read;
-import static dev.requorum.operator.world.OperatorWorld.repository;
+import static dev.requorum.resources.validation.SampleClusters.READER;
+import static dev.requorum.resources.world.OperatorWorld.read;
+import static dev.requorum.resources.world.OperatorWorld.repository;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.requorum.operator.api.EtcdBackup;
-import dev.requorum.operator.api.EtcdCluster;
-import dev.requorum.operator.world.OperatorWorld;
+import dev.requorum.resources.api.EtcdBackup;
+import dev.requorum.resources.api.EtcdCluster;
+import dev.requorum.resources.world.OperatorWorld;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;

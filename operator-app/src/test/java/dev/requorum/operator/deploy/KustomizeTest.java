@@ -1,12 +1,13 @@
 package dev.requorum.operator.deploy;
 
-import static dev.requorum.operator.world.OperatorWorld.read;
-import static dev.requorum.operator.world.OperatorWorld.repository;
+import static dev.requorum.resources.world.OperatorWorld.read;
+import static dev.requorum.resources.world.OperatorWorld.repository;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.common.collect.Iterables;
 import dev.requorum.fabric8.controlplane.Binaries;
+import dev.requorum.resources.world.Program;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.rbac.ClusterRole;

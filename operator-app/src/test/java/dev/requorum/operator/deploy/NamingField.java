@@ -1,6 +1,6 @@
 package dev.requorum.operator.deploy;
 
-import dev.requorum.operator.world.OperatorWorld;
+import dev.requorum.resources.world.OperatorWorld;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;

@@ -2,7 +2,7 @@ package dev.requorum.operator.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.requorum.operator.world.OperatorWorld;
+import dev.requorum.resources.world.OperatorWorld;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.JSONSchemaProps;
 import java.util.List;
 import java.util.regex.Pattern;

@@ -1,10 +1,10 @@
 package dev.requorum.operator.deploy;
 
-import static dev.requorum.operator.world.TestCluster.eventually;
+import static dev.requorum.resources.world.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.requorum.operator.api.EtcdCluster;
-import dev.requorum.operator.world.OperatorWorld;
+import dev.requorum.resources.api.EtcdCluster;
+import dev.requorum.resources.world.OperatorWorld;
 import io.fabric8.kubernetes.api.model.authorization.v1.SelfSubjectAccessReviewBuilder;
 import io.fabric8.kubernetes.api.model.rbac.RoleBinding;
 import io.fabric8.kubernetes.client.KubernetesClient;

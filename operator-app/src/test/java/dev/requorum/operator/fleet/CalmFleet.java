@@ -6,7 +6,7 @@ import com.google.common.primitives.Ints;
 import dev.requorum.core.RecoveryPolicy;
 import dev.requorum.fabric8.controlplane.ControlPlane;
 import dev.requorum.operator.TestOperator;
-import dev.requorum.operator.world.OperatorWorld;
+import dev.requorum.resources.world.OperatorWorld;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package dev.requorum.operator.fleet;
 
 import dev.requorum.core.pace.StartQueue;
-import dev.requorum.operator.api.EtcdCluster;
-import dev.requorum.operator.world.OperatorWorld;
-import dev.requorum.operator.world.TestCluster;
+import dev.requorum.resources.api.EtcdCluster;
+import dev.requorum.resources.world.OperatorWorld;
+import dev.requorum.resources.world.TestCluster;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.Node;

@@ -2,7 +2,7 @@ package dev.requorum.operator.fleet;
 
 import com.google.common.base.Stopwatch;
 import dev.requorum.operator.OperatorMain;
-import dev.requorum.operator.deploy.Program;
+import dev.requorum.resources.world.Program;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;

@@ -1,13 +1,13 @@
 package dev.requorum.operator.fleet;
 
-import static dev.requorum.operator.world.OperatorWorld.patchStatus;
-import static dev.requorum.operator.world.TestCluster.eventually;
+import static dev.requorum.resources.world.OperatorWorld.patchStatus;
+import static dev.requorum.resources.world.TestCluster.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.requorum.operator.world.TestCluster;
 import dev.requorum.ports.task.TaskPaths;
+import dev.requorum.resources.world.TestCluster;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.dsl.Resource;

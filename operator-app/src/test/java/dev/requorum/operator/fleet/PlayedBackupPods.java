@@ -1,8 +1,8 @@
 package dev.requorum.operator.fleet;
 
-import dev.requorum.operator.objects.Ownership;
-import dev.requorum.operator.world.OperatorWorld;
-import dev.requorum.operator.world.TestCluster;
+import dev.requorum.resources.objects.Ownership;
+import dev.requorum.resources.world.OperatorWorld;
+import dev.requorum.resources.world.TestCluster;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import java.time.Duration;

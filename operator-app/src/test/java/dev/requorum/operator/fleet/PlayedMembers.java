@@ -3,7 +3,7 @@ package dev.requorum.operator.fleet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Stopwatch;
-import dev.requorum.operator.world.TestCluster;
+import dev.requorum.resources.world.TestCluster;
 import io.etcd.jetcd.api.ClusterGrpc;
 import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.api.MemberListRequest;

@@ -1,9 +1,9 @@
 package dev.requorum.operator.fleet;
 
-import static dev.requorum.operator.world.OperatorWorld.patchStatus;
+import static dev.requorum.resources.world.OperatorWorld.patchStatus;
 
-import dev.requorum.operator.objects.Ownership;
-import dev.requorum.operator.world.OperatorWorld;
+import dev.requorum.resources.objects.Ownership;
+import dev.requorum.resources.world.OperatorWorld;
 import io.fabric8.kubernetes.api.model.Binding;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;

@@ -1,6 +1,6 @@
 package dev.requorum.operator.fleet;
 
-import dev.requorum.operator.world.OperatorWorld;
+import dev.requorum.resources.world.OperatorWorld;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;

@@ -1,10 +1,10 @@
 package dev.requorum.operator.image;
 
-import static dev.requorum.operator.world.OperatorWorld.read;
-import static dev.requorum.operator.world.OperatorWorld.repository;
+import static dev.requorum.resources.world.OperatorWorld.read;
+import static dev.requorum.resources.world.OperatorWorld.repository;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.requorum.operator.deploy.Program;
+import dev.requorum.resources.world.Program;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;

@@ -1,6 +1,6 @@
 package dev.requorum.operator.image;
 
-import static dev.requorum.operator.world.OperatorWorld.read;
+import static dev.requorum.resources.world.OperatorWorld.read;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.PrintWriter;

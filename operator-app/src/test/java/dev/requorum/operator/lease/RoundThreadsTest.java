@@ -1,6 +1,6 @@
 package dev.requorum.operator.lease;
 
-import static dev.requorum.operator.world.TestCluster.eventually;
+import static dev.requorum.resources.world.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;

@@ -1,23 +1,23 @@
 package dev.requorum.operator.round;
 
-import static dev.requorum.operator.world.OperatorWorld.patchStatus;
-import static dev.requorum.operator.world.TestCluster.eventually;
+import static dev.requorum.resources.world.OperatorWorld.patchStatus;
+import static dev.requorum.resources.world.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.core.engine.TurnListener;
 import dev.requorum.jetcd.TlsIdentities;
 import dev.requorum.jetcd.Tokens;
 import dev.requorum.operator.TestOperator;
-import dev.requorum.operator.api.EtcdBackup;
-import dev.requorum.operator.api.EtcdCluster;
-import dev.requorum.operator.backup.ClusterBackups;
 import dev.requorum.operator.fleet.PlayedBackup;
 import dev.requorum.operator.fleet.PlayedMembers;
-import dev.requorum.operator.status.StatusReport;
-import dev.requorum.operator.status.Turns;
-import dev.requorum.operator.world.OperatorWorld;
-import dev.requorum.operator.world.TestCluster;
 import dev.requorum.ports.PortFailure;
+import dev.requorum.resources.api.EtcdBackup;
+import dev.requorum.resources.api.EtcdCluster;
+import dev.requorum.resources.backup.ClusterBackups;
+import dev.requorum.resources.status.StatusReport;
+import dev.requorum.resources.status.Turns;
+import dev.requorum.resources.world.OperatorWorld;
+import dev.requorum.resources.world.TestCluster;
 import io.fabric8.kubernetes.api.model.Binding;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;

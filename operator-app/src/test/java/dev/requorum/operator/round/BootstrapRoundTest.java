@@ -1,19 +1,19 @@
 package dev.requorum.operator.round;
 
-import static dev.requorum.operator.world.OperatorWorld.edit;
-import static dev.requorum.operator.world.OperatorWorld.patchStatus;
-import static dev.requorum.operator.world.TestCluster.eventually;
+import static dev.requorum.resources.world.OperatorWorld.edit;
+import static dev.requorum.resources.world.OperatorWorld.patchStatus;
+import static dev.requorum.resources.world.TestCluster.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.core.engine.TurnListener;
 import dev.requorum.fabric8.objects.ClaimAnnotations;
 import dev.requorum.operator.TestOperator;
-import dev.requorum.operator.api.EtcdCluster;
-import dev.requorum.operator.status.ExplainCommand;
-import dev.requorum.operator.world.TestCluster;
 import dev.requorum.ports.record.LastKnown;
 import dev.requorum.ports.record.SampleRecords;
+import dev.requorum.resources.api.EtcdCluster;
+import dev.requorum.resources.status.ExplainCommand;
+import dev.requorum.resources.world.TestCluster;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;

@@ -1,16 +1,16 @@
 package dev.requorum.operator.round;
 
 import static dev.requorum.operator.round.ClusterWatches.manifest;
-import static dev.requorum.operator.world.OperatorWorld.patchStatus;
+import static dev.requorum.resources.world.OperatorWorld.patchStatus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.fabric8.controlplane.Manifests;
 import dev.requorum.operator.TestOperator;
-import dev.requorum.operator.api.EtcdCluster;
-import dev.requorum.operator.world.OperatorWorld;
-import dev.requorum.operator.world.TestCluster;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.record.SampleRecords;
+import dev.requorum.resources.api.EtcdCluster;
+import dev.requorum.resources.world.OperatorWorld;
+import dev.requorum.resources.world.TestCluster;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.requorum.fabric8.status.RecoveryStatusMapper;
-import dev.requorum.operator.api.EtcdCluster;
-import dev.requorum.operator.api.EtcdClusterSpec;
-import dev.requorum.operator.api.EtcdClusterStatus;
 import dev.requorum.ports.PortFailure;
 import dev.requorum.ports.record.SampleRecords;
+import dev.requorum.resources.api.EtcdCluster;
+import dev.requorum.resources.api.EtcdClusterSpec;
+import dev.requorum.resources.api.EtcdClusterStatus;
 import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.DisplayName;

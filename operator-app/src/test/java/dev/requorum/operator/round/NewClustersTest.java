@@ -3,7 +3,7 @@ package dev.requorum.operator.round;
 import static dev.requorum.core.pace.StartQueue.PLACES;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.requorum.operator.api.EtcdCluster;
+import dev.requorum.resources.api.EtcdCluster;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;

@@ -3,9 +3,9 @@ package dev.requorum.operator.round;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.requorum.core.engine.Turn;
-import dev.requorum.operator.status.Turns;
 import dev.requorum.ports.ClusterRef;
 import dev.requorum.ports.record.SampleRecords;
+import dev.requorum.resources.status.Turns;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.requorum.operator.telemetry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.requorum.operator.api.EtcdCluster;
+import dev.requorum.resources.api.EtcdCluster;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import java.time.Instant;

@@ -6,7 +6,7 @@ import com.google.common.collect.Maps;
 import com.google.common.hash.Hashing;
 import dev.requorum.e2e.application.UserClient;
 import dev.requorum.e2e.fixture.TestCluster;
-import dev.requorum.operator.api.EtcdCluster;
+import dev.requorum.resources.api.EtcdCluster;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.HashMap;

@@ -7,7 +7,7 @@ import dev.requorum.e2e.fixture.TestUser;
 import dev.requorum.e2e.stage.Scenario;
 import dev.requorum.e2e.world.AuditLog;
 import dev.requorum.fabric8.controlplane.Await;
-import dev.requorum.operator.api.EtcdUser;
+import dev.requorum.resources.api.EtcdUser;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.stream.IntStream;

@@ -10,7 +10,7 @@ import dev.requorum.e2e.stage.InOrder;
 import dev.requorum.e2e.world.BackupBucket;
 import dev.requorum.e2e.world.Party;
 import dev.requorum.fabric8.status.BackupStatus.Stored;
-import dev.requorum.operator.api.EtcdBackup;
+import dev.requorum.resources.api.EtcdBackup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

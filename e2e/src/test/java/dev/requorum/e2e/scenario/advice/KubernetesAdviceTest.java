@@ -9,7 +9,7 @@ import dev.requorum.e2e.fixture.Baseline;
 import dev.requorum.e2e.fixture.DiskLoss;
 import dev.requorum.e2e.fixture.LocalSite;
 import dev.requorum.e2e.fixture.Yaml;
-import dev.requorum.operator.api.EtcdCluster;
+import dev.requorum.resources.api.EtcdCluster;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
 import java.util.List;

@@ -6,7 +6,7 @@ import dev.requorum.e2e.fixture.BackupOnDemand;
 import dev.requorum.e2e.fixture.DiskLoss;
 import dev.requorum.e2e.stage.Scenario;
 import dev.requorum.e2e.world.BackupBucket;
-import dev.requorum.operator.api.EtcdCluster;
+import dev.requorum.resources.api.EtcdCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

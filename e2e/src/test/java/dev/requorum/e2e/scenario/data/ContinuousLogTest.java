@@ -12,7 +12,7 @@ import dev.requorum.e2e.stage.Scenario;
 import dev.requorum.e2e.world.BackupBucket;
 import dev.requorum.fabric8.status.BackupStatus.Stored;
 import dev.requorum.fabric8.status.LogStatus;
-import dev.requorum.operator.api.EtcdBackup;
+import dev.requorum.resources.api.EtcdBackup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -8,7 +8,7 @@ import dev.requorum.e2e.application.Application;
 import dev.requorum.e2e.fixture.BackupOnDemand;
 import dev.requorum.e2e.fixture.TestMember;
 import dev.requorum.e2e.stage.Scenario;
-import dev.requorum.operator.api.EtcdCluster;
+import dev.requorum.resources.api.EtcdCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

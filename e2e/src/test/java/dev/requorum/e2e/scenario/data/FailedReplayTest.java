@@ -6,7 +6,7 @@ import dev.requorum.e2e.fixture.AgeKey;
 import dev.requorum.e2e.fixture.LogInBucket;
 import dev.requorum.e2e.stage.Scenario;
 import dev.requorum.e2e.world.BackupBucket;
-import dev.requorum.operator.api.EtcdCluster;
+import dev.requorum.resources.api.EtcdCluster;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;

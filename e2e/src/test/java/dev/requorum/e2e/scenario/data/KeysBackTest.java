@@ -15,7 +15,7 @@ import dev.requorum.e2e.install.Terminal;
 import dev.requorum.e2e.stage.InOrder;
 import dev.requorum.e2e.stage.Scenario;
 import dev.requorum.e2e.world.BackupBucket;
-import dev.requorum.operator.api.EtcdUser;
+import dev.requorum.resources.api.EtcdUser;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -8,7 +8,7 @@ import dev.requorum.e2e.fixture.RestoreOnDemand;
 import dev.requorum.e2e.stage.InOrder;
 import dev.requorum.e2e.stage.Scenario;
 import dev.requorum.e2e.world.BackupBucket;
-import dev.requorum.operator.api.EtcdRestore;
+import dev.requorum.resources.api.EtcdRestore;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.AutoClose;

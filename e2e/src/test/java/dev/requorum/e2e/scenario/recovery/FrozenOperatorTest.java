@@ -8,7 +8,7 @@ import dev.requorum.e2e.fixture.LocalOperator;
 import dev.requorum.e2e.stage.FrozenLeader;
 import dev.requorum.e2e.stage.Scenario;
 import dev.requorum.e2e.world.WorldProcess;
-import dev.requorum.operator.api.EtcdCluster;
+import dev.requorum.resources.api.EtcdCluster;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -8,7 +8,7 @@ import dev.requorum.e2e.stage.EtcdHttpClient;
 import dev.requorum.e2e.stage.InOrder;
 import dev.requorum.e2e.stage.RetryingClient;
 import dev.requorum.e2e.stage.Scenario;
-import dev.requorum.operator.api.EtcdCluster;
+import dev.requorum.resources.api.EtcdCluster;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 @DisplayName("A cluster that etcd-operator made is taken over without a restart,")
 class TakenOverTest extends Scenario {
   private static final Path OBJECTS =
-      Path.of("../operator-app/src/test/resources/made-by-etcd-operator.yaml");
+      Path.of("../adapter-resources/src/test/resources/made-by-etcd-operator.yaml");
   private static final String TLS_OPTIONS =
       """
       - --cert-file=/etc/etcd-certs/server/tls.crt

@@ -1,5 +1,0 @@
-/** Connects etcd's authentication and users with the manifests and their Secrets. */
-@NullMarked
-package dev.requorum.operator.access;
-
-import org.jspecify.annotations.NullMarked;

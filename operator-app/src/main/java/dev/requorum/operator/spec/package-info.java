@@ -1,2 +1,0 @@
-/** Reads and checks manifests. The door is {@code SpecReader}. */
-package dev.requorum.operator.spec;
