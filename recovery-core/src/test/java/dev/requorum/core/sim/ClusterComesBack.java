@@ -6,7 +6,7 @@ import java.util.Optional;
 
 record ClusterComesBack(World world) implements Invariant {
   static final String PROMISE =
-      "Once nothing more goes wrong and the owner follows the advice, all members come back, unless no voter has usable data and no backup is left";
+      "Once nothing more goes wrong and the owner follows the advice, all members come back, unless neither a voter's data nor a backup is left, or the survivor's claim is being deleted";
 
   /** One of so many looks shows why it is blocked: a container that crashes runs in between. */
   private static final int LOOKS = 6;

@@ -6,7 +6,7 @@ import dev.requorum.core.Observation;
 
 record DeletedUnderLeader(World world) implements Invariant {
   static final String PROMISE =
-      "The operator deletes a volume with data only if the cluster had a quorum when the operator decided that";
+      "The operator decides to delete a volume with data only while it sees a quorum";
 
   void decided(Observation seen, Decision decision) {
     if (decision.action() instanceof Action.DiscardVolume) {

@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 
 final class FenceFirst implements Invariant {
   static final String PROMISE =
-      "Fence first: no data is copied or forced while a voter can run that Kubernetes has shown";
+      "Fence first: no data is copied or forced while the operator could see that a voter can still run";
 
   private final Map<OperatorProcess, Set<String>> runnableAtLook = new HashMap<>();
   private final World world;

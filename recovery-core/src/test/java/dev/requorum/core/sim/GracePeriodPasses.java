@@ -8,7 +8,7 @@ import java.util.Optional;
 
 record GracePeriodPasses(World world) implements Invariant {
   static final String PROMISE =
-      "No rebuild begins before the quorum has been lost for the whole grace period, unless a human has chosen the survivor";
+      "A rebuild waits for the whole grace period after the last quorum that the operator could know of, unless a human has chosen the survivor or asked to go back, or the volumes are of different moments";
 
   void rebuilds(RecoveryPlan plan) {
     Survivor survivor = plan.survivor();

@@ -4,7 +4,7 @@ import java.util.BitSet;
 
 record NoLostWrite(World world) implements Invariant {
   static final String PROMISE =
-      "Only a rebuild loses writes: each leader has all the writes that were acknowledged since the last rebuild, and all that this rebuild has kept";
+      "Outside of a rebuild, the operator loses no write: each leader has all that was acknowledged since the last rebuild, and all that this rebuild has kept";
 
   void leads(Etcd leader) {
     Epoch epoch = leader.data.epoch;

@@ -6,7 +6,7 @@ import java.util.Map;
 
 final class OneCopyIsForced implements Invariant {
   static final String PROMISE =
-      "A rebuild has one survivor. Only that member gets --force-new-cluster, and only on a copy of its data";
+      "A rebuild has one survivor. Only that member starts with --force-new-cluster, and only on a copy of its data";
 
   private final Map<String, String> survivorsByIncident = new HashMap<>();
   private final World world;

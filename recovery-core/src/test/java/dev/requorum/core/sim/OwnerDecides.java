@@ -13,7 +13,7 @@ import java.util.Optional;
 
 record OwnerDecides(World world) implements Invariant {
   static final String PROMISE =
-      "The owner decides: nothing is rebuilt or replaced in mode Never, and a rebuild in mode Approve, a restore without its log and going back each need the approval of their own plan";
+      "The owner decides: in mode Never, no lost cluster is rebuilt and no member with bad data is replaced. A rebuild in mode Approve, a restore without its log, and going back each need the approval of their own plan";
 
   void decided(Observation seen, RecoveryRecord before, Decision decision) {
     forbid(

@@ -4,7 +4,7 @@ import dev.requorum.ports.record.Incident;
 
 record SessionsEnd(World world) implements Invariant {
   static final String PROMISE =
-      "A rebuild that loses writes ends the sessions of clients, unless Kubernetes refuses the pod that would do so";
+      "A rebuild that loses writes ends the sessions of clients, unless the owner has turned that off, or Kubernetes refuses the pod that would do so";
 
   void rebuilt(Incident incident, Epoch epoch) {
     boolean sessionsLive =

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 
 record SoundMembersStay(World world) implements Invariant {
   static final String PROMISE =
-      "No voter with sound data is removed unless the cluster shrinks or its claim was deleted, and no other cluster is asked to change its members";
+      "A member that the operator sees as a voter with sound data is removed only if the cluster shrinks or its claim was deleted, and no other cluster is asked to change its members";
 
   void removes(MemberId id, OperatorProcess operator) {
     world.report.count("removals");

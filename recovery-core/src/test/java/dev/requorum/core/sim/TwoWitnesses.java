@@ -7,7 +7,7 @@ import java.util.Optional;
 
 final class TwoWitnesses implements Invariant {
   static final String PROMISE =
-      "Two witnesses: no voter is stopped and nothing is rebuilt while etcd or Kubernetes shows a majority that may be alive, unless a human has asked to go back";
+      "Two witnesses: no rebuild stops a voter or makes a new directory while etcd or Kubernetes shows a majority that may be alive. A live cluster is stopped only if a human has asked to go back";
 
   private final Map<OperatorProcess, GroundTruth> truthAtLook = new HashMap<>();
   private final World world;
