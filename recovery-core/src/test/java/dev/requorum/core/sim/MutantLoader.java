@@ -104,7 +104,8 @@ public final class MutantLoader extends ClassLoader {
     return new Found((Duration) result.getKey(), Story.read(lines));
   }
 
-  private Object call(Class<?> type, String name, List<Class<?>> parameters, Object... arguments) {
+  /** Calls a static method of this loader's own copy of the type. */
+  Object call(Class<?> type, String name, List<Class<?>> parameters, Object... arguments) {
     try {
       var method =
           loadClass(type.getName()).getDeclaredMethod(name, parameters.toArray(Class<?>[]::new));
