@@ -1,5 +1,6 @@
 package dev.requorum.core.sim;
 
+import dev.requorum.core.Decision;
 import dev.requorum.core.engine.MoveTurn;
 import dev.requorum.core.move.MoveGoal;
 import dev.requorum.ports.Reason;
@@ -21,6 +22,7 @@ final class MoveOwner {
 
   private final MoveStory story;
   private int withoutQuorum;
+  private int undetermined;
 
   MoveOwner(MoveStory story) {
     this.story = story;
@@ -29,6 +31,7 @@ final class MoveOwner {
   void follow(MoveTurn said) {
     OldCluster old = story.old;
     withoutQuorum = said.reason() == Reason.MOVE_WITHOUT_QUORUM ? withoutQuorum + 1 : 0;
+    undetermined = said.reason() == Reason.QUORUM_UNDETERMINED ? undetermined + 1 : 0;
     List<Pod> strangers =
         old.running().filter(one -> one.data.foreign).map(one -> one.pod).toList();
     if (!strangers.isEmpty()
@@ -43,6 +46,8 @@ final class MoveOwner {
         approvedRebuild |= !said.commands().isEmpty();
         said.commands().forEach(this::type);
       }
+    } else if (undetermined > PATIENCE) {
+      investigate(said.members().orElseThrow().decision());
     } else if (said.reason() == Reason.AWAITING_APPROVAL) {
       // The survivor has not heard that an old member was removed.
       story.world.approvePlan();
@@ -62,6 +67,15 @@ final class MoveOwner {
         old.supervise();
       }
       said.commands().forEach(this::type);
+    }
+  }
+
+  /** As after any other loss, but only if the operator really cannot know more. */
+  private void investigate(Decision held) {
+    undetermined = 0;
+    if (new HoldChecks(story.world).isRightlyHeld(held)) {
+      story.world.operator(0).last = held;
+      new Owner(story.world).investigate(held.reason(), List.of());
     }
   }
 
