@@ -49,7 +49,7 @@ final class Explanation {
    */
   record Facts(
       boolean ofOneTurn, Set<Alarm.Kind> alarms, boolean movesToTls, boolean waitsForData) {
-    /** For a status that was read, or a round without a turn. */
+    /** For a caller that has only the stored status. */
     static final Facts NONE = new Facts(false, Set.of(), false, false);
   }
 
@@ -210,7 +210,7 @@ final class Explanation {
         || (has(condition, Reason.MEMBER_UNREACHABLE) && openPlan().isPresent());
   }
 
-  /** Each other approval, such as that of a replacement, has a hash of its own. */
+  /** Empty if an approval would be for something else, such as replacing a member. */
   private Optional<RecoveryPlan> openPlan() {
     return record
         .ongoing()

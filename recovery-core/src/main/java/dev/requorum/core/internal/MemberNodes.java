@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 public final class MemberNodes {
   private MemberNodes() {}
 
-  /** The node on record, that of its pod, and the one to which its volume is attached. */
+  /** The recorded node, the node of its pod, and the node to which its volume is attached. */
   public static List<String> of(
       String podName, Optional<KnownMember> known, WorkloadView workload) {
     return Stream.of(

@@ -80,7 +80,10 @@ public record AdmittedPods(Observation seen, LastKnown known) {
     return seen.workload().pod(pod).flatMap(PodView::node);
   }
 
-  /** Forgets the pods that have ended, and those of which this operator can never know that. */
+  /**
+   * Forgets the pods that have ended. Without the right to read nodes, each pod that has left
+   * counts as ended.
+   */
   public LastKnown withoutEnded(RecoveryPolicy policy) {
     FormerProcesses processes = new FormerProcesses(seen, known, policy);
     return known.withAdmitted(

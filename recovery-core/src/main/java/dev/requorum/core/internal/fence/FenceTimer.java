@@ -23,7 +23,7 @@ public record FenceTimer(Observation seen, Incident rebuild, RecoveryPolicy poli
     return !isStart(rebuild.evidence().lastLook());
   }
 
-  /** Goes by the stored time, so the look that completes the delay is stored before any act. */
+  /** Uses the stored time, so the record shows the end of the delay before the operator acts. */
   public boolean isOver() {
     return rebuild.evidence().observedLost().compareTo(policy.silentNodeDelay()) >= 0;
   }
